@@ -38,6 +38,7 @@ class OtherSpellingsTest {
   @ParameterizedTest
   @CsvSource({
     "GBK, 中文订单记录",
+    "GBK, 姓名 王喆 交易 订单 记录 金额",
     "Shift_JIS, これはひらがな",
     "windows-1251, новый заказ",
     "windows-1252, Müller für café",

@@ -37,9 +37,12 @@ public record CheckResult(
     List<String> problems,
     long problemCount,
     Optional<InvalidOrders> wrong,
-    List<String> notes) {
+    List<String> notes,
+    List<UnreadFile> unreadFiles,
+    boolean hasExportSpellings) {
   public CheckResult {
     notes = List.copyOf(notes);
+    unreadFiles = List.copyOf(unreadFiles);
     files = List.copyOf(files);
     problems = List.copyOf(problems);
   }
@@ -71,7 +74,9 @@ public record CheckResult(
         problems,
         problemCount,
         wrong,
-        notes);
+        notes,
+        unreadFiles,
+        hasExportSpellings);
   }
 
   private static final class Count implements CheckedRecords.Receiver {

@@ -66,8 +66,8 @@ public final class CheckedRecords {
               .map(RecordIdentity::messageGroup)
               .filter(file.skippedOrders()::has)
               .orElseThrow(file::changed));
-    } else if (parsed instanceof ParsedRecord.RepeatedHeader) {
-      receiver.skipHeader();
+    } else if (parsed instanceof ParsedRecord.HeaderOrFooter) {
+      receiver.skipHeaderOrFooter();
     }
     return true;
   }
@@ -84,6 +84,6 @@ public final class CheckedRecords {
      * Is called for a header between records. It has a number of its own in checkpoints, where it
      * was a record of other data before.
      */
-    default void skipHeader() {}
+    default void skipHeaderOrFooter() {}
   }
 }

@@ -24,7 +24,7 @@ final class DuplicateIds implements AutoCloseable {
           } else {
             report.add(
                 row,
-                "another record has the same id (%s); give each record its own",
+                "another record has the same id (%s); give each record its own, or name several fields in --id-field",
                 report.position(before));
           }
         });

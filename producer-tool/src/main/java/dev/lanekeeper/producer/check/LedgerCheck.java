@@ -20,6 +20,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +34,7 @@ public final class LedgerCheck {
   private final ReadingRules rules;
   private final Sequencer sequencer;
   private final Notes notes = new Notes();
+  private final List<UnreadFile> unreadFiles = new ArrayList<>();
   private final Map<String, OrderCheck> orders = new HashMap<>();
   private final List<String> problems = new ArrayList<>();
   private final Map<String, InvalidOrders.Wrong> wrong = new HashMap<>();
@@ -102,43 +104,60 @@ public final class LedgerCheck {
         check.hasUnattributedProblem
             ? Optional.empty()
             : Optional.of(new InvalidOrders(check.wrong)),
-        check.notes.lines());
+        Stream.concat(
+                check.unreadFiles.stream().map(UnreadFile::toString), check.notes.lines().stream())
+            .toList(),
+        check.unreadFiles,
+        check.notes.hasExportSpellings());
   }
 
-  /** A folder may hold other files, too; where it holds nothing else, their problems say so. */
+  /** Returns the files to read, and records the other entries of folders as unread. */
   private List<LedgerFile> ledgers(List<LedgerFile> given) {
     List<LedgerFile> ledgers = new ArrayList<>();
     for (LedgerFile file : given) {
-      if (file.isBesideLedgers()) {
-        notes.addWarning(
-            Position.ofLine(file.name(), 1), file.name().toString(), () -> "not a ledger; skipped");
-      } else {
-        ledgers.add(file);
-      }
+      file.reasonToSkip()
+          .ifPresentOrElse(
+              reason -> unreadFiles.add(new UnreadFile(file.name(), reason)),
+              () -> ledgers.add(file));
     }
-    return ledgers.isEmpty() ? given : ledgers;
+    if (ledgers.isEmpty()) {
+      unreadFiles.forEach(file -> reportUnattributed(file.toString()));
+    } else if (rules.strict()) {
+      unreadFiles.forEach(file -> reportUnattributed(file + "; --strict leaves out no file"));
+    }
+    return ledgers;
   }
 
   private void requireClean() {
     if (rules.strict()) {
-      for (String spelling : notes.spellings()) {
-        hasUnattributedProblem = true;
-        report(spelling + "; --strict accepts only clean files");
-      }
+      notes
+          .spellings()
+          .forEach(
+              spelling -> reportUnattributed(spelling + "; --strict accepts only clean files"));
     }
+  }
+
+  /** Reports a problem that belongs to no order, so skipping orders cannot avoid it. */
+  private void reportUnattributed(String problem) {
+    hasUnattributedProblem = true;
+    report(problem);
   }
 
   private void read(int index, LedgerFile file, RecordReader reader, CrossRecordCheck crossCheck) {
     long before = records + problemCount;
+    TimeOrderCheck timeOrder = new TimeOrderCheck(file.name(), rules, notes);
     file.readAll(
         reader,
         parsed -> {
           check(index, parsed, crossCheck);
+          if (parsed instanceof ParsedRecord.Valid valid) {
+            timeOrder.add(valid.record());
+          }
           return true;
         });
+    timeOrder.finish().ifPresent(this::reportUnattributed);
     if (records + problemCount == before) {
-      hasUnattributedProblem = true;
-      report(file.name() + ": no records");
+      reportUnattributed(file.name() + ": no records");
     }
   }
 
@@ -154,7 +173,7 @@ public final class LedgerCheck {
               () -> hasUnattributedProblem = true);
     } else {
       blankRows++;
-      if (rules.strict()) {
+      if (rules.strict() && parsed instanceof ParsedRecord.Blank) {
         notes.addSpelling(parsed.position(), "blank", () -> "a line without a value");
       }
     }

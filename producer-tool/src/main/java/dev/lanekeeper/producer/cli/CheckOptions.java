@@ -1,7 +1,7 @@
 package dev.lanekeeper.producer.cli;
 
 import dev.lanekeeper.producer.record.FieldMapping;
-import dev.lanekeeper.producer.record.GroupFields;
+import dev.lanekeeper.producer.record.KeyFields;
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.help.InSection;
@@ -30,14 +30,14 @@ final class CheckOptions {
       names = "--group-field",
       paramLabel = "NAME",
       description =
-          "For data other than ledgers: the field (CSV column or JSON key) with the message group. Separate several fields with commas. Records of one group are processed one after the other. This option needs --id-field, and --type or --type-field.")
+          "For data other than ledgers: the field (CSV column, JSON key, or json:/pointer for a nested field) with the message group. Separate several fields with commas. Records of one group are processed one after the other. This option needs --id-field, and --type or --type-field.")
   private @Nullable String groupField;
 
   @Option(
       names = "--id-field",
       paramLabel = "NAME",
       description =
-          "For other data: the field with the ID of the record. It must be unique, and must stay the same if the record is sent again.")
+          "For other data: the field with the ID of the record. It must be unique, and must stay the same if the record is sent again. Separate several fields with commas.")
   private @Nullable String idField;
 
   @Option(
@@ -101,8 +101,8 @@ final class CheckOptions {
     }
     return Optional.of(
         new FieldMapping(
-            new GroupFields(groupField),
-            idField,
+            new KeyFields(groupField),
+            new KeyFields(idField),
             !noSequence,
             Optional.ofNullable(sequenceField),
             Optional.ofNullable(type),

@@ -3,9 +3,9 @@ package dev.lanekeeper.producer.cli;
 import dev.lanekeeper.producer.journal.EarlierReceipts;
 import dev.lanekeeper.producer.read.InputFormat;
 import dev.lanekeeper.producer.read.ReadingRules;
+import dev.lanekeeper.producer.record.Cleanup;
 import dev.lanekeeper.producer.record.DateFormat;
 import dev.lanekeeper.producer.record.FieldMapping;
-import dev.lanekeeper.producer.record.IdSpaces;
 import dev.lanekeeper.producer.record.NumberFormat;
 import dev.lanekeeper.producer.record.TimeRules;
 import dev.lanekeeper.producer.record.ValueRules;
@@ -58,15 +58,29 @@ final class ReadingOptions {
       paramLabel = "PATTERN",
       converter = DateFormatConverter.class,
       description =
-          "How the files write dates that do not begin with the year, such as dd/MM/yyyy or MM/dd/yyyy. Without this option, such dates are refused.")
+          "How the files write dates that do not begin with the year, such as dd/MM/yyyy or MM/dd/yyyy. Without this option, such dates are refused in ledgers. In other data, it only helps to detect the order of the records.")
   private @Nullable DateFormat dates;
 
   @Option(
       names = "--id-spaces",
       paramLabel = "ID_SPACES",
       description =
-          "What to do with spaces around IDs if other values of the record have some too: keep or remove. Without this option, such records are refused.")
-  private @Nullable IdSpaces idSpaces;
+          "What to do with spaces and tabs around IDs: keep or remove. Without this option, spaces are kept and tabs are refused. A ledger record is also refused if its other values have spaces too.")
+  private @Nullable Cleanup idSpaces;
+
+  @Option(
+      names = "--backticks",
+      paramLabel = "BACKTICKS",
+      description =
+          "What to do with a backtick before a CSV value: keep or remove. Removing it changes IDs, so keep it if such records were sent before. Without this option, it is kept with a warning if the record is valid with it.")
+  private @Nullable Cleanup backticks;
+
+  @Option(
+      names = "--nulls",
+      paramLabel = "NULLS",
+      description =
+          "What to do with the CSV values NULL and \\N: keep or remove. With remove, they are missing values. Without this option, they are kept as text if the record is valid with them, with a warning for IDs.")
+  private @Nullable Cleanup nulls;
 
   @Option(
       names = "--newest-first",
@@ -111,7 +125,9 @@ final class ReadingOptions {
         new ValueRules(
             numbers,
             new TimeRules(Optional.ofNullable(zone), Optional.ofNullable(dates)),
-            Optional.ofNullable(idSpaces)),
+            Optional.ofNullable(idSpaces),
+            Optional.ofNullable(backticks),
+            Optional.ofNullable(nulls)),
         genericData,
         Optional.ofNullable(newestFirst),
         strict,

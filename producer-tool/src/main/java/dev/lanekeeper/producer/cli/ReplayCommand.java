@@ -97,13 +97,10 @@ final class ReplayCommand implements Callable<Integer>, Checked {
       return replay();
     } catch (ProgramException failure) {
       if (output.format() == OutputFormat.JSON && !summarised) {
-        boolean bad = checked != null && !checked.isClean();
+
         spec.commandLine()
             .getOut()
-            .println(
-                new UnsentSummary(
-                        dryRun, failure, bad ? Optional.ofNullable(checked) : Optional.empty())
-                    .json());
+            .println(new UnsentSummary(dryRun, failure, Optional.ofNullable(checked)).json());
       }
       throw failure;
     }
@@ -132,6 +129,9 @@ final class ReplayCommand implements Callable<Integer>, Checked {
     ClientStart start = ClientStart.ofProducer(broker, sending.topic());
     SendSettings settings =
         SendSettings.of(check.files(), checking.areWholeOrders(), onError.toString());
+    if (onError == OnError.SKIP_ORDER && check.hasExportSpellings()) {
+      settings = settings.withExportSpellings();
+    }
     try (SendJournal journal = sending.journal(broker.endpoints().toString(), check, settings)) {
       ReplayRun run = new ReplayRun(check, policy, journal, new StopSignal(), System::nanoTime);
       ReplaySummary summary = send(run, start);

@@ -1,6 +1,7 @@
 package dev.lanekeeper.producer.cli;
 
 import dev.lanekeeper.producer.check.CheckResult;
+import dev.lanekeeper.producer.check.UnreadFile;
 import dev.lanekeeper.producer.send.IncompleteOrders;
 import dev.lanekeeper.producer.send.IncompleteOrders.IncompleteOrder;
 import dev.lanekeeper.producer.send.SendResult;
@@ -38,7 +39,8 @@ record ReplaySummary(
     SendResult result,
     Duration elapsed,
     List<IncompleteOrder> incomplete,
-    List<String> notes) {
+    List<String> notes,
+    List<UnreadFile> unreadFiles) {
 
   /** Orders that the table names; JSON names all. */
   private static final int SHOWN = 20;
@@ -54,7 +56,8 @@ record ReplaySummary(
         new SendResult(0, 0, List.of()),
         Duration.ZERO,
         check.skippedRecords() == 0 ? List.of() : IncompleteOrders.skippedOrders(check.files()),
-        check.notes());
+        check.notes(),
+        check.unreadFiles());
   }
 
   static ReplaySummary of(
@@ -69,7 +72,8 @@ record ReplaySummary(
         result,
         elapsed,
         incomplete,
-        check.notes());
+        check.notes(),
+        check.unreadFiles());
   }
 
   void print(PrintWriter out, OutputFormat format) {
@@ -178,6 +182,7 @@ record ReplaySummary(
     if (!notes.isEmpty()) {
       notes.forEach(json.putArray("notes")::add);
     }
+    UnreadFile.addTo(json, unreadFiles);
     return json;
   }
 

@@ -1,6 +1,7 @@
 package dev.lanekeeper.producer.cli;
 
 import dev.lanekeeper.producer.check.CheckResult;
+import dev.lanekeeper.producer.check.UnreadFile;
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
 import java.util.List;
@@ -13,9 +14,9 @@ import tools.jackson.databind.node.ObjectNode;
  * A replay that ended before it sent anything, for programs that read its summary. Immutable.
  *
  * @param failure why
- * @param refused the files with their problems, where that is why
+ * @param check the result of checking the files; empty if the replay ended before that
  */
-record UnsentSummary(boolean dryRun, ProgramException failure, Optional<CheckResult> refused) {
+record UnsentSummary(boolean dryRun, ProgramException failure, Optional<CheckResult> check) {
 
   ObjectNode json() {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
@@ -25,9 +26,10 @@ record UnsentSummary(boolean dryRun, ProgramException failure, Optional<CheckRes
     json.put("exit_code", failure.exitCode().code());
     json.put("error", failure.getMessage());
     json.put("sent", 0);
-    json.put("problems", refused.map(CheckResult::problemCount).orElse(0L));
+    json.put("problems", check.map(CheckResult::problemCount).orElse(0L));
     ArrayNode list = json.putArray("first_problems");
-    refused.map(CheckResult::problems).orElse(List.of()).forEach(list::add);
+    check.map(CheckResult::problems).orElse(List.of()).forEach(list::add);
+    check.ifPresent(result -> UnreadFile.addTo(json, result.unreadFiles()));
     return json;
   }
 

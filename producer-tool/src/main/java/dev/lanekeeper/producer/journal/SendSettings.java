@@ -39,6 +39,17 @@ public record SendSettings(SortedMap<String, String> values) {
     return new SendSettings(values);
   }
 
+  /**
+   * Returns a copy that matches no checkpoint of a version that skipped export spellings as
+   * invalid. These records are valid now, so the numbers in such a checkpoint would refer to other
+   * records.
+   */
+  public SendSettings withExportSpellings() {
+    SortedMap<String, String> marked = new TreeMap<>(values);
+    marked.put("this version's reading rules", "for exports");
+    return new SendSettings(marked);
+  }
+
   private static void put(Map<String, String> values, ReadingRules rules) {
     values.put("--encoding", rules.encoding().name());
     values.put("--number-format", rules.values().numbers().toString());
@@ -46,6 +57,8 @@ public record SendSettings(SortedMap<String, String> values) {
     spelled.times().zone().ifPresent(zone -> values.put("--time-zone", zone.getId()));
     spelled.times().dates().ifPresent(dates -> values.put("--date-format", dates.pattern()));
     spelled.idSpaces().ifPresent(action -> values.put("--id-spaces", action.toString()));
+    spelled.backticks().ifPresent(action -> values.put("--backticks", action.toString()));
+    spelled.nulls().ifPresent(action -> values.put("--nulls", action.toString()));
     if (rules.newestFirst().orElse(false)) {
       values.put("--newest-first", "true");
     }
@@ -57,8 +70,8 @@ public record SendSettings(SortedMap<String, String> values) {
         .genericData()
         .ifPresent(
             names -> {
-              values.put("--group-field", names.group().spelled());
-              values.put("--id-field", names.id());
+              values.put("--group-field", names.group().option());
+              values.put("--id-field", names.id().option());
               names.sequence().ifPresent(field -> values.put("--sequence-field", field));
               names.type().ifPresent(type -> values.put("--type", type));
               names.typeField().ifPresent(field -> values.put("--type-field", field));

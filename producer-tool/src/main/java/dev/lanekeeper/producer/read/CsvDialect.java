@@ -1,5 +1,6 @@
 package dev.lanekeeper.producer.read;
 
+import de.siegmar.fastcsv.reader.CsvParseException;
 import de.siegmar.fastcsv.reader.CsvReader;
 import de.siegmar.fastcsv.reader.CsvReader.CsvReaderBuilder;
 import dev.lanekeeper.program.output.CountText;
@@ -19,7 +20,7 @@ import java.util.regex.Pattern;
  */
 record CsvDialect(int above, char separator, boolean spaced) {
   /** How far down a header is looked for. */
-  static final int LINES = 20;
+  static final int LINES = 200;
 
   private static final char COMMA = ',';
   private static final List<Character> SEPARATORS = List.of(COMMA, ';', '\t', '|');
@@ -53,14 +54,18 @@ record CsvDialect(int above, char separator, boolean spaced) {
   }
 
   private static List<String> split(String line, char separator) {
-    return line.isEmpty()
-        ? List.of()
-        : CsvReader.builder()
-            .fieldSeparator(separator)
-            .allowExtraCharsAfterClosingQuote(true)
-            .allowUnclosedQuote(true)
-            .ofSingleCsvRecord(line)
-            .getFields();
+    try {
+      return line.isEmpty()
+          ? List.of()
+          : CsvReader.builder()
+              .fieldSeparator(separator)
+              .allowExtraCharsAfterClosingQuote(true)
+              .allowUnclosedQuote(true)
+              .ofSingleCsvRecord(line)
+              .getFields();
+    } catch (CsvParseException tooManyFields) {
+      return List.of(); // Reading the line as a row reports the limit.
+    }
   }
 
   /** Names that are right as they stand have no spaces to leave out. */

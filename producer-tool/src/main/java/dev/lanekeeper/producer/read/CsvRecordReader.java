@@ -1,53 +1,45 @@
 package dev.lanekeeper.producer.read;
 
-import de.siegmar.fastcsv.reader.CloseableIterator;
-import de.siegmar.fastcsv.reader.CsvParseException;
-import de.siegmar.fastcsv.reader.CsvRecord;
-import de.siegmar.fastcsv.reader.CsvRecordHandler;
-import de.siegmar.fastcsv.reader.FieldMismatchStrategy;
 import dev.lanekeeper.producer.record.Notes;
 import dev.lanekeeper.producer.record.ParsedRecord;
 import dev.lanekeeper.producer.record.Position;
-import dev.lanekeeper.producer.record.WhiteSpace;
 import java.io.IOException;
 import java.io.Reader;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the rows below the header of a CSV file, laid out as its {@link CsvDialect} has it. A short
- * row is never filled up. For one thread.
+ * Reads the records between the header and the footer of a CSV file. A short row is never padded.
+ * Not thread-safe.
  */
 final class CsvRecordReader implements RecordReader {
-  /** More than a message may hold, and the limit of what an unclosed quote can swallow. */
-  private static final int LONGEST_FIELD = 8 * 1024 * 1024;
-
-  private static final Pattern STARTING_LINE = Pattern.compile("starting at line (\\d+)");
+  private static final String TOTAL_PROBLEM = "looks like a total, not like a record; delete it";
+  private static final Pattern TABLE_BORDER = Pattern.compile("[-+]*-\\+-[-+]*");
 
   private final Path file;
   private final Notes notes;
+  private final boolean genericData;
   private final HeadReader text;
-  private final Queue<ParsedRecord> headerProblems = new ArrayDeque<>();
   private final CsvRowParser parser;
-  private final SeparatorSpaces spaces = new SeparatorSpaces();
-  private CsvDialect dialect = new CsvDialect(0, ',', false);
-  private @Nullable CloseableIterator<CsvRecord> rows;
-  private List<String> header = List.of();
+  private final Queue<ParsedRecord> headerProblems = new ArrayDeque<>();
+  private @Nullable Table table;
   private boolean ended;
   private long records;
+
+  /** The state that exists once the header has been read. */
+  private record Table(
+      CsvDialect dialect, CsvRow header, CsvRowReader rows, FooterDetector footer) {}
 
   CsvRecordReader(ReadingContext context, Reader reader, CsvRowParser parser) {
     this.file = context.name();
     this.notes = context.notes();
+    this.genericData = context.rules().genericData().isPresent();
     this.text = new HeadReader(reader);
     this.parser = parser;
   }
@@ -55,131 +47,130 @@ final class CsvRecordReader implements RecordReader {
   @Override
   public Optional<ParsedRecord> next() throws IOException {
     try {
-      CloseableIterator<CsvRecord> below = rows == null ? begin() : rows;
-      if (!headerProblems.isEmpty()) {
-        return Optional.of(headerProblems.remove());
+      if (table == null && !ended) {
+        readHeader();
       }
-      return ended || !below.hasNext() ? Optional.empty() : Optional.of(record(below.next()));
-    } catch (CsvParseException malformed) {
-      ended = true;
-      return Optional.of(malformed(String.valueOf(malformed.getMessage())));
-    } catch (UncheckedIOException failure) {
-      ended = true;
-      if (failure.getCause() instanceof MalformedTextException malformed) {
-        Position position = Position.ofLine(file, malformed.line());
-        return Optional.of(new ParsedRecord.Invalid(position, malformed.problem()));
+      if (table == null || ended) {
+        return Optional.ofNullable(headerProblems.poll());
       }
-      throw failure.getCause();
+      Optional<CsvRow> row = table.rows().next();
+      return row.isEmpty() ? Optional.empty() : Optional.of(classify(table, row.get()));
+    } catch (MalformedTextException malformed) {
+      ended = true;
+      return Optional.of(malformed.toRecord(file));
     }
   }
 
-  private CloseableIterator<CsvRecord> begin() throws IOException {
-    dialect = CsvDialect.of(text, parser);
-    text.skip(dialect.above());
-    CloseableIterator<CsvRecord> begun =
-        dialect
-            .builder()
-            .skipEmptyLines(false)
-            .extraFieldStrategy(FieldMismatchStrategy.IGNORE)
-            .missingFieldStrategy(FieldMismatchStrategy.IGNORE)
-            .allowUnclosedQuote(false)
-            .maxBufferSize(LONGEST_FIELD)
-            .build(
-                dialect.spaced()
-                    ? CsvRecordHandler.builder().fieldModifier(spaces).build()
-                    : CsvRecordHandler.of(),
-                text)
-            .iterator();
-    rows = begun;
-    if (begun.hasNext()) {
-      CsvRecord row = begun.next();
-      header = row.getFields();
-      Position position = Position.ofLine(file, line(row));
-      dialect.notes().forEach(note -> notes.addSpelling(position, note, () -> note));
-      parser
-          .begin(position, header)
-          .forEach(problem -> headerProblems.add(new ParsedRecord.Invalid(position, problem)));
-      ended = !headerProblems.isEmpty();
+  private void readHeader() throws IOException {
+    CsvDialect dialect = CsvDialect.of(text, parser);
+    CsvRowReader rows = new CsvRowReader(text, dialect);
+    CsvRow header = rows.next().orElse(null);
+    if (header == null) {
+      ended = true;
+      return;
     }
-    return begun;
+    Position position = Position.ofLine(file, header.line());
+    dialect.notes().forEach(note -> notes.addSpelling(position, note, () -> note));
+    List<String> problems = parser.begin(position, header.values());
+    // The real header may be in the text that could not be decoded.
+    Optional<MalformedTextException> undecoded =
+        text.decodingFailure().filter(failure -> !parser.isHeader(header.values()));
+    if (undecoded.isPresent() && genericData) {
+      throw undecoded.get();
+    }
+    problems.forEach(problem -> headerProblems.add(new ParsedRecord.Invalid(position, problem)));
+    undecoded.ifPresent(failure -> headerProblems.add(failure.toRecord(file)));
+    ended = !headerProblems.isEmpty();
+    table = new Table(dialect, header, rows, new FooterDetector(header));
   }
 
-  private ParsedRecord record(CsvRecord row) {
-    if (isBlank(row)) {
-      return new ParsedRecord.Blank(Position.ofLine(file, line(row)));
+  private ParsedRecord classify(Table table, CsvRow row) throws IOException {
+    Position line = Position.ofLine(file, row.line());
+    if (row.firstFilledColumn() < 0) {
+      return new ParsedRecord.Blank(line);
     }
-    if (isHeader(row)) {
-      Position position = Position.ofLine(file, line(row));
-      notes.addSpelling(position, "header", () -> "the header again, skipped");
-      return new ParsedRecord.RepeatedHeader(position);
+    if (repeatsHeader(row, table.header())) {
+      notes.addSpelling(line, "header", () -> "the header again, skipped");
+      return new ParsedRecord.HeaderOrFooter(line);
+    }
+    if (table.footer().isFooter(row, table.rows())) {
+      notes.addExportSpelling(line, "footer", () -> "a line of a footer skipped");
+      return new ParsedRecord.HeaderOrFooter(line);
     }
     records++;
-    Position position = position(line(row));
-    if (row.getFieldCount() != header.size()) {
-      return new ParsedRecord.Invalid(position, uneven(row));
+    // The record number only helps once it no longer follows from the line number.
+    boolean onePerLine = row.line() == table.header().line() + records;
+    return parse(
+        table, row, onePerLine ? line : new Position(file, row.line(), OptionalLong.of(records)));
+  }
+
+  private ParsedRecord parse(Table table, CsvRow row, Position position) {
+    if (row.size() != table.header().size()) {
+      return new ParsedRecord.Invalid(position, describeWrongWidth(table, row));
     }
-    if (dialect.spaced() && spaces.isUneven()) {
+    if (row.unevenlySpaced()) {
       return new ParsedRecord.Invalid(
           position,
           "a space follows some separators and not all, so it may belong to an id; write it after"
               + " each, or after none");
     }
     ParsedRecord record = parser.parse(position, row);
-    return record instanceof ParsedRecord.Invalid invalid
-        ? SheetRow.problem(row, records == 1, parser.isNameless(row))
-            .<ParsedRecord>map(
-                problem -> new ParsedRecord.Invalid(position, List.of(problem), invalid.identity()))
-            .orElse(record)
-        : record;
-  }
-
-  private String uneven(CsvRecord row) {
-    return String.format(
-        Locale.ROOT,
-        "%d fields where the header has %d; %s",
-        row.getFieldCount(),
-        header.size(),
-        row.getFieldCount() < header.size()
-            ? "write a " + dialect.separatorName() + " for each empty field"
-            : "quote a field that holds a " + dialect.separatorName());
-  }
-
-  private static boolean isBlank(CsvRecord row) {
-    for (int i = 0; i < row.getFieldCount(); i++) {
-      if (!WhiteSpace.isBlank(row.getField(i))) {
-        return false;
-      }
+    if (record instanceof ParsedRecord.Invalid invalid) {
+      return new ParsedRecord.Invalid(
+          position, explain(row, invalid.problems()), invalid.identity());
     }
-    return true;
+    if (genericData && FooterDetector.hasTotalLabel(row)) {
+      if (table.footer().beginsInNumericColumn(row)) {
+        return new ParsedRecord.Invalid(position, TOTAL_PROBLEM);
+      }
+      notes.addWarning(
+          position, "total", () -> "read as a record; delete the line if it is a total");
+    }
+    table.footer().addRecord(row);
+    return record;
   }
 
-  /** Joined exports have the header again, each maybe after a byte order mark. */
-  private boolean isHeader(CsvRecord row) {
-    String first = row.getField(0);
-    return first.endsWith(header.get(0))
-        && row.getFieldCount() == header.size()
-        && (first.length() == header.get(0).length() || first.equals("\ufeff" + header.get(0)))
-        && row.getFields().subList(1, header.size()).equals(header.subList(1, header.size()));
+  /** Replaces the problems of an invalid row if the row was not meant as a record. */
+  private List<String> explain(CsvRow row, List<String> problems) {
+    if (FooterDetector.hasDigit(row)) {
+      return parser.isNameless(row) || FooterDetector.resemblesTotal(row)
+          ? List.of(TOTAL_PROBLEM)
+          : problems;
+    }
+    return records == 1 && row.size() > 1
+        ? List.of(
+            "looks like a row of units or types below the header, not like a record; delete it")
+        : problems;
   }
 
-  private long line(CsvRecord row) {
-    return dialect.above() + row.getStartingLineNumber();
+  private String describeWrongWidth(Table table, CsvRow row) {
+    if (FooterDetector.resemblesTotal(row)) {
+      return TOTAL_PROBLEM;
+    }
+    if (row.size() == 1 && TABLE_BORDER.matcher(row.get(0)).matches()) {
+      return "a table drawn for the screen; export it with psql --csv or mysql --batch";
+    }
+    String problem = row.size() + " fields where the header has " + table.header().size() + "; ";
+    String separator = table.dialect().separatorName();
+    if (row.size() > table.header().size()) {
+      return problem + "quote a field that holds a " + separator;
+    }
+    // A padded footer can pass as generic data, but never as a ledger record.
+    return problem
+        + (genericData
+            ? "delete the line if it is a total or a remark, or export the file with all fields"
+            : "write a " + separator + " for each empty field");
   }
 
-  /** With the record's number once lines and records do not run side by side any more. */
-  private Position position(long line) {
-    boolean plain = line == dialect.above() + records + 1;
-    return new Position(file, line, plain ? OptionalLong.empty() : OptionalLong.of(records));
-  }
-
-  private ParsedRecord malformed(String message) {
-    Matcher matcher = STARTING_LINE.matcher(message);
-    long line = matcher.find() ? dialect.above() + Long.parseLong(matcher.group(1)) : 1;
-    String problem =
-        message.startsWith("Unexpected character")
-            ? "text after a closing quote; write a quote within a field twice"
-            : "a quote opens here and never closes; close it, or write it twice within a field";
-    return new ParsedRecord.Invalid(Position.ofLine(file, line), problem);
+  /**
+   * Returns whether a row equals the header, apart from the byte order mark of an appended file.
+   */
+  private static boolean repeatsHeader(CsvRow row, CsvRow header) {
+    String first = row.get(0);
+    return row.size() == header.size()
+        && (first.equals(header.get(0))
+            || (first.startsWith("\ufeff") && first.substring(1).equals(header.get(0))))
+        && row.values().subList(1, row.size()).equals(header.values().subList(1, row.size()));
   }
 
   @Override

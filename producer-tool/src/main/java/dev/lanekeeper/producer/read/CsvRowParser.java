@@ -1,6 +1,5 @@
 package dev.lanekeeper.producer.read;
 
-import de.siegmar.fastcsv.reader.CsvRecord;
 import dev.lanekeeper.producer.record.ParsedRecord;
 import dev.lanekeeper.producer.record.Position;
 import java.util.List;
@@ -20,8 +19,8 @@ interface CsvRowParser {
   List<String> begin(Position position, List<String> names);
 
   /** Reads a row that has as many fields as the header, one of them with a value. */
-  ParsedRecord parse(Position position, CsvRecord row);
+  ParsedRecord parse(Position position, CsvRow row);
 
   /** Whether a row has no value in any column that tells records from each other. */
-  boolean isNameless(CsvRecord row);
+  boolean isNameless(CsvRow row);
 }

@@ -60,7 +60,7 @@ final class FieldNames {
       Optional<Field> field = meaning.field();
       notes.addSpelling(
           position,
-          kind + " " + name,
+          others.containsKey(name) ? kind + " " + name : "further names",
           () ->
               kind + " '" + name + "' " + field.map(f -> "read as " + f.label()).orElse("ignored"));
     }

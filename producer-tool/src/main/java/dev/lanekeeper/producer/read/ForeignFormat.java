@@ -9,7 +9,7 @@ import java.util.Optional;
 final class ForeignFormat {
   private static final String ZIP = "PK\u0003\u0004";
   private static final String OLE = "\u00d0\u00cf\u0011\u00e0";
-  private static final String SAVE =
+  static final String SAVE =
       "; open it in a spreadsheet and save it as CSV UTF-8 (comma delimited)";
 
   private ForeignFormat() {}

@@ -14,9 +14,11 @@ import tools.jackson.databind.node.ObjectNode;
 /** Records of generic data: each any JSON object, sent as it is. Immutable. */
 final class GenericLineParser implements JsonLinesRecordReader.LineParser {
   private final FieldMapping fields;
+  private final ReadingContext context;
 
-  GenericLineParser(FieldMapping fields) {
+  GenericLineParser(FieldMapping fields, ReadingContext context) {
     this.fields = fields;
+    this.context = context;
   }
 
   @Override
@@ -27,7 +29,7 @@ final class GenericLineParser implements JsonLinesRecordReader.LineParser {
     }
     byte[] body = json.getBytes(UTF_8);
     if (object(json, body) instanceof ObjectNode record) {
-      return fields.parse(position, record, body);
+      return fields.parse(position, record, body, context.rules().values(), context.notes());
     }
     throw new MalformedObjectException("not a JSON object; write one object per line");
   }
@@ -36,8 +38,12 @@ final class GenericLineParser implements JsonLinesRecordReader.LineParser {
     try {
       return CanonicalJson.read(body);
     } catch (JacksonException malformed) {
-      JsonObjectParser.parse(json); // Says in other words than Jackson's what is wrong.
-      throw new MalformedObjectException(JsonObjectParser.problem(malformed));
+      // The streaming parser throws a more helpful message for most errors.
+      JsonObjectParser.parse(json, JsonLimits.GENERIC_PARSERS);
+      throw new MalformedObjectException(JsonLimits.describe(malformed));
+    } catch (NumberFormatException overflow) {
+      throw new MalformedObjectException(
+          "a number has an exponent beyond " + Integer.MAX_VALUE + "; write it as a string");
     }
   }
 }

@@ -1,13 +1,17 @@
 package dev.lanekeeper.producer.read;
 
-import de.siegmar.fastcsv.reader.CsvRecord;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.lanekeeper.api.internal.CanonicalJson;
+import dev.lanekeeper.producer.record.Cleanup;
 import dev.lanekeeper.producer.record.ExcelText;
+import dev.lanekeeper.producer.record.ExportMarkers;
 import dev.lanekeeper.producer.record.Field;
 import dev.lanekeeper.producer.record.FieldMapping;
 import dev.lanekeeper.producer.record.Notes;
 import dev.lanekeeper.producer.record.ParsedRecord;
 import dev.lanekeeper.producer.record.Position;
+import dev.lanekeeper.producer.record.ValueRules;
 import dev.lanekeeper.producer.record.WhiteSpace;
 import dev.lanekeeper.program.settings.Suggestion;
 import java.util.ArrayList;
@@ -22,13 +26,17 @@ import tools.jackson.databind.node.ObjectNode;
 final class GenericRowParser implements CsvRowParser {
   private final FieldMapping fields;
   private final Notes notes;
+  private final ValueRules rules;
+  private final ExportMarkers markers;
   private List<String> columns = List.of();
   private Set<String> named = Set.of();
   private boolean exact;
 
-  GenericRowParser(FieldMapping fields, Notes notes) {
+  GenericRowParser(FieldMapping fields, ReadingContext context) {
     this.fields = fields;
-    this.notes = notes;
+    this.notes = context.notes();
+    this.rules = context.rules().values();
+    this.markers = new ExportMarkers(rules, notes);
   }
 
   @Override
@@ -58,6 +66,10 @@ final class GenericRowParser implements CsvRowParser {
     List<String> problems = new ArrayList<>();
     Set<String> seen = new HashSet<>();
     for (String name : columns) {
+      if (name.getBytes(UTF_8).length > JsonLimits.MAX_KEY_LENGTH) {
+        return List.of(
+            "a column name has more than " + JsonLimits.MAX_KEY_LENGTH + " bytes; shorten it");
+      }
       if (!seen.add(name) && !name.isEmpty()) {
         problems.add("column '" + name + "' appears twice; name one of them differently");
       }
@@ -95,19 +107,24 @@ final class GenericRowParser implements CsvRowParser {
   }
 
   @Override
-  public ParsedRecord parse(Position position, CsvRecord row) {
+  public ParsedRecord parse(Position position, CsvRow row) {
     ObjectNode record = JsonNodeFactory.instance.objectNode();
     for (int i = 0; i < columns.size(); i++) {
       String name = columns.get(i);
-      String text = row.getField(i);
-      if (text.startsWith("=") && named.contains(name)) {
+      boolean isSequence = name.equals(fields.sequence().orElse(null));
+      String text =
+          markers.removeBacktick(position, row.get(i), isSequence ? Cleanup.REMOVE : Cleanup.KEEP);
+      if (named.contains(name)) {
+        markers.warnIfKept(position, name, text);
         text = unpacked(position, name, text);
       }
-      if (exact || !name.isEmpty() || !text.isEmpty()) {
+      if (markers.isMissing(position, text, Cleanup.KEEP)) {
+        record.putNull(name);
+      } else if (exact || !name.isEmpty() || !text.isEmpty()) {
         record.put(name, text);
       }
     }
-    return fields.parse(position, record, CanonicalJson.write(record));
+    return fields.parse(position, record, CanonicalJson.write(record), rules, notes);
   }
 
   private String unpacked(Position position, String name, String text) {
@@ -119,9 +136,9 @@ final class GenericRowParser implements CsvRowParser {
   }
 
   @Override
-  public boolean isNameless(CsvRecord row) {
+  public boolean isNameless(CsvRow row) {
     for (int i = 0; i < columns.size(); i++) {
-      if (named.contains(columns.get(i)) && !WhiteSpace.isBlank(row.getField(i))) {
+      if (named.contains(columns.get(i)) && !WhiteSpace.isBlank(row.get(i))) {
         return false;
       }
     }

@@ -5,6 +5,8 @@ import java.io.Reader;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Text whose first lines can be looked at, and left out, before it is read. For one thread. */
 final class HeadReader extends Reader {
@@ -14,6 +16,9 @@ final class HeadReader extends Reader {
   private char[] head = new char[16 * 1024];
   private int position;
   private int limit;
+  private long lineLength;
+  private long longestLineLength;
+  private @Nullable MalformedTextException decodingFailure;
 
   HeadReader(Reader in) {
     this.in = in;
@@ -34,6 +39,16 @@ final class HeadReader extends Reader {
       start = end < limit ? next(end) : -1;
     }
     return lines;
+  }
+
+  /** Returns the error that ended the preview of the first lines, if any. */
+  Optional<MalformedTextException> decodingFailure() {
+    return Optional.ofNullable(decodingFailure);
+  }
+
+  /** Returns the length of the longest line so far, not counting previewed text. */
+  long longestLineLength() {
+    return longestLineLength;
   }
 
   /** Leaves out lines. */
@@ -57,17 +72,18 @@ final class HeadReader extends Reader {
   }
 
   private boolean fill() throws IOException {
-    if (limit == LONGEST) {
-      return false;
-    }
-    if (limit == head.length) {
-      head = Arrays.copyOf(head, 2 * limit);
+    if (head.length - limit < 2) { // A surrogate pair needs room for two chars.
+      if (head.length == LONGEST) {
+        return false;
+      }
+      head = Arrays.copyOf(head, 2 * head.length);
     }
     try {
       int read = in.read(head, limit, head.length - limit);
       limit += Math.max(0, read);
       return read > 0;
-    } catch (MalformedTextException later) { // It comes again with the next read.
+    } catch (MalformedTextException failure) {
+      decodingFailure = failure; // The next read throws it again.
       return false;
     }
   }
@@ -75,7 +91,12 @@ final class HeadReader extends Reader {
   @Override
   public int read(char[] buffer, int start, int length) throws IOException {
     if (position == limit) {
-      return in.read(buffer, start, length);
+      int count = in.read(buffer, start, length);
+      for (int i = start; i < start + count; i++) {
+        lineLength = buffer[i] == '\n' || buffer[i] == '\r' ? 0 : lineLength + 1;
+        longestLineLength = Math.max(longestLineLength, lineLength);
+      }
+      return count;
     }
     int given = Math.min(length, limit - position);
     System.arraycopy(head, position, buffer, start, given);

@@ -18,7 +18,7 @@ public enum InputFormat {
           context
               .rules()
               .genericData()
-              .<CsvRowParser>map(fields -> new GenericRowParser(fields, context.notes()))
+              .<CsvRowParser>map(fields -> new GenericRowParser(fields, context))
               .orElseGet(() -> new LedgerRowParser(context)));
     }
   },
@@ -32,7 +32,7 @@ public enum InputFormat {
           context
               .rules()
               .genericData()
-              .<LineParser>map(GenericLineParser::new)
+              .<LineParser>map(fields -> new GenericLineParser(fields, context))
               .orElseGet(() -> ledgerLines(new JsonRecord(context))));
     }
 
@@ -47,21 +47,27 @@ public enum InputFormat {
       return context
           .rules()
           .genericData()
-          .map(fields -> genericObjects(context.name(), reader, new GenericLineParser(fields)))
+          .map(
+              fields ->
+                  genericObjects(context.name(), reader, new GenericLineParser(fields, context)))
           .orElseGet(() -> ledgerObjects(context, reader));
     }
 
     private RecordReader genericObjects(Path file, Reader reader, GenericLineParser records) {
-      ObjectText text = new ObjectText(reader);
+      JsonTextBuffer text = new JsonTextBuffer(reader);
       return new JsonRecordReader(
-          file, text.parser(), (position, parser) -> records.parse(position, text.take(parser)));
+          file,
+          text,
+          JsonLimits.GENERIC_PARSERS,
+          (position, parser) -> records.parse(position, text.readRecord(parser)));
     }
 
     private RecordReader ledgerObjects(ReadingContext context, Reader reader) {
       JsonRecord records = new JsonRecord(context);
       return new JsonRecordReader(
           context.name(),
-          JsonObjectParser.parser(reader),
+          new JsonTextBuffer(reader),
+          JsonLimits.LEDGER_PARSERS,
           (position, parser) -> records.parse(position, JsonObjectParser.read(parser)));
     }
   };

@@ -14,8 +14,6 @@ final class JsonLinesRecordReader implements RecordReader {
     ParsedRecord parse(Position position, String line) throws JsonObject.MalformedObjectException;
   }
 
-  private static final int LONGEST_LINE = 8 * 1024 * 1024;
-
   private final Path file;
   private final LineParser parser;
   private final LineReader lines;
@@ -25,7 +23,7 @@ final class JsonLinesRecordReader implements RecordReader {
   JsonLinesRecordReader(Path file, Reader reader, LineParser parser) {
     this.file = file;
     this.parser = parser;
-    this.lines = new LineReader(reader, LONGEST_LINE);
+    this.lines = new LineReader(reader, JsonLimits.MAX_RECORD_LENGTH);
   }
 
   @Override
@@ -37,8 +35,7 @@ final class JsonLinesRecordReader implements RecordReader {
       return lines.next().map(this::record);
     } catch (MalformedTextException malformed) {
       ended = true;
-      return Optional.of(
-          new ParsedRecord.Invalid(Position.ofLine(file, malformed.line()), malformed.problem()));
+      return Optional.of(malformed.toRecord(file));
     }
   }
 

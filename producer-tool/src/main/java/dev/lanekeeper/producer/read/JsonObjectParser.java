@@ -2,7 +2,6 @@ package dev.lanekeeper.producer.read;
 
 import dev.lanekeeper.producer.read.JsonObject.MalformedObjectException;
 import dev.lanekeeper.producer.record.RawValue;
-import java.io.Reader;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,28 +11,21 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
-import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.exc.UnexpectedEndOfInputException;
 import tools.jackson.core.json.JsonFactory;
 
 /** Reads JSON objects. Thread-safe. */
 final class JsonObjectParser {
-  /** No record is longer than a message may be. */
-  private static final StreamReadConstraints LIMITS =
-      StreamReadConstraints.builder().maxStringLength(8 * 1024 * 1024).maxNestingDepth(20).build();
-
-  private static final JsonFactory FACTORY =
-      JsonFactory.builder().streamReadConstraints(LIMITS).build();
 
   private JsonObjectParser() {}
 
-  static JsonParser parser(Reader reader) {
-    return FACTORY.createParser(ObjectReadContext.empty(), reader);
-  }
-
   /** Reads an object that is all of a line. */
   static JsonObject parse(String line) throws MalformedObjectException {
-    try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), line)) {
+    return parse(line, JsonLimits.LEDGER_PARSERS);
+  }
+
+  static JsonObject parse(String line, JsonFactory parsers) throws MalformedObjectException {
+    try (JsonParser parser = parsers.createParser(ObjectReadContext.empty(), line)) {
       JsonToken first = parser.nextToken();
       if (first != JsonToken.START_OBJECT) {
         throw new MalformedObjectException(
@@ -54,7 +46,7 @@ final class JsonObjectParser {
       throw new MalformedObjectException(
           "the object has no end; is the file cut off, or the object on several lines?");
     } catch (JacksonException malformed) {
-      throw new MalformedObjectException(problem(malformed));
+      throw new MalformedObjectException(JsonLimits.describe(malformed));
     }
   }
 
@@ -109,13 +101,5 @@ final class JsonObjectParser {
           VALUE_EMBEDDED_OBJECT,
           NOT_AVAILABLE -> {}
     }
-  }
-
-  static String problem(JacksonException malformed) {
-    return String.format(
-        Locale.ROOT,
-        "invalid JSON: %s (column %d)",
-        malformed.getOriginalMessage(),
-        malformed.getLocation().getColumnNr());
   }
 }

@@ -10,8 +10,10 @@ import java.util.OptionalLong;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.exc.JacksonIOException;
 import tools.jackson.core.exc.UnexpectedEndOfInputException;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * Reads a JSON array of objects, one at a time, or a single object. A problem in an object is
@@ -25,15 +27,17 @@ final class JsonRecordReader implements RecordReader {
 
   private final Path file;
   private final ObjectParser objects;
+  private final JsonTextBuffer text;
   private final JsonParser parser;
   private boolean begun;
   private boolean single;
   private boolean ended;
   private long count;
 
-  JsonRecordReader(Path file, JsonParser parser, ObjectParser objects) {
+  JsonRecordReader(Path file, JsonTextBuffer text, JsonFactory parsers, ObjectParser objects) {
     this.file = file;
-    this.parser = parser;
+    this.text = text;
+    this.parser = parsers.createParser(ObjectReadContext.empty(), text);
     this.objects = objects;
   }
 
@@ -61,17 +65,17 @@ final class JsonRecordReader implements RecordReader {
     } catch (JacksonIOException failure) {
       if (failure.getCause() instanceof MalformedTextException malformed) {
         ended = true;
-        return Optional.of(
-            new ParsedRecord.Invalid(Position.ofLine(file, malformed.line()), malformed.problem()));
+        return Optional.of(malformed.toRecord(file));
       }
       throw failure.getCause();
     } catch (JacksonException malformed) {
-      return malformed(JsonObjectParser.problem(malformed));
+      return malformed(JsonLimits.describe(malformed));
     }
   }
 
   private ParsedRecord record(JsonToken token) {
     count++;
+    text.startRecord(parser);
     Position position = here();
     if (token != JsonToken.START_OBJECT) {
       parser.skipChildren();

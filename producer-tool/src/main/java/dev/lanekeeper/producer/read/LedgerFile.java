@@ -136,10 +136,7 @@ public final class LedgerFile {
   }
 
   private RecordReader ordered(RecordReader reader) {
-    boolean reversed = rules.newestFirst().orElse(false);
-    return rules.newestFirst().isPresent() && !reversed
-        ? reader
-        : new TimeOrderReader(name, reversed ? new ReversedReader(reader) : reader, reversed);
+    return rules.newestFirst().orElse(false) ? new ReversedReader(reader) : reader;
   }
 
   /** Whether nobody has named it, but a folder that it is in. */
@@ -147,20 +144,29 @@ public final class LedgerFile {
     return found;
   }
 
-  /** Whether it lies beside the ledgers of a folder without being one. */
-  public boolean isBesideLedgers() {
-    return found && isOtherData();
+  /**
+   * Returns why an entry of a folder is not read; empty if it is read, or was named by the user.
+   */
+  public Optional<String> reasonToSkip() {
+    if (!found) {
+      return Optional.empty();
+    }
+    return FolderEntries.isSupported(name)
+        ? otherDataProblem()
+        : Optional.of(FolderEntries.advice(name));
   }
 
-  private boolean isOtherData() {
+  private Optional<String> otherDataProblem() {
     try (RecordReader reader = open()) {
       Optional<ParsedRecord> first = reader.next();
       while (first.isPresent() && first.get() instanceof ParsedRecord.Blank) {
         first = reader.next();
       }
       return first.isPresent()
-          && first.get() instanceof ParsedRecord.Invalid invalid
-          && FieldNames.isAboutOtherData(invalid.problems().get(0));
+              && first.get() instanceof ParsedRecord.Invalid invalid
+              && FieldNames.isAboutOtherData(invalid.problems().get(0))
+          ? Optional.of(invalid.problems().get(0))
+          : Optional.empty();
     } catch (IOException failure) {
       throw unreadable(failure);
     }
@@ -201,12 +207,7 @@ public final class LedgerFile {
         .format()
         .or(() -> InputFormat.ofName(name))
         .orElseThrow(
-            () ->
-                new ProgramException(
-                    ExitCode.USAGE,
-                    name
-                        + ": the name does not show the format; name it .csv or .jsonl or .json,"
-                        + " or give --input-format"));
+            () -> new ProgramException(ExitCode.USAGE, name + ": " + FolderEntries.advice(name)));
   }
 
   /**

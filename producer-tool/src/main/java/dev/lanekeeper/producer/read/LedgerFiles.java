@@ -41,8 +41,7 @@ public final class LedgerFiles {
     try (Stream<Path> content = Files.list(folder)) {
       List<LedgerFile> files =
           content
-              .filter(file -> Files.isRegularFile(file) && LedgerFile.isNamedAsOne(file))
-              .filter(file -> !isHidden(file))
+              .filter(FolderEntries::looksLikeData)
               .sorted(new FolderOrder())
               .map(file -> LedgerFile.inFolder(file, rules))
               .toList();
@@ -55,12 +54,6 @@ public final class LedgerFiles {
       throw new ProgramException(
           ExitCode.IO, folder + ": cannot be read: " + failure.getMessage(), failure);
     }
-  }
-
-  /** As systems and office programs leave them beside the files of people. */
-  private static boolean isHidden(Path file) {
-    String name = String.valueOf(file.getFileName());
-    return name.startsWith(".") || name.startsWith("~$");
   }
 
   private static LedgerFile spooled(ReadingRules rules, InputStream input) {

@@ -1,6 +1,5 @@
 package dev.lanekeeper.producer.read;
 
-import de.siegmar.fastcsv.reader.CsvRecord;
 import dev.lanekeeper.producer.record.Field;
 import dev.lanekeeper.producer.record.LedgerRecordParser;
 import dev.lanekeeper.producer.record.ParsedRecord;
@@ -79,11 +78,11 @@ final class LedgerRowParser implements CsvRowParser {
   }
 
   @Override
-  public ParsedRecord parse(Position position, CsvRecord row) {
+  public ParsedRecord parse(Position position, CsvRow row) {
     Map<Field, RawValue> values = new EnumMap<>(Field.class);
     for (int i = 0; i < columns.length; i++) {
       Field field = columns[i];
-      String text = row.getField(i);
+      String text = row.get(i);
       if (field != null && !text.isEmpty()) {
         values.put(field, new RawValue(text, RawValue.Kind.UNTYPED));
       }
@@ -92,10 +91,10 @@ final class LedgerRowParser implements CsvRowParser {
   }
 
   @Override
-  public boolean isNameless(CsvRecord row) {
+  public boolean isNameless(CsvRow row) {
     for (int i = 0; i < columns.length; i++) {
       Field field = columns[i];
-      if (field != null && NAMES.contains(field) && !WhiteSpace.isBlank(row.getField(i))) {
+      if (field != null && NAMES.contains(field) && !WhiteSpace.isBlank(row.get(i))) {
         return false;
       }
     }

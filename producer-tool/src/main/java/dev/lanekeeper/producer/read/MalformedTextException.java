@@ -1,6 +1,9 @@
 package dev.lanekeeper.producer.read;
 
+import dev.lanekeeper.producer.record.ParsedRecord;
+import dev.lanekeeper.producer.record.Position;
 import java.io.IOException;
+import java.nio.file.Path;
 
 /** Bytes that are no UTF-8. */
 final class MalformedTextException extends IOException {
@@ -15,11 +18,7 @@ final class MalformedTextException extends IOException {
     this.problem = problem;
   }
 
-  long line() {
-    return line;
-  }
-
-  String problem() {
-    return problem;
+  ParsedRecord toRecord(Path file) {
+    return new ParsedRecord.Invalid(Position.ofLine(file, line), problem);
   }
 }

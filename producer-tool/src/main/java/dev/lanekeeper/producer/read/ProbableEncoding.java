@@ -52,7 +52,9 @@ final class ProbableEncoding {
     if (2 * single >= runs) {
       return "windows-1252";
     }
-    if (uneven > 0 || 2 * small > all) { // Small Cyrillic letters, which are rare in Chinese.
+    // A few runs are odd in GBK too, where the second byte of a rare character is ASCII.
+    if (4 * uneven > runs
+        || 2 * small > all) { // Small Cyrillic letters, which are rare in Chinese.
       return "windows-1251";
     }
     return beyondHangul > 0 || pairs < ENOUGH ? "GBK" : "EUC-KR";

@@ -19,6 +19,9 @@ final class Amount {
   private static final int INTEGER_DIGITS = 29;
   private static final int DECIMALS = 9;
 
+  /** Bounds trailing zeros, which take quadratic time to parse and strip. */
+  private static final int MAX_LENGTH = 1_000;
+
   private static final Pattern EXPONENT =
       Pattern.compile("(?<digits>-?[\\d.,]+)[eE](?<exponent>[+-]?\\d{1,3})");
   private static final Pattern COMMA = Pattern.compile("-?\\d+,\\d+");
@@ -28,6 +31,7 @@ final class Amount {
 
   /** Reads an amount as nearly all are spelled; {@link #parseOther} reads others. */
   static BigDecimal parse(String spelled, NumberFormat format) throws FieldException {
+    checkLength(spelled);
     Optional<String> plain = format.plain(spelled);
     if (plain.isEmpty()) {
       throw problem(spelled, "not a plain decimal");
@@ -48,6 +52,7 @@ final class Amount {
       Supplier<List<NumberFormat>> fitting)
       throws FieldException {
     String text = WhiteSpace.strip(ExcelText.value(spelled));
+    checkLength(text);
     Optional<String> plain = format.plain(text);
     if (plain.isPresent()) {
       return bounded(plain.get());
@@ -70,6 +75,12 @@ final class Amount {
               + " if that is exact");
     }
     return bounded(value.toPlainString());
+  }
+
+  private static void checkLength(String text) throws FieldException {
+    if (text.length() > MAX_LENGTH) {
+      throw problem(text, "more than " + MAX_LENGTH + " characters; write it like 1234.56");
+    }
   }
 
   private static BigDecimal bounded(String text) throws FieldException {

@@ -19,21 +19,24 @@ import tools.jackson.databind.node.ObjectNode;
  * @param typeField the field with each record's own type
  */
 public record FieldMapping(
-    GroupFields group,
-    String id,
+    KeyFields group,
+    KeyFields id,
     boolean numbered,
     Optional<String> sequence,
     Optional<String> type,
     Optional<String> typeField) {
-  /** What a worker takes. */
-  private static final int ID_BYTES = 250;
 
   private static final String SOURCE = "/records";
 
   /** Records of one type, each with a sequence. */
   public static FieldMapping of(String group, String id, Optional<String> sequence, String type) {
     return new FieldMapping(
-        new GroupFields(group), id, true, sequence, Optional.of(type), Optional.empty());
+        new KeyFields(group),
+        new KeyFields(id),
+        true,
+        sequence,
+        Optional.of(type),
+        Optional.empty());
   }
 
   /**
@@ -43,7 +46,10 @@ public record FieldMapping(
    */
   public List<String> names(Predicate<String> exists) {
     return Stream.of(
-            group.names(exists).stream(), Stream.of(id), sequence.stream(), typeField.stream())
+            group.names(exists).stream(),
+            id.names(exists).stream(),
+            sequence.stream(),
+            typeField.stream())
         .flatMap(names -> names)
         .toList();
   }
@@ -53,11 +59,11 @@ public record FieldMapping(
    *
    * @param body what is sent of it
    */
-  public ParsedRecord parse(Position position, ObjectNode record, byte[] body) {
-    GenericFieldReader fields = new GenericFieldReader(record);
-    String messageGroup = group.parse(fields);
-    String identity =
-        fields.required(id, text -> Identifier.parse(GenericFieldReader.named(id), text, ID_BYTES));
+  public ParsedRecord parse(
+      Position position, ObjectNode record, byte[] body, ValueRules rules, Notes notes) {
+    GenericFieldReader fields = new GenericFieldReader(position, record, rules, notes);
+    String messageGroup = group.parseGroup(fields);
+    String identity = id.parseId(fields);
     OptionalLong place = place(fields);
     String itsType = type(fields);
     if (messageGroup == null
@@ -75,18 +81,12 @@ public record FieldMapping(
     if (sequence.isEmpty()) {
       return OptionalLong.empty();
     }
-    String name = sequence.get();
-    Long place =
-        fields.required(name, text -> SequenceNumber.parse(GenericFieldReader.named(name), text));
+    Long place = fields.sequence(sequence.get());
     return place == null ? OptionalLong.empty() : OptionalLong.of(place);
   }
 
   private @Nullable String type(GenericFieldReader fields) {
-    if (typeField.isEmpty()) {
-      return type.orElseThrow();
-    }
-    String name = typeField.get();
-    return fields.required(name, text -> EventType.parse(GenericFieldReader.named(name), text));
+    return typeField.isEmpty() ? type.orElseThrow() : fields.type(typeField.get());
   }
 
   /** Without a record's own type: a record whose type was corrected is still the same one. */

@@ -19,7 +19,13 @@ final class Identifier {
       throw problem(field, text, "blank; an id has visible characters");
     }
     if (text.codePoints().anyMatch(Character::isISOControl)) {
-      throw problem(field, text, "control character; leave it out");
+      boolean onlyPadding = WhiteSpace.strip(text).codePoints().noneMatch(Character::isISOControl);
+      throw problem(
+          field,
+          text,
+          onlyPadding
+              ? "control character around the id; add --id-spaces remove"
+              : "control character; leave it out");
     }
     if (Quoted.hasHalfPair(text)) {
       throw problem(field, text, "half a surrogate pair, which is no character");

@@ -33,6 +33,7 @@ public final class LedgerRecordParser {
   private final ValueRules rules;
   private final Supplier<List<NumberFormat>> numberFormats;
   private final Notes notes;
+  private final ExportSpellings exportSpellings;
 
   /**
    * Begins a file.
@@ -45,14 +46,16 @@ public final class LedgerRecordParser {
     this.rules = rules;
     this.numberFormats = numberFormats;
     this.notes = notes;
+    this.exportSpellings = new ExportSpellings(rules, notes);
   }
 
   /**
    * Reads a record.
    *
-   * @param values the fields that the record has a value for
+   * @param rawValues the fields that the record has a value for
    */
-  public ParsedRecord parse(Position position, Map<Field, RawValue> values) {
+  public ParsedRecord parse(Position position, Map<Field, RawValue> rawValues) {
+    Map<Field, RawValue> values = exportSpellings.normalize(position, rawValues);
     LedgerFieldReader fields = new LedgerFieldReader(position, values, notes);
     LedgerOperation operation =
         fields.required(
@@ -105,7 +108,7 @@ public final class LedgerRecordParser {
 
   private @Nullable String identifier(
       LedgerFieldReader fields, Field field, boolean required, int bytes) {
-    boolean strips = rules.idSpaces().filter(spaces -> spaces == IdSpaces.REMOVE).isPresent();
+    boolean strips = rules.removesIdSpaces();
     FieldRule<String> rule =
         text -> {
           if (ExcelText.isOne(text) || (strips && WhiteSpace.surrounds(text))) {

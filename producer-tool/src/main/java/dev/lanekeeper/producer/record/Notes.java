@@ -12,6 +12,7 @@ import java.util.function.Supplier;
  */
 public final class Notes {
   private final Map<String, Note> found = new LinkedHashMap<>();
+  private boolean hasExportSpellings;
 
   private static final class Note {
     private final Position first;
@@ -41,6 +42,19 @@ public final class Notes {
    */
   public void addSpelling(Position position, String kind, Supplier<String> text) {
     add(position, kind, text, true);
+  }
+
+  /**
+   * Adds a spelling that the first released versions treated as an invalid record. Their
+   * checkpoints do not count such a record if its order was skipped.
+   */
+  public void addExportSpelling(Position position, String kind, Supplier<String> text) {
+    hasExportSpellings = true;
+    addSpelling(position, kind, text);
+  }
+
+  public boolean hasExportSpellings() {
+    return hasExportSpellings;
   }
 
   /** Adds what is right in the file, and may still be not what is meant. */

@@ -32,6 +32,6 @@ public sealed interface ParsedRecord {
   /** A row without a single value, as spreadsheets leave behind. */
   record Blank(Position position) implements ParsedRecord {}
 
-  /** The header in the middle of a file, as joined exports have it. */
-  record RepeatedHeader(Position position) implements ParsedRecord {}
+  /** A repeated header, as in concatenated exports, or a line of a footer. */
+  record HeaderOrFooter(Position position) implements ParsedRecord {}
 }

@@ -24,11 +24,15 @@ import org.jspecify.annotations.Nullable;
 public record TimeRules(Optional<ZoneId> zone, Optional<DateFormat> dates) {
   public static final TimeRules NONE = new TimeRules(Optional.empty(), Optional.empty());
 
+  /** The pattern of a time of day, with the groups that {@link #clock} reads. */
+  static final String TIME_OF_DAY =
+      "(?<hour>\\d\\d?):(?<minute>\\d\\d)"
+          + "(?::(?<second>\\d\\d)(?:[.,](?<fraction>\\d+))?)?(?: ?(?<half>[AP])M)?";
+
   private static final Pattern TIME =
       Pattern.compile(
-          "(?<date>.*?\\d)"
-              + "(?:(?:T|,? +)(?<hour>\\d\\d?):(?<minute>\\d\\d)"
-              + "(?::(?<second>\\d\\d)(?:[.,](?<fraction>\\d+))?)?(?: ?(?<half>[AP])M)?"
+          "(?<date>.*?\\d)(?:(?:T|,? +)"
+              + TIME_OF_DAY
               + " ?(?<offset>Z|UTC|GMT|[+-]\\d\\d(?::?\\d\\d)?)?)?",
           Pattern.CASE_INSENSITIVE);
   private static final Pattern YEAR_FIRST = Pattern.compile("(\\d{4})([-/.])(\\d\\d?)\\2(\\d\\d?)");
@@ -100,7 +104,7 @@ public record TimeRules(Optional<ZoneId> zone, Optional<DateFormat> dates) {
     return format + (zone.isPresent() ? "" : ", and --time-zone where there is no offset");
   }
 
-  private static LocalTime clock(Matcher time) {
+  static LocalTime clock(Matcher time) {
     if (time.group("hour") == null) {
       return LocalTime.MIDNIGHT;
     }

@@ -3,21 +3,33 @@ package dev.lanekeeper.producer.record;
 import java.util.Optional;
 
 /**
- * What a run declares about values that can mean two things. Immutable.
+ * The options that decide how ambiguous values are read. Immutable.
  *
- * @param numbers how amounts are spelled in CSV and in JSON strings
- * @param times how times are spelled that RFC 3339 does not have
- * @param idSpaces empty to refuse ids of which it is unclear
+ * @param numbers the format of amounts in CSV and in JSON strings
+ * @param times the rules for times that are not RFC 3339
+ * @param idSpaces the handling of white space around ids; empty if the option is not set
+ * @param backticks the handling of a backtick before a CSV value; empty if the option is not set
+ * @param nulls the handling of the CSV value {@code NULL}; empty if the option is not set
  */
-public record ValueRules(NumberFormat numbers, TimeRules times, Optional<IdSpaces> idSpaces) {
+public record ValueRules(
+    NumberFormat numbers,
+    TimeRules times,
+    Optional<Cleanup> idSpaces,
+    Optional<Cleanup> backticks,
+    Optional<Cleanup> nulls) {
 
-  /** Nothing but how amounts are spelled. */
+  /** Returns the default rules with the given number format. */
   public static ValueRules of(NumberFormat numbers) {
-    return new ValueRules(numbers, TimeRules.NONE, Optional.empty());
+    return new ValueRules(
+        numbers, TimeRules.NONE, Optional.empty(), Optional.empty(), Optional.empty());
   }
 
-  /** The same with amounts that are spelled otherwise. */
+  /** Returns a copy with another number format. */
   public ValueRules with(NumberFormat other) {
-    return new ValueRules(other, times, idSpaces);
+    return new ValueRules(other, times, idSpaces, backticks, nulls);
+  }
+
+  boolean removesIdSpaces() {
+    return idSpaces.orElse(Cleanup.KEEP) == Cleanup.REMOVE;
   }
 }

@@ -90,7 +90,7 @@ public final class IncompleteOrders {
           }
 
           @Override
-          public void skipHeader() {
+          public void skipHeaderOrFooter() {
             number++;
           }
 

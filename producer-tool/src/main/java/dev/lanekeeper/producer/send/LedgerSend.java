@@ -77,7 +77,7 @@ public final class LedgerSend {
       }
 
       @Override
-      public void skipHeader() {
+      public void skipHeaderOrFooter() {
         number++;
       }
     };

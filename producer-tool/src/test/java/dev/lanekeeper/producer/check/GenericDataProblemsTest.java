@@ -80,7 +80,7 @@ class GenericDataProblemsTest {
             p ->
                 assertThat(p)
                     .isEqualTo("line 4: field 'warehouse': write a text or a whole number"),
-            p -> assertThat(p).isEqualTo("line 5: field 'n': write a text or a whole number"),
+            p -> assertThat(p).startsWith("line 5: field 'n' \"1.5\": not a whole number"),
             p -> assertThat(p).startsWith("line 6: field 'n' \"0\": not a whole number from 1"),
             p -> assertThat(p).endsWith("64 bytes in UTF-8; at most 63"),
             p -> assertThat(p).endsWith("251 bytes in UTF-8; at most 250"),
@@ -127,7 +127,7 @@ class GenericDataProblemsTest {
             second
                 + ": line 3: another record has the same id ("
                 + first
-                + ": line 2); give each record its own");
+                + ": line 2); give each record its own, or name several fields in --id-field");
     assertThat(check.skippedOrders().orElseThrow().from()).containsOnlyKeys("B");
   }
 

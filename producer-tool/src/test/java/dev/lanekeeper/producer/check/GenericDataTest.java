@@ -11,7 +11,7 @@ import dev.lanekeeper.producer.message.RecordMessages;
 import dev.lanekeeper.producer.read.LedgerFile;
 import dev.lanekeeper.producer.read.ReadingRules;
 import dev.lanekeeper.producer.record.FieldMapping;
-import dev.lanekeeper.producer.record.GroupFields;
+import dev.lanekeeper.producer.record.KeyFields;
 import dev.lanekeeper.producer.record.NumberFormat;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -156,15 +156,20 @@ class GenericDataTest {
 
   static FieldMapping typedBy(String field, Optional<String> type) {
     return new FieldMapping(
-        new GroupFields("warehouse"), "move", true, Optional.empty(), type, Optional.of(field));
+        new KeyFields("warehouse"),
+        new KeyFields("move"),
+        true,
+        Optional.empty(),
+        type,
+        Optional.of(field));
   }
 
   @Test
   void withoutSequenceNeitherMessageNorReceiptHasOne() throws IOException {
     FieldMapping names =
         new FieldMapping(
-            new GroupFields("warehouse"),
-            "move",
+            new KeyFields("warehouse"),
+            new KeyFields("move"),
             false,
             Optional.empty(),
             Optional.of("t"),

@@ -12,7 +12,7 @@ import dev.lanekeeper.producer.read.InputFormat;
 import dev.lanekeeper.producer.read.LedgerFile;
 import dev.lanekeeper.producer.read.ReadingRules;
 import dev.lanekeeper.producer.record.FieldMapping;
-import dev.lanekeeper.producer.record.GroupFields;
+import dev.lanekeeper.producer.record.KeyFields;
 import dev.lanekeeper.producer.record.NumberFormat;
 import dev.lanekeeper.program.ProgramException;
 import java.io.IOException;
@@ -75,16 +75,22 @@ class CheckpointSettingsTest {
         .hasMessageContaining("was with --sequence-field n, not without --sequence-field");
     assertOther(other("g", "i", Optional.of("n"), "b"))
         .hasMessageContaining("was with --type a, not with --type b");
-    assertOther(other(new FieldMapping(group("g"), "i", false, none(), Optional.of("a"), none())))
+    assertOther(
+            other(
+                new FieldMapping(
+                    group("g"), new KeyFields("i"), false, none(), Optional.of("a"), none())))
         .hasMessageContaining(
             "the first run was without --no-sequence, not with --no-sequence" + " true");
-    assertOther(other(new FieldMapping(group("g"), "i", true, Optional.of("n"), none(), type("j"))))
+    assertOther(
+            other(
+                new FieldMapping(
+                    group("g"), new KeyFields("i"), true, Optional.of("n"), none(), type("j"))))
         .hasMessageContaining("was with --type a, not without --type");
     fixture.open(begun).close();
   }
 
-  private static GroupFields group(String names) {
-    return new GroupFields(names);
+  private static KeyFields group(String names) {
+    return new KeyFields(names);
   }
 
   private static Optional<String> type(String field) {

@@ -46,7 +46,10 @@ class FolderTest {
 
     assertThat(check().problems()).isEmpty();
     assertThat(names(check())).containsExactly("ledger.csv");
-    assertThat(check().notes()).containsExactly(other + ": line 1: not a ledger; skipped");
+    assertThat(check().notes())
+        .singleElement()
+        .asString()
+        .startsWith(other + ": not read: not a ledger");
   }
 
   /** It is refused for its endpoints alone, before anything is connected. */

@@ -138,7 +138,7 @@ class LedgerRecordParserTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"0", "-1", "1.0", "01", "1e0", "x", "9999999999999999999"})
+  @ValueSource(strings = {"0", "-1", "1.5", "01", "1e0", "x", "9999999999999999999"})
   void sequenceIsAWholeNumberFromOne(String text) {
     set(Field.SEQ, text);
 

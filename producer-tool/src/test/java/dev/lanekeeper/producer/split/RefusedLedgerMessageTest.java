@@ -52,6 +52,13 @@ class RefusedLedgerMessageTest {
   }
 
   @Test
+  void jsonBeyondALimitOfTheParserIsRefusedAndKept() throws Exception {
+    String deep = CREATE.replace("}", ",\"extra\":" + "[".repeat(25) + "]".repeat(25) + "}");
+    assertRefused(json("[" + deep + "]"), "line 1: the JSON has more than 20 levels");
+    assertThat(sender.sent()).isEmpty();
+  }
+
+  @Test
   void recordWithoutASequenceIsRefused() throws Exception {
     assertRefused(json("[" + CREATE.replace("\"seq\":1,", "") + "]"), "seq: missing");
   }

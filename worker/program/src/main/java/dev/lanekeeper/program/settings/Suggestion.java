@@ -28,7 +28,9 @@ public final class Suggestion {
 
   private static boolean isNear(String word, String candidate) {
     int allowed = Math.max(1, Math.max(word.length(), candidate.length()) / 3);
-    return distance(word, candidate) <= allowed
+    // Comparing the lengths first avoids a huge distance table for a huge word.
+    return (Math.abs(word.length() - candidate.length()) <= allowed
+            && distance(word, candidate) <= allowed)
         || (word.length() >= 3 && lower(candidate).startsWith(lower(word)));
   }
 

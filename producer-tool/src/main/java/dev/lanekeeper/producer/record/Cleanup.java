@@ -2,11 +2,11 @@ package dev.lanekeeper.producer.record;
 
 import java.util.Locale;
 
-/** What spaces at the ends of ids are, where other values of a record have some too. */
-public enum IdSpaces {
-  /** A part of the id. */
+/** The user's decision about text that is either data or an artifact of the export. */
+public enum Cleanup {
+  /** The text is data. */
   KEEP,
-  /** Padding. */
+  /** The text was added by the export. */
   REMOVE;
 
   /** As it is written on the command line. */

@@ -1,0 +1,166 @@
+package dev.lanekeeper.producer.check;
+
+import dev.lanekeeper.api.internal.CanonicalJson;
+import dev.lanekeeper.api.ledger.LedgerOperation;
+import dev.lanekeeper.producer.read.ReadingRules;
+import dev.lanekeeper.producer.record.Field;
+import dev.lanekeeper.producer.record.FileRecord;
+import dev.lanekeeper.producer.record.GenericRecord;
+import dev.lanekeeper.producer.record.LedgerRecord;
+import dev.lanekeeper.producer.record.Notes;
+import dev.lanekeeper.producer.record.Position;
+import dev.lanekeeper.producer.record.TimeGuess;
+import dev.lanekeeper.producer.record.TimeRules;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Detects a file that begins with its newest record and has no sequence numbers, so that its
+ * records would be sent backwards. That is the case if one time field only falls within message
+ * groups and no other only rises. Checks one file. Not thread-safe.
+ */
+final class TimeOrderCheck {
+  /** Bounds the memory for JSON whose keys are data. */
+  private static final int MAX_FIELDS = 64;
+
+  /** The number of records after which a file without any time is no longer examined. */
+  private static final int MAX_RECORDS_WITHOUT_TIME = 10_000;
+
+  private static final Pattern TIME_OF_DAY = Pattern.compile("\\d\\d?:\\d\\d.{0,16}");
+
+  private final Position start;
+  private final TimeRules timeRules;
+  private final Notes notes;
+  private final boolean reversed;
+  private final Map<String, TimeTrend> trends = new LinkedHashMap<>();
+  private final Set<String> createdOrders = new HashSet<>();
+  private long records;
+  private boolean accepted;
+
+  TimeOrderCheck(Path file, ReadingRules rules, Notes notes) {
+    this.start = Position.ofLine(file, 1);
+    this.timeRules = rules.values().times();
+    this.notes = notes;
+    this.reversed = rules.newestFirst().orElse(false);
+    this.accepted = rules.newestFirst().isPresent() && !reversed;
+  }
+
+  /** Examines the next record, in the order of sending. */
+  void add(FileRecord record) {
+    if (accepted || record.sequence().isPresent()) {
+      return;
+    }
+    if (record instanceof GenericRecord generic) {
+      addFields(record.messageGroup(), "", CanonicalJson.read(generic.body()));
+    } else {
+      addLedgerRecord(LedgerRecord.of(record));
+    }
+    records++;
+    accepted |= trends.isEmpty() ? records >= MAX_RECORDS_WITHOUT_TIME : haveAllRisen();
+  }
+
+  private boolean haveAllRisen() {
+    return trends.values().stream().anyMatch(TimeTrend::isCertain)
+        && trends.values().stream().filter(TimeTrend::isCertain).allMatch(TimeTrend::hasRisen);
+  }
+
+  private void addLedgerRecord(LedgerRecord record) {
+    // A record after the create of its order proves that the oldest record is first.
+    accepted = createdOrders.contains(record.orderId());
+    if (record.operation() == LedgerOperation.CREATE) {
+      createdOrders.add(record.orderId());
+    }
+    record
+        .occurredAt()
+        .ifPresent(
+            time ->
+                addValue(record.orderId(), Field.OCCURRED_AT.label(), time.toInstant().toString()));
+  }
+
+  private void addFields(String group, String prefix, JsonNode object) {
+    String timeOfDay = separateTimeOfDay(object);
+    for (Map.Entry<String, JsonNode> field : object.properties()) {
+      String name = prefix + field.getKey();
+      if (field.getValue().isObject()) {
+        addFields(group, name + "/", field.getValue());
+      } else {
+        String value = field.getValue().asString("");
+        boolean added =
+            !timeOfDay.isEmpty()
+                && !value.contains(":")
+                && addValue(group, name, value + " " + timeOfDay);
+        if (!added) {
+          addValue(group, name, value);
+        }
+      }
+    }
+  }
+
+  /** Returns the time of day of an export that keeps it apart from the date, or an empty string. */
+  private static String separateTimeOfDay(JsonNode object) {
+    for (Map.Entry<String, JsonNode> field : object.properties()) {
+      String value = field.getValue().asString("");
+      if (TIME_OF_DAY.matcher(value).matches() && TimeTrend.isTimeName(field.getKey())) {
+        return value;
+      }
+    }
+    return "";
+  }
+
+  /** Adds a value to the trend of its field, and returns whether the value is a time. */
+  private boolean addValue(String group, String field, String value) {
+    Optional<TimeGuess> time = TimeGuess.of(value, timeRules);
+    if (time.isPresent() && (trends.size() < MAX_FIELDS || trends.containsKey(field))) {
+      trends
+          .computeIfAbsent(field, name -> new TimeTrend(name, timeRules))
+          .add(group, value, time.get());
+    }
+    return time.isPresent();
+  }
+
+  /**
+   * Returns the problem if the records are in the wrong order. If the only evidence is a field of
+   * numbers that may be times, adds a warning instead.
+   */
+  Optional<String> finish() {
+    if (accepted || trends.values().stream().anyMatch(this::provesRightOrder)) {
+      return Optional.empty();
+    }
+    for (TimeTrend trend : trends.values()) {
+      if (trend.fall().isPresent()) {
+        if (trend.isCertain()) {
+          return Optional.of(start + ": " + describe(trend));
+        }
+        notes.addWarning(
+            start, "time order " + start, () -> "if these numbers are times, " + describe(trend));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private boolean provesRightOrder(TimeTrend trend) {
+    return trend.isCertain() && trend.mayBeRising() && (reversed || trend.fall().isEmpty());
+  }
+
+  private String describe(TimeTrend trend) {
+    if (reversed) {
+      return "the oldest record is first already; leave out --newest-first";
+    }
+    String fall = trend.fall().orElseThrow();
+    return trend.mayBeRising()
+        ? "the newest record may be first: "
+            + fall
+            + ", depending on which number is the day; add --date-format, --newest-first or"
+            + " --no-newest-first"
+        : "the newest record is first: "
+            + fall
+            + "; add --newest-first to begin with the last one, or --no-newest-first to keep"
+            + " this order";
+  }
+}

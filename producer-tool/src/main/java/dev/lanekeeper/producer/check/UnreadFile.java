@@ -1,0 +1,29 @@
+package dev.lanekeeper.producer.check;
+
+import java.nio.file.Path;
+import java.util.List;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * An entry of a folder that looks like data and is not read. Immutable.
+ *
+ * @param reason why the entry is not read, and how to have it read
+ */
+public record UnreadFile(Path file, String reason) {
+
+  /** Adds the field {@code unread_files} to a JSON summary, unless the list is empty. */
+  public static void addTo(ObjectNode summary, List<UnreadFile> files) {
+    for (UnreadFile unread : files) {
+      summary
+          .withArrayProperty("unread_files")
+          .addObject()
+          .put("file", unread.file.toString())
+          .put("reason", unread.reason);
+    }
+  }
+
+  @Override
+  public String toString() {
+    return file + ": not read: " + reason;
+  }
+}

@@ -1,0 +1,107 @@
+package dev.lanekeeper.producer.read;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Classifies the entries of a folder, so that no data is left out unnoticed. Stateless. */
+final class FolderEntries {
+  private static final int PREVIEW_BYTES = 4096;
+  private static final Pattern WORKBOOK = Pattern.compile("\\.(xls[xmb]?|f?ods|numbers|et)$");
+  private static final Pattern ARCHIVE =
+      Pattern.compile("\\.(zip|7z|rar|tar|tar\\.gz|tgz|bz2|xz|zst|lz4)$");
+  private static final Pattern OTHER_FORMAT =
+      Pattern.compile(
+          "\\.(parquet|avro|orc|arrow|feather|xml|html?|pdf|sql|sqlite|dbf|ofx|qif|sta|gpg|pgp)$");
+
+  /** Also matches rotated files and copies, such as {@code ledger.csv.1}. */
+  private static final Pattern TABLE = Pattern.compile("\\.([ctp]sv|tab|dat|jsonl?|ndjson|gz)\\b");
+
+  /** Files that accompany data: checkpoints, checksums, documentation, scripts and images. */
+  private static final Pattern COMPANION =
+      Pattern.compile(
+          "^(readme|license)\\b|\\.(checkpoint(\\.new)?|md5|sha\\d+|crc|sig|md|log|sh|py|jar|png|jpe?g)$");
+
+  /** A line with a field separator, unless the separator is punctuation in a sentence. */
+  private static final Pattern ROW = Pattern.compile("[,;]\\S|[\t|]|^\\s*[{\\[]");
+
+  /** The beginning of a checkpoint or of receipts, which the user can give any name. */
+  private static final Pattern JOURNAL =
+      Pattern.compile("^\\{(\"endpoints\":|.*\"fingerprint\":\"\\p{XDigit}{64}\")");
+
+  private FolderEntries() {}
+
+  /** Returns whether an entry is a regular file whose name shows a supported format. */
+  static boolean isSupported(Path entry) {
+    return Files.isRegularFile(entry) && InputFormat.ofName(entry).isPresent();
+  }
+
+  /** Returns whether an entry must be either read or reported as not read. */
+  static boolean looksLikeData(Path entry) {
+    String name = lowerCaseName(entry);
+    if (name.startsWith(".") || name.startsWith("~$")) {
+      return false; // A hidden file, or the lock file of an office program.
+    }
+    if (isSupported(entry)) {
+      return true;
+    }
+    if (COMPANION.matcher(name).find()) {
+      return false;
+    }
+    try {
+      if (Files.isDirectory(entry)) {
+        return containsData(entry);
+      }
+      String preview = Files.isRegularFile(entry) ? preview(entry) : "";
+      boolean hasDataName =
+          Stream.of(WORKBOOK, ARCHIVE, OTHER_FORMAT, TABLE)
+              .anyMatch(kind -> kind.matcher(name).find());
+      return (hasDataName || ROW.matcher(preview).find()) && !JOURNAL.matcher(preview).find();
+    } catch (IOException | UncheckedIOException unreadable) {
+      return true; // The entry may contain data.
+    }
+  }
+
+  /** Returns what an unsupported entry is, and how to have its data read. */
+  static String advice(Path entry) {
+    String name = lowerCaseName(entry);
+    if (Files.isDirectory(entry)) {
+      return "a subfolder; name it on the command line";
+    }
+    if (WORKBOOK.matcher(name).find()) {
+      return "a workbook" + ForeignFormat.SAVE;
+    }
+    if (ARCHIVE.matcher(name).find()) {
+      return "an archive; unpack it";
+    }
+    if (OTHER_FORMAT.matcher(name).find()) {
+      return "not a supported format; export the data as CSV or JSON";
+    }
+    return InputFormat.ofName(entry).isPresent()
+        ? "not a regular file; save it as one first"
+        : "the name does not show the format; name it .csv or .jsonl or .json, or give --input-format and the file itself";
+  }
+
+  private static boolean containsData(Path folder) throws IOException {
+    try (Stream<Path> entries = Files.list(folder)) {
+      // Links are not followed further, because they can form a cycle.
+      return entries.anyMatch(entry -> Files.isSymbolicLink(entry) || looksLikeData(entry));
+    }
+  }
+
+  private static String preview(Path file) throws IOException {
+    try (InputStream in = Files.newInputStream(file)) {
+      return new String(in.readNBytes(PREVIEW_BYTES), StandardCharsets.ISO_8859_1);
+    }
+  }
+
+  private static String lowerCaseName(Path entry) {
+    return String.valueOf(entry.getFileName()).toLowerCase(Locale.ROOT);
+  }
+}
