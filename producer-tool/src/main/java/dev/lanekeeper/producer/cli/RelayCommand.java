@@ -27,9 +27,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** {@code relay}: what applications have written into the outbox, to the topic. */
+/** {@code relay}: sends the rows of the outbox table to a topic. */
 @Command(
     name = "relay",
+    resourceBundle = "dev.lanekeeper.producer.cli.relay-help",
     description = {
       "Send the messages that applications have written to the outbox table.",
       "",
@@ -48,10 +49,10 @@ import picocli.CommandLine.Spec;
       "  java -jar producer-tool.jar relay --topic orders --until-idle 1m"
     })
 final class RelayCommand implements Callable<Integer> {
-  /** Nothing takes a second connection while it has one. */
+  /** The relay never uses two connections at once. */
   private static final int CONNECTIONS = 1;
 
-  @SuppressWarnings("UnusedVariable") // Program reads it.
+  @SuppressWarnings("UnusedVariable") // Read by Program through picocli.
   @Mixin
   private CommonOptions common = new CommonOptions();
 
@@ -89,12 +90,12 @@ final class RelayCommand implements Callable<Integer> {
     new Table("sent", "takeovers", "standing_groups", "waiting_groups")
         .row(counts.sent(), counts.takeovers(), counts.blockedGroups(), counts.waitingGroups())
         .print(spec.commandLine().getOut(), output.format());
-    // Who is stopped may have come between two transactions of an application.
+    // After a stop signal, a gap is not an error: its transaction may be about to commit.
     requireNothingLeft(counts, stop.isRequested() ? 0 : counts.waitingGroups());
     return ExitCode.OK.code();
   }
 
-  /** A group whose number is missing is left behind in silence otherwise. */
+  /** Fails if groups are blocked or wait for a missing sequence, so they are not overlooked. */
   static void requireNothingLeft(RelayCounts counts, long waiting) {
     List<String> left = new ArrayList<>();
     if (counts.blockedGroups() > 0) {

@@ -11,7 +11,14 @@ import org.junit.jupiter.api.Test;
 
 class RelayCommandTest {
   @Test
-  void groupsThatWaitForAMissingNumberAreNoEndAsWished() {
+  void helpDescribesTheDatabaseOptionsWithoutHandlers() {
+    assertThat(ToolRun.run("relay", "--help").out())
+        .contains("--lock-timeout", "--schema")
+        .doesNotContainIgnoringCase("handler");
+  }
+
+  @Test
+  void groupsThatWaitForAMissingNumberCauseAnError() {
     assertThatThrownBy(() -> RelayCommand.requireNothingLeft(new RelayCounts(5, 1, 0, 2, 7), 2))
         .isInstanceOfSatisfying(
             ProgramException.class, left -> assertThat(left.exitCode()).isEqualTo(ExitCode.DATA))
