@@ -21,7 +21,7 @@ import java.util.Map;
     packages = "dev.lanekeeper.producer",
     importOptions = ImportOption.DoNotIncludeTests.class)
 class ClocksTest {
-  /** Who reads the monotonic clock by itself, and why. */
+  /** The classes that may read the monotonic clock directly, with their reasons. */
   private static final Map<String, String> EXCEPTIONS =
       Map.of(
           "dev.lanekeeper.producer.send.SendEvent",

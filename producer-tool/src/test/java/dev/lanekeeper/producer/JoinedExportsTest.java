@@ -31,7 +31,7 @@ class JoinedExportsTest {
 
   @Test
   void headerAmongRecordsIsSkippedAndCounted() {
-    Path file = LedgerFiles.ofCase("turn-2/E1.ledger.csv");
+    Path file = LedgerFiles.ofCase("exports/joined-ledger.csv");
 
     assertThat(LedgerFiles.messages(file))
         .extracting(EventMessage::tag, EventMessage::sequence)
@@ -43,7 +43,8 @@ class JoinedExportsTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "--sequence-field=n", "--no-sequence"})
   void headerAmongRecordsOfOtherDataIsSkippedInEveryMode(String sequence) {
-    String name = sequence.contains("field") ? "turn-2/E1.moves.csv" : "turn-2/E1.moves-no-seq.csv";
+    String name =
+        sequence.contains("field") ? "exports/joined-moves.csv" : "exports/joined-moves-no-seq.csv";
 
     assertThat(validate(name, STOCK + " " + sequence).out())
         .startsWith("4 records of 2 groups, no problem")
@@ -53,7 +54,7 @@ class JoinedExportsTest {
   /** Versions before sent the header of other data as a record, and their checkpoints count it. */
   @Test
   void headerAmongRecordsKeepsItsNumberInCheckpoints() {
-    CheckResult check = LedgerFiles.check(LedgerFiles.ofCase("turn-2/E1.ledger.csv"));
+    CheckResult check = LedgerFiles.check(LedgerFiles.ofCase("exports/joined-ledger.csv"));
     List<Long> asked = new ArrayList<>();
     Confirmations confirmed =
         new Confirmations() {
@@ -79,7 +80,7 @@ class JoinedExportsTest {
 
   @Test
   void newestRecordFirstIsRefusedUntilAnOptionDecides() {
-    String name = "turn-2/E2.newest-first.csv";
+    String name = "exports/newest-first-ledger.csv";
 
     ToolRun refused = validate(name, "");
     assertThat(refused.exitCode()).isEqualTo(65);
@@ -92,7 +93,7 @@ class JoinedExportsTest {
 
   @Test
   void newestRecordFirstIsFoundInOtherDataToo() {
-    String name = "turn-2/E2.newest-first-other.csv";
+    String name = "exports/newest-first-bookings.csv";
 
     assertThat(validate(name, ACCOUNT).out()).contains("'booked' goes from 2026-03-03 back");
     assertThat(validate(name, ACCOUNT + " --no-newest-first").exitCode()).isZero();
@@ -102,7 +103,7 @@ class JoinedExportsTest {
   @Test
   void newestFirstBeginsWithTheLastRecord() throws IOException {
     Path receipts = folder.resolve("r.jsonl");
-    Path file = LedgerFiles.ofCase("turn-2/E2.newest-first.csv");
+    Path file = LedgerFiles.ofCase("exports/newest-first-ledger.csv");
 
     ToolRun.run("replay", "--dry-run", "--newest-first", "--receipts", receipts, file);
 
@@ -139,7 +140,7 @@ class JoinedExportsTest {
   void totalBelowOtherDataIsNamed() {
     assertThat(
             validate(
-                    "turn-2/E6.statement.csv",
+                    "exports/statement-with-total.csv",
                     "--group-field=account --id-field=booking --sequence-field=n --type=booking")
                 .out())
         .contains("line 7: looks like a total, not like a record; delete it");
@@ -147,8 +148,8 @@ class JoinedExportsTest {
 
   @Test
   void nextDayContinuesTheNumbersOfItsReceipts() throws IOException {
-    Path monday = LedgerFiles.ofCase("turn-2/E10.ledger-monday.csv");
-    Path tuesday = LedgerFiles.ofCase("turn-2/E10.ledger-tuesday.csv");
+    Path monday = LedgerFiles.ofCase("exports/ledger-monday.csv");
+    Path tuesday = LedgerFiles.ofCase("exports/ledger-tuesday.csv");
     Path first = folder.resolve("monday.jsonl");
     Path second = folder.resolve("tuesday.jsonl");
 
@@ -168,7 +169,7 @@ class JoinedExportsTest {
 
   @Test
   void receiptsThatNumbersContinueFromAreNotWrittenOver() throws IOException {
-    Path file = LedgerFiles.ofCase("turn-2/E10.ledger-tuesday.csv");
+    Path file = LedgerFiles.ofCase("exports/ledger-tuesday.csv");
     Path receipts = Files.createFile(folder.resolve("r.jsonl"));
 
     assertThat(

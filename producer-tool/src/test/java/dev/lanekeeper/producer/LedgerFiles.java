@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** Ledger files for tests, and what comes of them. */
+/** Creates and reads ledger files for tests. */
 public final class LedgerFiles {
   /** A header with all columns. */
   public static final String HEADER =
@@ -23,7 +23,7 @@ public final class LedgerFiles {
 
   private LedgerFiles() {}
 
-  /** A file of the public cases. */
+  /** Returns a file from the test resources. */
   public static Path ofCase(String name) {
     URL resource = Objects.requireNonNull(LedgerFiles.class.getResource("/cases/" + name), name);
     try {

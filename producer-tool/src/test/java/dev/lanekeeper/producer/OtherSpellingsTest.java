@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is read as it can only be meant, and what is refused since it can mean two things. */
+/** Unambiguous spellings are read, and ambiguous ones are refused. */
 class OtherSpellingsTest {
   private static final String HEADER = "op,order_id,txn_id,seq,amount,currency\n";
 
@@ -44,7 +44,7 @@ class OtherSpellingsTest {
     "windows-1252, Müller für café",
     "EUC-KR, 한국어주문기록입니다"
   })
-  void otherEncodingIsNamedWithItsPlace(String encoding, String note) throws IOException {
+  void otherEncodingIsNamedWithItsPosition(String encoding, String note) throws IOException {
     String text = HEADER.strip() + ",note\ncreate,A,t1,1,1,EUR," + note + "\n";
     Path file = Files.write(folder.resolve("l.csv"), text.getBytes(Charset.forName(encoding)));
 

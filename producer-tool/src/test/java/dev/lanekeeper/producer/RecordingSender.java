@@ -16,7 +16,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import org.apache.rocketmq.client.java.exception.InternalErrorException;
 
-/** Confirms each message at once, but for the failures that a test asks for. For one thread. */
+/** Confirms each message at once, but for the failures that a test asks for. Not thread-safe. */
 public final class RecordingSender implements MessageSender {
   private final List<EventMessage> sent = new ArrayList<>();
   private final Queue<Optional<Throwable>> answers = new ArrayDeque<>();
@@ -46,7 +46,7 @@ public final class RecordingSender implements MessageSender {
     return this;
   }
 
-  /** Does something once so many messages were sent, before the last of them is answered. */
+  /** Runs an action after the given number of sends, before the last one completes. */
   public RecordingSender after(int messages, Runnable action) {
     actions.put(messages, action);
     return this;
@@ -63,7 +63,7 @@ public final class RecordingSender implements MessageSender {
         : CompletableFuture.completedFuture(new Receipt.Stored("m" + sent.size(), 0, sent.size()));
   }
 
-  /** All that was sent, whatever came of it. */
+  /** Returns all attempted messages, including failed ones. */
   public List<EventMessage> sent() {
     return sent;
   }

@@ -14,16 +14,16 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * Computes what the orders of a ledger amount to when each record is applied once and in sequence,
- * whatever the order and the repeats of the files. Holds all records in memory. For one thread.
+ * Computes order balances by applying each record once and in sequence, regardless of file order
+ * and duplicates. Holds all records in memory. Not thread-safe.
  */
 public final class Balances {
   private final Map<String, NavigableMap<Long, Entry>> orders = new TreeMap<>();
 
   /**
-   * Computes the balances of checked files, sorted by order id, character by character.
+   * Computes the balances of checked files, sorted lexicographically by order id.
    *
-   * @throws ProgramException when a record cannot be applied
+   * @throws ProgramException if a record cannot be applied
    */
   public static List<OrderBalance> of(List<CheckedFile> files) {
     Balances balances = new Balances();
@@ -36,7 +36,7 @@ public final class Balances {
     return balances.list();
   }
 
-  /** Adds a record; one with a sequence that the order has already counts as a repeat. */
+  /** Adds a record. A second record with the same order and sequence is ignored. */
   public void add(String place, LedgerRecord record, long sequence) {
     orders
         .computeIfAbsent(record.orderId(), id -> new TreeMap<>())
@@ -44,9 +44,9 @@ public final class Balances {
   }
 
   /**
-   * Applies everything that was added.
+   * Applies all added records and returns the balances.
    *
-   * @throws ProgramException when a record cannot be applied
+   * @throws ProgramException if a record cannot be applied
    */
   public List<OrderBalance> list() {
     List<OrderBalance> balances = new ArrayList<>();

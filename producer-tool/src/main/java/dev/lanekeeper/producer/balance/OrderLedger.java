@@ -7,7 +7,7 @@ import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.Map;
 
-/** One order while its records are applied in sequence. For one thread. */
+/** The state of one order while its records are applied in sequence. Not thread-safe. */
 final class OrderLedger {
   private final String orderId;
   private final String currency;
@@ -17,8 +17,8 @@ final class OrderLedger {
   private long operations;
 
   /**
-   * @param first the record that must create it
-   * @throws ImpossibleRecordException when it does something else
+   * @param first the order's first record
+   * @throws ImpossibleRecordException if the record is not a create
    */
   OrderLedger(LedgerRecord first) throws ImpossibleRecordException {
     orderId = first.orderId();
@@ -81,7 +81,7 @@ final class OrderLedger {
     return new OrderBalance(orderId, status, sum, currency, operations);
   }
 
-  /** Says what a record does that cannot be. */
+  /** Thrown if the state of an order does not allow a record. */
   static final class ImpossibleRecordException extends Exception {
     private static final long serialVersionUID = 1L;
 

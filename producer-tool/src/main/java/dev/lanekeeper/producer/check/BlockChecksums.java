@@ -8,25 +8,24 @@ import java.util.function.Supplier;
 import java.util.zip.CRC32C;
 
 /**
- * A sum of each block of a file's bytes, taken while it is checked, so that a later reading gives
- * the same bytes, block by block, and none that were not there: a file may grow, or be written
- * over, while it is sent. Four bytes for each 64 KiB. Filled by one reading, then only read; for
- * one thread.
+ * Checksums of a file's blocks, recorded while the file is checked. Later reads verify them,
+ * because the file may grow or be overwritten while it is sent. Takes four bytes per 64 KiB. Not
+ * thread-safe.
  */
 final class BlockChecksums {
   private int[] sums = new int[16];
   private int blocks;
   private long length;
 
-  /** What passes the bytes on and remembers them. */
+  /** Wraps a stream to record its checksums. Must be used only once. */
   InputStream remembering(InputStream in) {
     return new BlockStream(in, new Remembering());
   }
 
   /**
-   * What passes on the bytes that are remembered, and at their end no more.
+   * Wraps a stream to verify its checksums and to end at the recorded length.
    *
-   * @param changed what is thrown in place of a block that is not the same
+   * @param changed supplies the exception for a block that differs
    */
   InputStream comparing(InputStream in, Supplier<ProgramException> changed) {
     return new BlockStream(in, new Comparing(changed));
@@ -78,7 +77,7 @@ final class BlockChecksums {
     }
   }
 
-  /** Reads whole blocks, and gives nothing of one before a gate has let it pass. */
+  /** Reads whole blocks, and returns their bytes only after they have been inspected. */
   private static final class BlockStream extends InputStream {
     static final int BLOCK = 64 * 1024;
 
@@ -93,9 +92,9 @@ final class BlockChecksums {
       this.gate = gate;
     }
 
-    /** What a block has to pass. */
+    /** Records or verifies each block. */
     interface Gate {
-      /** How many bytes the next block has at most; none is the end. */
+      /** Returns the maximum size of the next block, or 0 to end the stream. */
       int most();
 
       void pass(byte[] block, int size);

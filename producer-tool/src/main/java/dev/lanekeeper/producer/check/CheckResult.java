@@ -13,19 +13,18 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What checking the files found. Immutable.
+ * The result of checking the input files. Immutable.
  *
- * @param files in the order in which they were read
- * @param records those that can be sent
- * @param skippedRecords those that are cut off, valid and invalid ones
- * @param orders in the files, cut off or not
- * @param largestBody empty when there is no record
- * @param problems the first ones, each with its file and line
- * @param problemCount how many there are in all
- * @param wrong which orders have problems; empty when a problem is nobody's, as in a row that does
- *     not say whose it is
- * @param notes what was read although it is spelled otherwise, and other things to know, one line
- *     each
+ * @param files the files in reading order
+ * @param records the number of records that can be sent
+ * @param skippedRecords the number of valid and invalid records that are left out
+ * @param orders the number of orders, including skipped ones
+ * @param largestBody the largest message body; empty if there are no records
+ * @param problems the first problems, each with its file and line
+ * @param problemCount the total number of problems
+ * @param wrong the orders with problems; empty if some problem belongs to no known order
+ * @param notes the lines for the summary: unread files, unusual spellings and warnings
+ * @param hasExportSpellings see {@link dev.lanekeeper.producer.record.Notes#addExportSpelling}
  */
 public record CheckResult(
     List<CheckedFile> files,
@@ -48,17 +47,17 @@ public record CheckResult(
   }
 
   /**
-   * What must not be sent for the rest to be right; empty when no cutting helps. Reads the files
-   * again.
+   * Returns the records to skip so that the rest is valid, or empty if skipping cannot avoid all
+   * problems. Reads the files again.
    */
   public Optional<SkippedOrders> skippedOrders() {
     return wrong.map(orders -> orders.skippedOrders(files));
   }
 
   /**
-   * What is left when the orders with problems are cut off; reads the files again to count.
+   * Returns the result without the skipped records. Reads the files again to count.
    *
-   * @param records what {@link #skippedOrders} has
+   * @param records the result of {@link #skippedOrders}
    */
   public CheckResult without(SkippedOrders records) {
     List<CheckedFile> rest = files.stream().map(file -> file.without(records)).toList();
@@ -102,10 +101,10 @@ public record CheckResult(
   }
 
   /**
-   * Makes sure that a broker takes the longest of the messages.
+   * Verifies that the broker accepts the largest message.
    *
-   * @param bodyBytes how long a body may be, as the broker says
-   * @throws ProgramException when it does not, with what to do
+   * @param bodyBytes the broker's maximum body size
+   * @throws ProgramException if a message is too large
    */
   public void requireBodies(int bodyBytes) {
     Optional<String> problem = tooLong(bodyBytes);
@@ -115,9 +114,9 @@ public record CheckResult(
   }
 
   /**
-   * What to do about the longest of the messages, when a broker does not take it.
+   * Returns the problem if the largest message exceeds the broker's limit.
    *
-   * @param bodyBytes how long a body may be, as the broker says
+   * @param bodyBytes the broker's maximum body size
    */
   public Optional<String> tooLong(int bodyBytes) {
     return largestBody
@@ -133,7 +132,7 @@ public record CheckResult(
                     bodyBytes));
   }
 
-  /** What people call a message group of these files. */
+  /** Returns the word for a message group in summaries: "order" or "group". */
   public String groupNoun() {
     boolean genericData =
         files.stream().anyMatch(file -> file.file().rules().genericData().isPresent());

@@ -10,9 +10,8 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /**
- * A file with what it held when it was checked, since it is read again to be sent: each later
- * reading gives what was checked and nothing else, or ends with an error. Immutable once it is
- * checked.
+ * A file with the checksums from its check. Every later read returns exactly the checked bytes or
+ * fails. Immutable once the check has finished.
  */
 public final class CheckedFile {
   private final LedgerFile file;
@@ -29,15 +28,15 @@ public final class CheckedFile {
   }
 
   /**
-   * Looks at a file that is about to be checked.
+   * Captures the state of a file that is about to be checked.
    *
-   * @param sums of the reading that checks it
+   * @param sums the checksums that the check will record
    */
   static CheckedFile of(LedgerFile file, BlockChecksums sums) {
     return new CheckedFile(file, sums, file.state(), SkippedOrders.NOTHING);
   }
 
-  /** The same file, of which something is not sent. */
+  /** Returns a copy that skips the given records. */
   CheckedFile without(SkippedOrders records) {
     return new CheckedFile(file, sums, state, records);
   }
@@ -46,29 +45,24 @@ public final class CheckedFile {
     return file;
   }
 
-  /** What is not sent of it. */
   public SkippedOrders skippedOrders() {
     return skippedOrders;
   }
 
-  /** Reads what was checked from its beginning, as {@link LedgerFile#open} does. */
+  /** Opens a reader for the checked content. */
   RecordReader open() {
     return file.open(in -> sums.comparing(in, this::changed), new Notes());
   }
 
-  /**
-   * The bytes that were checked.
-   *
-   * @throws ProgramException from a read that does not find them any more
-   */
+  /** Opens the checked bytes. The stream throws {@link ProgramException} if they have changed. */
   public InputStream bytes() throws IOException {
     return sums.comparing(file.bytes(), this::changed);
   }
 
   /**
-   * Makes sure that it is the same still.
+   * Verifies the file's size and modification time.
    *
-   * @throws ProgramException when it is not
+   * @throws ProgramException if either has changed
    */
   void requireUnchanged() {
     if (!state.equals(file.state())) {

@@ -8,18 +8,18 @@ import dev.lanekeeper.program.ProgramException;
 import java.util.List;
 
 /**
- * Reads files that were checked a second time, in the same order, with the same sequences, without
- * what is left out of them. Stateless.
+ * Reads checked files again, with the same order and sequences, omitting skipped records.
+ * Stateless.
  */
 public final class CheckedRecords {
   private CheckedRecords() {}
 
   /**
-   * Gives each record to a receiver, until it wants no more. Looks at each file before and after
-   * its records, so that a change while they are worked on does not pass for a good end.
+   * Passes each record to a receiver until it returns false. Each file is verified before and after
+   * reading, so a concurrent change cannot end as a success.
    *
-   * @return whether the receiver took all of them
-   * @throws ProgramException when a file is not what it was when it was checked
+   * @return whether the receiver accepted all records
+   * @throws ProgramException if a file has changed since the check
    */
   public static boolean forEach(List<CheckedFile> files, Receiver receiver) {
     Sequencer sequencer = Sequencer.of(files);
@@ -34,9 +34,9 @@ public final class CheckedRecords {
   }
 
   /**
-   * Gives each record that was checked, whatever follows them by now.
+   * Passes each checked record to a receiver, ignoring data appended since the check.
    *
-   * @throws ProgramException when a file does not hold them any more
+   * @throws ProgramException if the checked bytes have changed
    */
   public static void reread(List<CheckedFile> files, Receiver receiver) {
     Sequencer sequencer = Sequencer.of(files);
@@ -72,17 +72,17 @@ public final class CheckedRecords {
     return true;
   }
 
-  /** Takes one record after the other. */
+  /** Receives records in order. */
   public interface Receiver {
-    /** Returns whether it wants the next one. */
+    /** Receives a record, and returns whether to continue. */
     boolean take(Position position, FileRecord record, long sequence);
 
-    /** Is called for a record, right or wrong, that is left out. */
+    /** Called for each valid or invalid record that is skipped. */
     default void skip(String orderId) {}
 
     /**
-     * Is called for a header between records. It has a number of its own in checkpoints, where it
-     * was a record of other data before.
+     * Called for a repeated header or a footer line. Such a line takes a number in checkpoints,
+     * because earlier versions sent it as a generic record.
      */
     default void skipHeaderOrFooter() {}
   }

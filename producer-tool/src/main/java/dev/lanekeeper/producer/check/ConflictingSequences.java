@@ -11,9 +11,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A record may occur twice, but not with another content under the same sequence. Only orders whose
- * sequences go back somewhere are looked at, in a reading of their own: mostly there is none. For
- * one thread.
+ * Finds records with the same order and sequence but different content. This takes another read of
+ * the files, and only covers the rare orders whose sequences do not always increase. Not
+ * thread-safe.
  */
 final class ConflictingSequences implements AutoCloseable {
   private final SortedRecords rows = new SortedRecords();
@@ -48,7 +48,7 @@ final class ConflictingSequences implements AutoCloseable {
     }
   }
 
-  /** The body is canonical, so equal content is equal bytes. */
+  /** Hashes the canonical body, in which equal content has equal bytes. */
   private static long digest(LedgerRecord ledger, long sequence) {
     String hex = Fingerprint.of(null, RecordMessages.body(ledger, sequence)).hex();
     return Long.parseUnsignedLong(hex.substring(0, 16), 16);

@@ -11,8 +11,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * What must hold among records however far apart they are, checked in bounded memory. For one
- * thread and one use.
+ * Checks the rules that span several records, in bounded memory. Single-use and not thread-safe.
  */
 final class CrossRecordCheck implements AutoCloseable {
   private final List<LedgerFile> files;
@@ -23,17 +22,17 @@ final class CrossRecordCheck implements AutoCloseable {
   private final TransactionLifecycle transactions = new TransactionLifecycle();
 
   /**
-   * @param wholeOrders whether the files hold each order from its first record on
+   * @param wholeOrders whether the files contain each order from its first record
    */
   CrossRecordCheck(List<LedgerFile> files, boolean wholeOrders) {
     this.files = files;
     this.wholeOrders = wholeOrders;
   }
 
-  /** What is wrong with a record. Immutable. */
+  /** A problem of one record. Immutable. */
   record Problem(int file, Position position, String text, String messageGroup, long sequence) {}
 
-  /** Takes the problems that are found, and names the records in them. */
+  /** Collects problems, and resolves sorted rows to their orders and positions. */
   final class Report {
     private final Collection<OrderCheck> orders;
     private final Consumer<Problem> receiver;
@@ -45,9 +44,9 @@ final class CrossRecordCheck implements AutoCloseable {
     }
 
     /**
-     * Says what is wrong with a record.
+     * Reports a problem of a record.
      *
-     * @param text a format
+     * @param text a format string for the values
      */
     void add(SortedRecords.Row row, String text, Object... values) {
       String problem = String.format(Locale.ROOT, text, values);
@@ -60,14 +59,14 @@ final class CrossRecordCheck implements AutoCloseable {
     }
 
     OrderCheck order(SortedRecords.Row row) {
-      if (byNumber.length == 0) { // Mostly nobody asks.
+      if (byNumber.length == 0) { // Built lazily, because most checks never need it.
         byNumber = new OrderCheck[orders.size()];
         orders.forEach(order -> byNumber[order.number()] = order);
       }
       return byNumber[row.order()];
     }
 
-    /** Whether an order's first records may be in earlier files. */
+    /** Returns whether an order's first records may be in earlier files. */
     boolean isContinued(SortedRecords.Row row) {
       return !wholeOrders && order(row).isContinued();
     }
@@ -77,26 +76,26 @@ final class CrossRecordCheck implements AutoCloseable {
     }
   }
 
-  /** Remembers the id of a generic record. */
+  /** Registers a generic record for the check of duplicate ids. */
   void addId(GenericRecord record, RecordLocation location) {
     ids.add(record, location);
   }
 
-  /** Remembers what a record does to its order. */
+  /** Registers a ledger record for the lifecycle checks. */
   void addToLifecycles(LedgerRecord ledger, RecordLocation location) {
     orders.add(ledger, location);
     transactions.add(ledger, location);
   }
 
-  /** Reads the files once more for those orders whose sequences may have come twice. */
+  /** Reads the files again to register the orders that may repeat a sequence. */
   void addRereadOrders(Map<String, OrderCheck> of) {
     conflicts.read(files, of);
   }
 
   /**
-   * Finds what is wrong with the orders; of one record there may be several problems.
+   * Reports all problems. One record can have several.
    *
-   * @param lifecycles whether what an order's life does not allow is a problem
+   * @param lifecycles whether to check the lifecycles of orders and transactions
    */
   void forEachProblem(Collection<OrderCheck> of, boolean lifecycles, Consumer<Problem> receiver) {
     Report report = new Report(of, receiver);

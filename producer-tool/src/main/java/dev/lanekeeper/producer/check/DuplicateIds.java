@@ -4,7 +4,7 @@ import dev.lanekeeper.producer.record.GenericRecord;
 import dev.lanekeeper.program.sort.TextDigest;
 import org.jspecify.annotations.Nullable;
 
-/** No two records of generic data have the same id. For one thread. */
+/** Finds generic records with the same id. Not thread-safe. */
 final class DuplicateIds implements AutoCloseable {
   private final SortedRecords rows = new SortedRecords();
   private final TextDigest digest = new TextDigest();

@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The orders that have wrong records, and how much of each can be sent without a hole. A wrong
- * record's own sequence may be what is wrong with it, so its place in the files counts too.
+ * The orders with invalid records. Determines how much of each can be sent without a gap. File
+ * positions count as well as sequences, because an invalid record's sequence may itself be wrong.
  * Immutable.
  *
- * @param orders what is wrong, by order id
+ * @param orders the first error by order id
  */
 public record InvalidOrders(Map<String, Wrong> orders) {
   public InvalidOrders {
@@ -21,11 +21,12 @@ public record InvalidOrders(Map<String, Wrong> orders) {
   }
 
   /**
-   * The wrong records of one order. Immutable.
+   * The point from which an order is invalid. Immutable.
    *
-   * @param file in which the first one is, from 0
-   * @param position where it is
-   * @param sequence the lowest that one of them has; as large as can be where none can be read
+   * @param file the index of the file with the first invalid record
+   * @param position the position of that record
+   * @param sequence the lowest sequence of any invalid record; {@code Long.MAX_VALUE} if none is
+   *     readable
    */
   public record Wrong(int file, Position position, long sequence) {
     private static final Comparator<Wrong> BY_PLACE =
@@ -33,13 +34,13 @@ public record InvalidOrders(Map<String, Wrong> orders) {
             .thenComparingLong(wrong -> wrong.position.line())
             .thenComparingLong(wrong -> wrong.position.record().orElse(-1));
 
-    /** These and others of the same order. */
+    /** Combines two errors of one order into the earlier position and the lower sequence. */
     Wrong and(Wrong other) {
       Wrong first = BY_PLACE.compare(this, other) <= 0 ? this : other;
       return new Wrong(first.file, first.position, Math.min(sequence, other.sequence));
     }
 
-    /** Whether a right record stands in front of all of them, and its sequence too. */
+    /** Returns whether this error follows a record both in the files and by sequence. */
     private boolean precedes(int itsFile, Position itsPosition, long itsSequence) {
       return itsSequence < sequence
           && BY_PLACE.compare(new Wrong(itsFile, itsPosition, itsSequence), this) < 0;
@@ -47,9 +48,8 @@ public record InvalidOrders(Map<String, Wrong> orders) {
   }
 
   /**
-   * What must not be sent: of each of these orders all but the records in front of its first wrong
-   * one that have the sequences 1, 2, 3 and so on, up to the first gap or the sequence of a wrong
-   * one. Reads the files again.
+   * Returns the records to skip. Each order keeps its consecutive sequences that precede its first
+   * error. Reads the files again.
    */
   SkippedOrders skippedOrders(List<CheckedFile> files) {
     if (orders.isEmpty()) {

@@ -2,10 +2,10 @@ package dev.lanekeeper.producer.check;
 
 import dev.lanekeeper.producer.record.Position;
 
-/** The record whose message has the longest body, in bytes. Immutable. */
+/** The position and size of the largest message body. Immutable. */
 public record LargestBody(Position position, int bytes) {
 
-  /** The longer one of two; the first when they are alike. */
+  /** Returns the larger body, or the first if the sizes are equal. */
   static LargestBody max(LargestBody first, LargestBody second) {
     return second.bytes() > first.bytes() ? second : first;
   }

@@ -24,9 +24,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks every record of every file, so that nothing is sent of a ledger that is wrong anywhere.
- * Continues after a problem to find them all. For one thread and one use; keeps a little for each
- * order, and nothing in memory for each record.
+ * Checks all records of all files before any is sent. Continues after a problem, so that all are
+ * reported. Memory grows with the number of orders, not of records. Single-use and not thread-safe.
  */
 public final class LedgerCheck {
   private static final int MOST_REPORTED = 20;
@@ -54,21 +53,22 @@ public final class LedgerCheck {
   }
 
   /**
-   * Checks the files, in the order in which they will be sent.
+   * Checks the files in sending order.
    *
-   * @throws dev.lanekeeper.program.ProgramException when one cannot be read at all
+   * @throws dev.lanekeeper.program.ProgramException if a file cannot be read
    */
   public static CheckResult of(List<LedgerFile> files) {
     return of(files, false, problem -> {});
   }
 
   /**
-   * Checks the files, in the order in which they will be sent.
+   * Checks the files in sending order.
    *
-   * @param given all read by the same rules; those of a folder that are no ledgers are left out
-   * @param wholeOrders whether they hold each order from its first record on
+   * @param given the files, which share their reading rules; entries of folders are skipped unless
+   *     they are readable ledgers or generic data
+   * @param wholeOrders whether the files contain each order from its first record
    * @param listener receives every problem
-   * @throws dev.lanekeeper.program.ProgramException when one cannot be read at all
+   * @throws dev.lanekeeper.program.ProgramException if a file cannot be read
    */
   public static CheckResult of(
       List<LedgerFile> given, boolean wholeOrders, Consumer<String> listener) {
@@ -87,7 +87,8 @@ public final class LedgerCheck {
       if (check.orders.values().stream().anyMatch(OrderCheck::mayRepeat)) {
         crossCheck.addRereadOrders(check.orders);
       }
-      // Nothing is sent then anyway, and a file in the wrong order would break every rule of them.
+      // A file-wide problem already prevents sending, and a reversed file would violate every
+      // lifecycle rule.
       boolean lifecycles = wholeOrders || !check.hasUnattributedProblem;
       crossCheck.forEachProblem(check.orders.values(), lifecycles, check::report);
     }
@@ -199,7 +200,7 @@ public final class LedgerCheck {
     Optional<String> problem = order.problem(record, sequence);
     if (problem.isPresent()) {
       report(position + ": " + problem.get());
-      // With and without seq there is no telling what comes first.
+      // If only some records have seq, their order is unknown, so all of them are skipped.
       addWrong(group, file, position, order.isMixedBy(record) ? 0 : sequence);
       return;
     }
@@ -220,7 +221,10 @@ public final class LedgerCheck {
     return new OrderCheck(group, orders.size(), record.sequence().isPresent(), confirmed);
   }
 
-  /** Two files with the numbers 1, 2, 3 of one order would be taken for repeats of each other. */
+  /**
+   * Warns if a group that may continue an earlier file is numbered from 1. The worker would take
+   * the repeated numbers for duplicates.
+   */
   private void warnOfFirstNumber(Position position, FileRecord record) {
     boolean begins =
         record instanceof GenericRecord generic

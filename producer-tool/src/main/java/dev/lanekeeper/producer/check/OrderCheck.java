@@ -6,7 +6,7 @@ import dev.lanekeeper.producer.record.LedgerRecord;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What must hold among the records of one order, as far as the last one tells. For one thread. */
+/** Checks each record of an order against the previous one. Not thread-safe. */
 final class OrderCheck {
   private final String id;
   private final int number;
@@ -17,9 +17,9 @@ final class OrderCheck {
   private boolean mayRepeat;
 
   /**
-   * @param number among all orders, from 0
-   * @param numbered whether its first record has a sequence, and so all must
-   * @param confirmed the last sequence that earlier files had; 0 for none
+   * @param number the index among all orders
+   * @param numbered whether the first record has a sequence, in which case all must
+   * @param confirmed the last sequence of earlier runs, or 0
    */
   OrderCheck(String id, int number, boolean numbered, long confirmed) {
     this.id = id;
@@ -36,32 +36,32 @@ final class OrderCheck {
     return number;
   }
 
-  /** Whether its records have sequences of their own. */
+  /** Returns whether the records have explicit sequences. */
   boolean isNumbered() {
     return numbered;
   }
 
-  /** The sequence of its first record, where the files have that. */
+  /** Returns the sequence that the first record of this run should have. */
   long first() {
     return confirmed + 1;
   }
 
-  /** Whether it goes on from earlier files, or may do so, since these do not create it. */
+  /** Returns whether the order may have begun in an earlier run. */
   boolean isContinued() {
     return confirmed > 0 || !created;
   }
 
-  /** Whether its sequences went back somewhere: otherwise none can have come twice. */
+  /** Returns whether a sequence failed to increase, without which none can repeat. */
   boolean mayRepeat() {
     return mayRepeat;
   }
 
-  /** Whether a record has a sequence where the order's first has none, or the other way round. */
+  /** Returns whether exactly one of this record and the order's first has a sequence. */
   boolean isMixedBy(FileRecord record) {
     return record.sequence().isPresent() != numbered;
   }
 
-  /** Looks at the order's next record, and returns what is wrong with it. */
+  /** Checks the order's next record, and returns its problem if it has one. */
   Optional<String> problem(FileRecord record, long sequence) {
     if (isMixedBy(record)) {
       return Optional.of(

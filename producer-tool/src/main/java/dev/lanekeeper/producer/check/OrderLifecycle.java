@@ -7,8 +7,8 @@ import dev.lanekeeper.producer.record.Money;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An order begins with a create, continues without a gap, in one currency, and is over with its
- * delete or its last record. For one thread.
+ * Checks that each order begins with a create, has no gaps, keeps its currency, and ends at its
+ * delete or last record. Not thread-safe.
  */
 final class OrderLifecycle implements AutoCloseable {
   private static final int LAST = 8;
@@ -25,7 +25,7 @@ final class OrderLifecycle implements AutoCloseable {
     rows.add(location.order().number(), location.sequence(), what, location);
   }
 
-  /** Three letters. */
+  /** Packs the three letters of a currency code into a number. */
   private static long number(Money money) {
     long number = 0;
     for (char letter : money.currency().toCharArray()) {

@@ -3,10 +3,8 @@ package dev.lanekeeper.producer.check;
 import dev.lanekeeper.producer.record.Position;
 
 /**
- * Where a record is. Immutable.
+ * The location of a record in the files and in its order. Immutable.
  *
- * @param file which one, from 0
- * @param order whose it is
- * @param sequence its place there
+ * @param file the index of the file
  */
 record RecordLocation(int file, Position position, OrderCheck order, long sequence) {}

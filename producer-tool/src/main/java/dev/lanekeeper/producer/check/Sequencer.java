@@ -6,26 +6,26 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Gives each record its sequence: the record's own, else the count of its order's records in file
- * order. For one thread; fed with the same records, it gives the same numbers again.
+ * Assigns sequences: a record's explicit one, or else its position among the records of its order.
+ * The same input always gives the same numbers. Not thread-safe.
  */
 public final class Sequencer {
   private final Map<String, Long> counts;
 
   /**
-   * @param confirmed the last sequence of each order that earlier files had
+   * @param confirmed the last sequence of each order in earlier runs
    */
   Sequencer(Map<String, Long> confirmed) {
     this.counts = new HashMap<>(confirmed);
   }
 
-  /** Begins where the rules of the files say, which are the same for all. */
+  /** Creates a sequencer that continues after the sequences in the files' shared reading rules. */
   static Sequencer of(List<CheckedFile> files) {
     return new Sequencer(
         files.stream().findFirst().map(file -> file.file().rules().confirmed()).orElse(Map.of()));
   }
 
-  /** The sequence that the order's next record without one will get. */
+  /** Returns the sequence for the order's next unnumbered record. */
   long nextOf(String orderId) {
     return counts.getOrDefault(orderId, 0L) + 1;
   }

@@ -4,10 +4,10 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /**
- * Which records of orders with a wrong record are not sent: those from a sequence on, wherever they
- * stand, so that what is sent of an order has no hole. {@link InvalidOrders} finds them. Immutable.
+ * The records of invalid orders that are not sent. All records from a sequence on are skipped,
+ * regardless of their position, so the sent part has no gap. Immutable.
  *
- * @param from the first sequence that is left out, by order id
+ * @param from the first skipped sequence by order id
  */
 public record SkippedOrders(Map<String, Long> from) {
   static final SkippedOrders NOTHING = new SkippedOrders(Map.of());
@@ -25,7 +25,7 @@ public record SkippedOrders(Map<String, Long> from) {
     return first != null && sequence >= first;
   }
 
-  /** The first sequence that is left out of an order; empty when nothing is. */
+  /** Returns an order's first skipped sequence, or empty if the order is sent completely. */
   public OptionalLong of(String orderId) {
     Long first = from.get(orderId);
     return first == null ? OptionalLong.empty() : OptionalLong.of(first);

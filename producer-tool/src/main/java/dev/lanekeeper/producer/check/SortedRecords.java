@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.util.OptionalLong;
 
 /**
- * What is remembered of records to compare them with each other, sorted by a key, with the place of
- * each: 72 bytes a record, in a temporary file where they are many. For one thread.
+ * Sorts summaries of records by a key, so that related records can be compared. Each takes 72
+ * bytes, and large sets spill to a temporary file. Not thread-safe.
  */
 final class SortedRecords implements AutoCloseable {
   private static final int WIDTH = 9;
@@ -15,10 +15,10 @@ final class SortedRecords implements AutoCloseable {
   private final SortedRows rows = new SortedRows(WIDTH);
 
   /**
-   * A key of two numbers, what decides between rows with the same key, and where the record is.
+   * The summary of a record: a two-part key, a payload and the record's location.
    *
    * @param rank the order among rows with the same key
-   * @param what is remembered of the record
+   * @param what the value that the check compares
    */
   record Row(
       long key,
@@ -45,17 +45,17 @@ final class SortedRecords implements AutoCloseable {
     }
   }
 
-  /** Takes rows as they are sorted. */
+  /** Receives rows in sorted order. */
   interface Receiver {
     void take(Row row);
   }
 
-  /** Remembers a record; what was added first comes first among rows with the same key. */
+  /** Adds a record. Rows with the same key keep their insertion order. */
   void add(long key, long secondKey, long what, RecordLocation place) {
     add(key, secondKey, rows.size(), what, place);
   }
 
-  /** Remembers a record. */
+  /** Adds a record. Rows with the same key are sorted by rank. */
   void add(long key, long secondKey, long rank, long what, RecordLocation place) {
     rows.add(
         key,

@@ -6,7 +6,7 @@ import dev.lanekeeper.producer.record.LedgerRecord;
 import dev.lanekeeper.program.sort.TextDigest;
 import org.jspecify.annotations.Nullable;
 
-/** A transaction is added once, and modified only after that. For one thread. */
+/** Checks that each transaction is added once, and modified only afterwards. Not thread-safe. */
 final class TransactionLifecycle implements AutoCloseable {
   private final SortedRecords rows = new SortedRecords();
   private final TextDigest digest = new TextDigest();

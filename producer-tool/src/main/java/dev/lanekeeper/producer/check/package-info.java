@@ -1,4 +1,4 @@
-/** What must hold across records, checked for every file before the first record is sent. */
+/** Validates all files, including rules across records, before the first record is sent. */
 @NullMarked
 package dev.lanekeeper.producer.check;
 

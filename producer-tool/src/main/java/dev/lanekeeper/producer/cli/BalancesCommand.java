@@ -17,7 +17,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** {@code balances}: the balances of the orders in ledger files. */
+/** {@code balances}: prints the balances of the orders in ledger files. */
 @Command(
     name = "balances",
     description = {
@@ -30,7 +30,7 @@ import picocli.CommandLine.Spec;
       "  java -jar producer-tool.jar balances --output json january.csv february.csv"
     })
 final class BalancesCommand implements Callable<Integer> {
-  @SuppressWarnings("UnusedVariable") // Program reads it.
+  @SuppressWarnings("UnusedVariable") // Read by Program through picocli.
   @Mixin
   private CommonOptions common = new CommonOptions();
 
@@ -48,7 +48,7 @@ final class BalancesCommand implements Callable<Integer> {
     return ExitCode.OK.code();
   }
 
-  /** Prints balances in the columns that 'worker.jar orders' has too. */
+  /** Prints balances with the same columns as {@code worker.jar orders}. */
   static void print(List<OrderBalance> balances, PrintWriter out, OutputFormat format) {
     Table table = new Table("order_id", "status", "balance", "currency", "operations");
     for (OrderBalance order : balances) {

@@ -23,7 +23,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code batch}: ledger files to ledger messages, which {@code split} takes apart. */
+/** {@code batch}: sends ledger files as ledger messages for {@code split}. */
 @Command(
     name = "batch",
     description = {
@@ -39,7 +39,7 @@ final class BatchCommand implements Callable<Integer> {
   private static final int MOST_GROUP_BYTES = 63;
   private static final int MOST_RECORDS = 10_000;
 
-  @SuppressWarnings("UnusedVariable") // Program reads it.
+  @SuppressWarnings("UnusedVariable") // Read by Program through picocli.
   @Mixin
   private CommonOptions common = new CommonOptions();
 

@@ -10,10 +10,10 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What {@code batch} did. Immutable.
+ * The summary of {@code batch}. Immutable.
  *
- * @param ledgerMessages how many were confirmed
- * @param notes what was read although it is spelled otherwise
+ * @param ledgerMessages the number of confirmed ledger messages
+ * @param notes the notes from checking the files
  */
 record BatchSummary(long records, long orders, long ledgerMessages, List<String> notes) {
   static BatchSummary of(CheckResult check, long ledgerMessages) {

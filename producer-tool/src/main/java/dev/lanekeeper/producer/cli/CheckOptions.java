@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** What is known about the files beyond their spelling; a picocli mixin. Then only read. */
+/** A picocli mixin with the options for lifecycle checks and for the fields of generic data. */
 @InSection(Section.OTHER_DATA)
 final class CheckOptions {
   private static final Pattern TYPE = Pattern.compile("[A-Za-z0-9._-]{1,120}");
@@ -72,9 +72,9 @@ final class CheckOptions {
   }
 
   /**
-   * Which fields are what; empty where the files are ledgers.
+   * Returns the field mapping, or empty if the files are ledgers.
    *
-   * @throws ProgramException when only some of it is said
+   * @throws ProgramException if the options are incomplete or contradict each other
    */
   Optional<FieldMapping> genericData() {
     boolean nothing =

@@ -40,7 +40,7 @@ import picocli.CommandLine.Spec;
 final class GenerateCommand implements Callable<Integer> {
   private static final int STEEPEST = 10;
 
-  @SuppressWarnings("UnusedVariable") // Program reads it.
+  @SuppressWarnings("UnusedVariable") // Read by Program through picocli.
   @Mixin
   private CommonOptions common = new CommonOptions();
 
@@ -178,7 +178,7 @@ final class GenerateCommand implements Callable<Integer> {
   }
 
   private void generate(Writer writer, Balances result) throws IOException {
-    // Not closed here: the writer may be standard output, which others still use.
+    // The writer stays open, because it may be standard output.
     LedgerWriter ledger = format.writeTo(writer);
     FaultRates faults = new FaultRates(duplicates, reorder, bad);
     FaultInjector faultInjector = new FaultInjector(faults, seed, ledger::write);

@@ -20,9 +20,9 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** The ledger files of a command; a picocli mixin. Filled by picocli, then only read. */
+/** A picocli mixin with the input files of a command and their reading options. */
 final class LedgerArguments {
-  /** How a problem names an option that solves it. */
+  /** Matches a problem that suggests an option. */
   private static final Pattern OPTION = Pattern.compile("\\b(?:use|add|with) --[a-z]");
 
   @Parameters(
@@ -34,7 +34,7 @@ final class LedgerArguments {
 
   @Mixin private ReadingOptions reading = new ReadingOptions();
 
-  /** The files and folders as they are named. */
+  /** Returns the files and folders as given on the command line. */
   List<Path> given() {
     return files;
   }
@@ -43,44 +43,44 @@ final class LedgerArguments {
     return reading;
   }
 
-  /** The ledger files to read. Takes standard input, so ask once. */
+  /** Returns the ledger files. May consume standard input, so call it only once. */
   List<LedgerFile> files() {
     return files(Optional.empty());
   }
 
   /**
-   * The files to read. Takes standard input, so ask once.
+   * Returns the input files. May consume standard input, so call it only once.
    *
-   * @param genericData which fields are what, where they are no ledgers
+   * @param genericData the field mapping; empty for ledgers
    */
   List<LedgerFile> files(Optional<FieldMapping> genericData) {
     return LedgerFiles.of(files, reading.rules(genericData), System.in);
   }
 
   /**
-   * Checks all of them.
+   * Checks all files.
    *
-   * @param err where every problem is printed, as far as they are not too many
-   * @throws ProgramException when there is one
+   * @param err receives the first problems
+   * @throws ProgramException if there is a problem
    */
   CheckResult checked(PrintWriter err) {
     CheckResult result = LedgerCheck.of(files());
     return result.isClean() ? result : refused(result, Optional.empty(), err);
   }
 
-  /** Prints what was read although it is spelled otherwise. */
+  /** Prints the notes from checking the files. */
   static void printNotes(CheckResult result, PrintWriter out) {
     result.notes().forEach(note -> out.println("note: " + note));
     out.flush();
   }
 
   /**
-   * Checks all of them, and cuts off the orders with problems where that is wanted.
+   * Checks all files, and skips invalid orders if {@code onError} allows it.
    *
-   * @param given what {@link #files(Optional)} gave
-   * @param err where every problem is printed, as far as they are not too many
-   * @param listener receives what was found
-   * @throws ProgramException when there is a problem, and no cutting helps
+   * @param given the result of {@link #files(Optional)}
+   * @param err receives the first problems
+   * @param listener receives the result, even if this method throws
+   * @throws ProgramException if a problem remains
    */
   CheckResult checked(
       List<LedgerFile> given,
@@ -117,7 +117,7 @@ final class LedgerArguments {
     return result.without(skippedOrders.get());
   }
 
-  /** The error that ends a command which found problems. */
+  /** Returns the error that ends a command after it has printed the problems. */
   static ProgramException problems(CheckResult result) {
     boolean optionsHelp =
         result.problems().stream().anyMatch(problem -> OPTION.matcher(problem).find());

@@ -2,14 +2,14 @@ package dev.lanekeeper.producer.cli;
 
 import java.util.Locale;
 
-/** What to do when a record is wrong. */
+/** The action for an invalid record. */
 enum OnError {
   /** Send nothing. */
   STOP,
-  /** Send nothing of an order from its first wrong record on, and all else. */
+  /** Skip each invalid order from its first invalid record, and send all other records. */
   SKIP_ORDER;
 
-  /** As it is written on the command line. */
+  /** Returns the command-line spelling. */
   @Override
   public String toString() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');

@@ -19,11 +19,14 @@ import picocli.CommandLine.Mixin;
     },
     synopsisSubcommandLabel = "COMMAND")
 public final class ProducerTool {
-  @SuppressWarnings("UnusedVariable") // Program reads it.
+  @SuppressWarnings("UnusedVariable") // Read by Program through picocli.
   @Mixin
   private CommonOptions common = new CommonOptions();
 
-  /** The command line, with 'config' for the settings of 'replay'; see {@link Subcommands#of}. */
+  /**
+   * Builds the command line; see {@link Subcommands#of}. {@code config} shows the settings of
+   * {@code replay}.
+   */
   public static CommandLine line(String... arguments) {
     return new Subcommands()
         .add("replay", ReplayCommand::new)

@@ -22,7 +22,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** What decides how files are read that could be read in two ways; a picocli mixin. */
+/** A picocli mixin with the options that decide how ambiguous files are read. */
 @InSection(Section.INPUT_FILES)
 final class ReadingOptions {
   @Option(
@@ -114,9 +114,9 @@ final class ReadingOptions {
   }
 
   /**
-   * The rules for all files.
+   * Returns the reading rules for all files.
    *
-   * @param genericData which fields are what, where they are no ledgers
+   * @param genericData the field mapping; empty for ledgers
    */
   ReadingRules rules(Optional<FieldMapping> genericData) {
     return new ReadingRules(
@@ -134,7 +134,7 @@ final class ReadingOptions {
         EarlierReceipts.lastSequences(earlierReceipts));
   }
 
-  /** Takes a pattern of the command line. */
+  /** Converts the value of {@code --date-format}. */
   static final class DateFormatConverter implements ITypeConverter<DateFormat> {
     @Override
     public DateFormat convert(String pattern) {

@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** How an outbox is relayed; a picocli mixin. Then only read. */
+/** A picocli mixin with the options of {@code relay}. */
 final class RelayOptions {
   private static final int MOST_ROWS = 10_000;
   private static final Duration LEAST_LEASE = Duration.ofSeconds(2);
@@ -76,18 +76,18 @@ final class RelayOptions {
   }
 
   /**
-   * What to send by.
+   * Returns the send policy.
    *
-   * @throws ProgramException when the number is out of range
+   * @throws ProgramException if {@code --in-flight} is out of range
    */
   SendPolicy policy() {
     return SendOptions.policy(inFlight);
   }
 
   /**
-   * The checked settings.
+   * Returns the validated settings.
    *
-   * @throws ProgramException when one is out of its bounds
+   * @throws ProgramException if an option is out of range
    */
   RelaySettings settings() {
     Problems names = new Problems();

@@ -30,7 +30,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code replay}: checks the files, then sends every record, each order's in file order. */
+/** {@code replay}: checks the files, then sends the records of each order in file order. */
 @Command(
     name = "replay",
     description = {
@@ -53,7 +53,7 @@ import picocli.CommandLine.Spec;
       "      --id-field move --type-field kind moves.csv"
     })
 final class ReplayCommand implements Callable<Integer>, Checked {
-  @SuppressWarnings("UnusedVariable") // Program reads it.
+  @SuppressWarnings("UnusedVariable") // Read by Program through picocli.
   @Mixin
   private CommonOptions common = new CommonOptions();
 

@@ -22,9 +22,9 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * The sending of a replay, which has a summary however it ends. Immutable.
+ * The sending phase of a replay, which produces a summary even if it fails. Immutable.
  *
- * @param stop asked before each message
+ * @param stop checked before each message
  * @param nanoTime a monotonic clock
  */
 record ReplayRun(
@@ -34,7 +34,7 @@ record ReplayRun(
     StopSignal stop,
     LongSupplier nanoTime) {
 
-  /** Sends, and says what came of it. */
+  /** Sends the records and returns the summary. */
   ReplaySummary send(MessageSender sender, Progress progress) {
     long begin = nanoTime.getAsLong();
     SendResult result =
@@ -50,14 +50,15 @@ record ReplayRun(
   private List<IncompleteOrder> incomplete() {
     try {
       return IncompleteOrders.of(check.files(), journal);
-    } catch (ProgramException changed) { // The files do not say any more.
+    } catch (ProgramException changed) {
+      // Changed files no longer show which orders are incomplete.
       return List.of();
     }
   }
 
   /**
-   * Why it did not finish, with what a person can do about it, which depends on whether something
-   * was sent already; empty when it did.
+   * Returns the error of an incomplete replay, or empty if it is complete. The exit code and advice
+   * depend on whether any record was sent.
    */
   Optional<ProgramException> problem(ReplaySummary summary, ClientStart start) {
     if (summary.isComplete()) {
@@ -78,7 +79,7 @@ record ReplayRun(
             .orElseGet(() -> ended(result)));
   }
 
-  /** What the next run does, once the cause is corrected. */
+  /** Returns the advice to rerun the command, and explains whether it will resume. */
   private String again() {
     boolean input = check.files().stream().anyMatch(file -> file.file().path().isEmpty());
     String command = "run the command again" + (input ? " with the same standard input" : "");
@@ -115,7 +116,7 @@ record ReplayRun(
   }
 
   private ProgramException stopped(SendResult result, ProgramException cause, String message) {
-    // What has changed, or is gone, says itself when to run the command again.
+    // The error about a changed file already explains when to run the command again.
     String then = cause.exitCode() == ExitCode.TEMPORARY ? "" : "; then " + again();
     return result.confirmed() == 0
         ? cause
@@ -125,7 +126,10 @@ record ReplayRun(
             cause);
   }
 
-  /** A checkpoint of files that are about to be corrected would be in the way, so there is none. */
+  /**
+   * Returns the error about skipped orders. No checkpoint remains, because it would not match the
+   * corrected files.
+   */
   private static ProgramException skippedOrders(ReplaySummary summary) {
     return new ProgramException(
         summary.result().hasConfirmed() ? ExitCode.TEMPORARY : ExitCode.DATA,

@@ -20,14 +20,14 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What a replay did. Immutable.
+ * The summary of a replay. Immutable.
  *
- * @param records how many the files hold
- * @param skippedRecords how many of them belong to what is left out of orders with a wrong record
- * @param groupNoun what a message group is called: order, or group in other data
- * @param blankRows rows without a value
- * @param incomplete the orders that are not sent to their end
- * @param notes what was read although it is spelled otherwise
+ * @param records the number of records in the files
+ * @param skippedRecords the number of records left out of invalid orders
+ * @param groupNoun the word for a message group: "order" or "group"
+ * @param blankRows the number of blank rows, repeated headers and footer lines
+ * @param incomplete the orders that were not sent completely
+ * @param notes the notes from checking the files
  */
 record ReplaySummary(
     boolean dryRun,
@@ -42,7 +42,7 @@ record ReplaySummary(
     List<String> notes,
     List<UnreadFile> unreadFiles) {
 
-  /** Orders that the table names; JSON names all. */
+  /** The maximum number of incomplete orders in the table. JSON lists all of them. */
   private static final int SHOWN = 20;
 
   static ReplaySummary ofDryRun(CheckResult check) {
@@ -83,12 +83,12 @@ record ReplaySummary(
     }
   }
 
-  /** Whether every record is confirmed. */
+  /** Returns whether every record is confirmed. */
   boolean isComplete() {
     return isSent() && skippedRecords == 0;
   }
 
-  /** Whether every record is confirmed that is not left out. */
+  /** Returns whether all records are confirmed, apart from skipped ones. */
   boolean isSent() {
     return !dryRun && result.confirmed() == records - skippedRecords && result.broken().isEmpty();
   }

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** How records are sent, and what is written down of it; a picocli mixin. Then only read. */
+/** A picocli mixin with the options for sending, checkpoints and receipts. */
 final class SendOptions {
   private static final int MOST_IN_FLIGHT = 10_000;
   private static final double LOWEST_RATE = 0.001;
@@ -83,9 +83,9 @@ final class SendOptions {
   }
 
   /**
-   * What to send by.
+   * Returns the send policy.
    *
-   * @throws ProgramException when the number is out of range, or RocketMQ has no such topics
+   * @throws ProgramException if an option is out of range, or the topic name is invalid
    */
   SendPolicy policy() {
     Problems problems = new Problems();
@@ -100,9 +100,9 @@ final class SendOptions {
   }
 
   /**
-   * What to send by, for any {@code --in-flight}.
+   * Returns the send policy.
    *
-   * @throws ProgramException when the number is out of range
+   * @throws ProgramException if {@code --in-flight} is out of range
    */
   static SendPolicy policy(int inFlight) {
     if (inFlight < 1 || inFlight > MOST_IN_FLIGHT) {
@@ -115,9 +115,9 @@ final class SendOptions {
   }
 
   /**
-   * The same sender, at the rate that was asked for.
+   * Wraps a sender to apply {@code --rate}, if that is set.
    *
-   * @param stop ends a pause at once
+   * @param stop interrupts a pause
    */
   MessageSender paced(MessageSender sender, StopSignal stop) {
     return rate == null
@@ -127,9 +127,9 @@ final class SendOptions {
   }
 
   /**
-   * Opens what is written down while these files are sent.
+   * Opens the checkpoint and the receipts for the checked files.
    *
-   * @param settings what decides which records these are
+   * @param settings the options that an existing checkpoint must match
    */
   SendJournal journal(String endpoints, CheckResult check, SendSettings settings) {
     return SendJournal.open(
@@ -137,11 +137,11 @@ final class SendOptions {
   }
 
   /**
-   * Makes sure that what is written is neither read nor one file twice.
+   * Verifies that the output files differ from each other and from all input files.
    *
-   * @param given the files and folders of the command line
-   * @param earlierReceipts those that numbers continue from
-   * @throws ProgramException when it is
+   * @param given the files and folders on the command line
+   * @param earlierReceipts the files of {@code --continue-from}
+   * @throws ProgramException if a file would be overwritten
    */
   void requireFilesApart(List<Path> given, List<Path> earlierReceipts, CheckResult check) {
     for (Path earlier : earlierReceipts) {
@@ -164,7 +164,7 @@ final class SendOptions {
           .path()
           .ifPresent(read -> FilesApart.require(written, writtenAs, read, "a ledger file"));
     }
-    if (LedgerFile.isNamedAsOne(written)) { // The next run would take it for one of the folder's.
+    if (LedgerFile.isNamedAsOne(written)) { // The next run would read this file as input.
       given.stream()
           .filter(Files::isDirectory)
           .forEach(
@@ -173,8 +173,8 @@ final class SendOptions {
   }
 
   /**
-   * The files of folders in the order in which sending them began. Versions before sorted part-10
-   * before part-2, and their checkpoints number the records so.
+   * Sorts the files of folders as an existing checkpoint lists them. Earlier versions sorted
+   * part-10 before part-2, and their checkpoints number the records in that order.
    */
   List<LedgerFile> inOrderOfCheckpoint(List<LedgerFile> files) {
     if (noCheckpoint || !files.stream().allMatch(LedgerFile::isFoundInFolder)) {
@@ -209,7 +209,10 @@ final class SendOptions {
     return checkpoint == null ? besideFirst(check) : Optional.of(checkpoint);
   }
 
-  /** None for standard input: there is no place that another run would find by itself. */
+  /**
+   * Returns the checkpoint path next to the first file. Standard input has none, because a later
+   * run could not find it.
+   */
   private Optional<Path> besideFirst(CheckResult check) {
     return check.files().get(0).file().path().map(this::beside);
   }

@@ -13,7 +13,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** From where to where ledger messages are split; a picocli mixin. Then only read. */
+/** A picocli mixin with the options of {@code split}. */
 final class SplitOptions {
   private static final Duration LEAST_INVISIBLE = Duration.ofSeconds(10);
   private static final Duration MOST_INVISIBLE = Duration.ofHours(12);
@@ -103,9 +103,9 @@ final class SplitOptions {
   }
 
   /**
-   * The checked invisible time.
+   * Returns the validated invisible time.
    *
-   * @throws ProgramException when the broker would not take it
+   * @throws ProgramException if the broker would refuse the value
    */
   Duration invisibleTime() {
     if (invisibleTime.compareTo(LEAST_INVISIBLE) < 0
@@ -116,10 +116,10 @@ final class SplitOptions {
   }
 
   /**
-   * What to send by.
+   * Returns the send policy.
    *
-   * @throws ProgramException when the number is out of range, the topics are one, or RocketMQ has
-   *     no such names
+   * @throws ProgramException if {@code --in-flight} is out of range, the topics are equal, or a
+   *     name is invalid
    */
   SendPolicy policy() {
     Problems problems = new Problems();

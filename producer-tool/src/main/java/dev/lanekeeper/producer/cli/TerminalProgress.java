@@ -8,7 +8,7 @@ import me.tongfei.progressbar.ProgressBarStyle;
 import org.jline.terminal.impl.exec.ExecTerminalProvider;
 import org.jline.terminal.spi.SystemStream;
 
-/** A progress bar on standard error, where a person is watching. For one thread. */
+/** A progress bar on standard error. Not thread-safe. */
 final class TerminalProgress implements Progress {
   private final ProgressBar bar;
 
@@ -16,7 +16,7 @@ final class TerminalProgress implements Progress {
     this.bar = bar;
   }
 
-  /** A bar on a terminal, nothing elsewhere, so that logs and pipes stay clean. */
+  /** Returns a bar only on a terminal, so that logs and pipes stay clean. */
   static Progress of(long records) {
     if (!isTerminal()) {
       return NONE;
@@ -31,7 +31,7 @@ final class TerminalProgress implements Progress {
             .build());
   }
 
-  /** Whether a person sees standard error, wherever standard output goes. */
+  /** Returns whether standard error is a terminal, even if standard output is redirected. */
   private static boolean isTerminal() {
     return new ExecTerminalProvider().isSystemStream(SystemStream.Error);
   }

@@ -11,9 +11,9 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A replay that ended before it sent anything, for programs that read its summary. Immutable.
+ * The JSON summary of a replay that failed before sending. Immutable.
  *
- * @param failure why
+ * @param failure the error that ended the replay
  * @param check the result of checking the files; empty if the replay ended before that
  */
 record UnsentSummary(boolean dryRun, ProgramException failure, Optional<CheckResult> check) {

@@ -13,7 +13,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** {@code validate}: what 'replay' would refuse. */
+/** {@code validate}: lists the problems that would stop {@code replay}. */
 @Command(
     name = "validate",
     description = {
@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
       "  java -jar producer-tool.jar validate --whole-orders january.csv february.csv"
     })
 final class ValidateCommand implements Callable<Integer> {
-  @SuppressWarnings("UnusedVariable") // Program reads it.
+  @SuppressWarnings("UnusedVariable") // Read by Program through picocli.
   @Mixin
   private CommonOptions common = new CommonOptions();
 

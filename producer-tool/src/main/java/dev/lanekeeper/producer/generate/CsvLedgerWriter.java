@@ -9,7 +9,7 @@ import dev.lanekeeper.producer.record.Money;
 import java.io.IOException;
 import java.io.Writer;
 
-/** Writes CSV with all columns. For one thread. */
+/** Writes CSV with all columns. Not thread-safe. */
 final class CsvLedgerWriter implements LedgerWriter {
   private final CsvWriter csv;
 

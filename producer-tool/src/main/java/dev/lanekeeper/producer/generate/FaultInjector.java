@@ -15,8 +15,8 @@ import java.util.PriorityQueue;
 import java.util.Random;
 
 /**
- * Passes records on with duplicates, reorderings and wrong values. The same seed gives the same
- * faults, and these do not change which ledger is generated. For one thread and one use.
+ * Injects duplicates, reorderings and invalid values into a stream of records. The same seed gives
+ * the same faults, and faults do not affect the generated ledger. Single-use and not thread-safe.
  */
 public final class FaultInjector implements LedgerGenerator.Receiver {
   private static final int LATEST_COPY = 100;
@@ -85,7 +85,7 @@ public final class FaultInjector implements LedgerGenerator.Receiver {
     }
   }
 
-  /** Writes what is still delayed, when no more records come. */
+  /** Writes the delayed records and duplicates at the end of the stream. */
   public void finish() throws IOException {
     List<LedgerRecord> rest = new ArrayList<>(delayed.values());
     rest.sort((one, other) -> one.orderId().compareTo(other.orderId()));
@@ -95,7 +95,7 @@ public final class FaultInjector implements LedgerGenerator.Receiver {
     writeCopies(Long.MAX_VALUE);
   }
 
-  /** The number of faults, for people. */
+  /** Returns a summary of the injected faults. */
   @Override
   public String toString() {
     return String.format(
@@ -110,11 +110,11 @@ public final class FaultInjector implements LedgerGenerator.Receiver {
   private LedgerRecord invalid(LedgerRecord record) {
     int kind = record.money().isEmpty() ? 0 : random.nextInt(3);
     return switch (kind) {
-      case 0 -> // No sequence is 0.
+      case 0 -> // Sequences begin at 1.
           with(record, record.transactionId(), OptionalLong.of(0), record.money());
-      case 1 -> // Only a delete goes without a transaction.
+      case 1 -> // Only a delete may lack a transaction id.
           with(record, Optional.empty(), record.sequence(), record.money());
-      default -> // No currency has so many decimals.
+      default -> // No currency has eight decimals.
           with(
               record,
               record.transactionId(),

@@ -1,14 +1,13 @@
 package dev.lanekeeper.producer.generate;
 
 /**
- * How many records of a generated ledger have a fault; each a share of all records, from 0 to 1.
- * Immutable.
+ * The fault rates of a generated ledger, each from 0 to 1. Immutable.
  *
- * @param duplicates are written once more, up to 100 records later
- * @param reorder are written after the next record of their order
- * @param bad have a value that is refused
+ * @param duplicates the share of records that are repeated, up to 100 records later
+ * @param reorder the share of records that are written after their successor
+ * @param bad the share of records with an invalid value
  */
 public record FaultRates(double duplicates, double reorder, double bad) {
-  /** Nothing goes wrong. */
+  /** No faults. */
   public static final FaultRates NONE = new FaultRates(0, 0, 0);
 }

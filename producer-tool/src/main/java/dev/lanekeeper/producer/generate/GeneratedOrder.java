@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
 
-/** One order of a synthetic ledger while it grows. For one thread. */
+/** Generates the records of one synthetic order. Not thread-safe. */
 final class GeneratedOrder {
   private static final List<String> CURRENCIES = List.of("EUR", "USD", "GBP", "JPY", "KWD");
   private static final List<String> NOTES =

@@ -10,7 +10,7 @@ import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
 
-/** Writes JSON Lines, without the fields that a record does not give. For one thread. */
+/** Writes JSON Lines, omitting absent fields. Not thread-safe. */
 final class JsonLinesLedgerWriter implements LedgerWriter {
   private static final JsonFactory FACTORY = JsonFactory.builder().build();
 

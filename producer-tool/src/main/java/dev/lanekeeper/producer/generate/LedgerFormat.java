@@ -18,6 +18,6 @@ public enum LedgerFormat {
     }
   };
 
-  /** Begins a file. */
+  /** Creates a writer for this format. */
   public abstract LedgerWriter writeTo(Writer writer) throws IOException;
 }

@@ -9,9 +9,8 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * Generates ledgers in which the operations of many orders are interleaved, each order's in
- * sequence. The same numbers give the same records on every machine, since {@link Random} is
- * specified to the bit. Stateless.
+ * Generates ledgers that interleave many orders, each in sequence. The same arguments give the same
+ * records on every machine, because the algorithm of {@link Random} is specified. Stateless.
  */
 public final class LedgerGenerator {
   private static final OffsetDateTime BEGIN =
@@ -20,10 +19,10 @@ public final class LedgerGenerator {
   private LedgerGenerator() {}
 
   /**
-   * Generates one ledger.
+   * Generates a ledger with evenly distributed records.
    *
-   * @param orders how many orders, at least one
-   * @param operations how many records, at least one for each order
+   * @param orders the number of orders, at least one
+   * @param operations the number of records, at least one per order
    */
   public static void generate(int orders, int operations, long seed, Receiver receiver)
       throws IOException {
@@ -31,12 +30,11 @@ public final class LedgerGenerator {
   }
 
   /**
-   * Generates one ledger.
+   * Generates a ledger.
    *
-   * @param orders how many orders, at least one
-   * @param operations how many records, at least one for each order
-   * @param skew the exponent of a Zipf distribution of the records over the orders; with 0 every
-   *     order has its chance alike
+   * @param orders the number of orders, at least one
+   * @param operations the number of records, at least one per order
+   * @param skew the exponent of the Zipf distribution of records over orders; 0 for a uniform one
    */
   public static void generate(int orders, int operations, double skew, long seed, Receiver receiver)
       throws IOException {
@@ -47,7 +45,7 @@ public final class LedgerGenerator {
     }
   }
 
-  /** The bigger an order, the more often it comes, so that all orders continue to the end. */
+  /** Picks orders in proportion to their remaining records, so each spans the whole ledger. */
   private static void generateSkewed(
       int orders, int operations, double skew, long seed, Receiver receiver) throws IOException {
     Random random = new Random(seed);
@@ -99,7 +97,7 @@ public final class LedgerGenerator {
     return open;
   }
 
-  /** Takes one record after the other. */
+  /** Receives records in order. */
   public interface Receiver {
     void take(LedgerRecord record) throws IOException;
   }

@@ -5,14 +5,14 @@ import dev.lanekeeper.producer.record.Money;
 import java.io.IOException;
 import java.util.Currency;
 
-/** Writes records to a ledger file, one after the other. For one thread. */
+/** Writes records to a ledger file, one after the other. Not thread-safe. */
 public interface LedgerWriter {
   void write(LedgerRecord record) throws IOException;
 
-  /** Hands over everything that was written; the writer below stays open. */
+  /** Flushes buffered records without closing the underlying writer. */
   void flush() throws IOException;
 
-  /** An amount with all the decimals of its currency, as people write it. */
+  /** Formats an amount with all decimals of its currency. */
   static String amount(Money money) {
     int decimals = Currency.getInstance(money.currency()).getDefaultFractionDigits();
     int scale = Math.max(decimals, money.amount().scale());

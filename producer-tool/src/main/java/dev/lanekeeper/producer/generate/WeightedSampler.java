@@ -3,8 +3,8 @@ package dev.lanekeeper.producer.generate;
 import java.util.Random;
 
 /**
- * Samples without replacement, in a number of steps that grows with the logarithm of how many there
- * are (a Fenwick tree). For one thread.
+ * Samples weighted indexes without replacement, in logarithmic time, using a Fenwick tree. Not
+ * thread-safe.
  */
 final class WeightedSampler {
   private final int[] tree;
@@ -12,7 +12,7 @@ final class WeightedSampler {
   private int left;
 
   /**
-   * @param weights how often each may be sampled
+   * @param weights how often each index can be drawn
    */
   WeightedSampler(int[] weights) {
     tree = new int[weights.length + 1];
@@ -27,7 +27,7 @@ final class WeightedSampler {
     }
   }
 
-  /** Returns the index of the sampled one. */
+  /** Draws an index and decrements its weight. */
   int sample(Random random) {
     int rest = random.nextInt(left);
     int position = 0;

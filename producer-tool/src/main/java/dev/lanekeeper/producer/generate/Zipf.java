@@ -3,16 +3,16 @@ package dev.lanekeeper.producer.generate;
 import java.util.Arrays;
 import java.util.Random;
 
-/** Zipf's distribution: the n-th of all has a chance of 1 / n^s. Stateless. */
+/** The Zipf distribution, in which the probability of rank n is proportional to 1 / n^s. */
 final class Zipf {
   private Zipf() {}
 
-  /** Deals records out to orders, at least one to each. */
+  /** Returns the number of records for each order, at least one. */
   static int[] counts(int orders, int records, double skew, Random random) {
     double[] cumulated = new double[orders];
     double sum = 0;
     for (int i = 0; i < orders; i++) {
-      sum += StrictMath.pow(i + 1, -skew); // The same on every machine.
+      sum += StrictMath.pow(i + 1, -skew); // StrictMath is reproducible on every machine.
       cumulated[i] = sum;
     }
     int[] counts = new int[orders];

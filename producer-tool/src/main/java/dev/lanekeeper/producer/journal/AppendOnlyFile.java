@@ -13,8 +13,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * A file that grows line by line. A line is with the operating system when {@link #append} returns,
- * so it outlives a kill, and on the disk after {@link #sync}. For one thread.
+ * A file that grows line by line. A line survives a process crash once {@link #append} returns, and
+ * a power failure once {@link #sync} returns. Not thread-safe.
  */
 final class AppendOnlyFile implements AutoCloseable {
   private static final int BUFFER = 1 << 16;
@@ -27,7 +27,7 @@ final class AppendOnlyFile implements AutoCloseable {
     this.channel = channel;
   }
 
-  /** Creates it, or empties it. */
+  /** Creates or truncates a file. */
   static AppendOnlyFile create(Path path) {
     try {
       return new AppendOnlyFile(
@@ -42,7 +42,7 @@ final class AppendOnlyFile implements AutoCloseable {
     }
   }
 
-  /** Continues after its last whole line; what a crash left half written is cut off. */
+  /** Opens a file for appending, and removes an incomplete last line left by a crash. */
   static AppendOnlyFile resume(Path path) {
     try {
       FileChannel channel =
@@ -56,7 +56,7 @@ final class AppendOnlyFile implements AutoCloseable {
     }
   }
 
-  /** How many whole lines such a file has; none where there is no file. */
+  /** Returns the number of complete lines, or 0 if the file does not exist. */
   static long lines(Path path) {
     if (!Files.isRegularFile(path)) {
       return 0;

@@ -13,14 +13,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The file that says which records of a ledger are confirmed: JSON Lines, the first with what is
- * sent where, each other one a range of record numbers. For one thread.
+ * The file that records which records the broker has confirmed. It contains JSON Lines: a {@link
+ * CheckpointHeader}, followed by ranges of record numbers. Not thread-safe.
  */
 final class Checkpoint implements AutoCloseable {
   private static final Pattern RANGE =
       Pattern.compile("\\{\"from\":(\\d{1,18}),\"to\":(\\d{1,18})}");
 
-  /** Lines until the file is rewritten, with few ranges for many. */
+  /** The number of appended lines after which the file is rewritten with merged ranges. */
   private static final int LINES = 1_000_000;
 
   private final Path path;
@@ -37,16 +37,18 @@ final class Checkpoint implements AutoCloseable {
   }
 
   /**
-   * Continues the file where there is one, else begins it.
+   * Opens an existing checkpoint or creates one.
    *
-   * @throws dev.lanekeeper.program.ProgramException when it is about something else, or cannot be
-   *     written
+   * @throws ProgramException if the checkpoint belongs to another run or cannot be written
    */
   static Checkpoint open(Path path, CheckpointHeader header) {
     return new Checkpoint(path, header, read(path, header));
   }
 
-  /** The names of the files that it is about; none where it is none, which opening it tells. */
+  /**
+   * Returns the names of a checkpoint's input files. An invalid checkpoint gives an empty list;
+   * {@link #open} reports it.
+   */
   static List<String> files(Path path) {
     try (BufferedReader reader = Files.newBufferedReader(path)) {
       String line = reader.readLine();
@@ -69,7 +71,7 @@ final class Checkpoint implements AutoCloseable {
       line = reader.readLine();
       while (line != null) {
         Matcher range = RANGE.matcher(line);
-        if (range.matches()) { // All but a last one that was half written.
+        if (range.matches()) { // A crash can leave the last line incomplete.
           confirmed.add(new Range(Long.parseLong(range.group(1)), Long.parseLong(range.group(2))));
         }
         line = reader.readLine();
@@ -80,7 +82,7 @@ final class Checkpoint implements AutoCloseable {
     }
   }
 
-  /** Writes it beside, then puts it in the place of the old one, so that one is always whole. */
+  /** Replaces the file atomically, so a complete checkpoint exists at all times. */
   private AppendOnlyFile rewrite() {
     Path replacementPath = replacementOf(path);
     try (AppendOnlyFile replacement = AppendOnlyFile.create(replacementPath)) {
@@ -101,7 +103,7 @@ final class Checkpoint implements AutoCloseable {
     return AppendOnlyFile.resume(path);
   }
 
-  /** Where it is rewritten, before that takes its place. */
+  /** Returns the temporary file that is used to rewrite a checkpoint. */
   static Path replacementOf(Path checkpoint) {
     return FileNames.withSuffix(checkpoint, ".new");
   }
@@ -110,7 +112,7 @@ final class Checkpoint implements AutoCloseable {
     return "{\"from\":" + range.from() + ",\"to\":" + range.to() + "}";
   }
 
-  /** What the file says, with what has been confirmed since. */
+  /** Returns the live set of confirmed record numbers, from earlier runs and this one. */
   ConfirmedNumbers confirmed() {
     return confirmed;
   }
@@ -119,7 +121,7 @@ final class Checkpoint implements AutoCloseable {
     return confirmed.size() == 0;
   }
 
-  /** Writes that these, which {@link #confirmed} has already, are confirmed. */
+  /** Persists a range that the caller has already added to {@link #confirmed}. */
   void append(Range range) {
     file.append(line(range));
     if (++lines >= LINES) {
@@ -132,7 +134,7 @@ final class Checkpoint implements AutoCloseable {
     file.sync();
   }
 
-  /** Removes it: there is nothing to continue with. */
+  /** Closes and deletes the file. */
   void delete() {
     file.close();
     try {

@@ -18,10 +18,10 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What a checkpoint is about: which ledger goes where, and how it is read. Immutable.
+ * Identifies the run of a checkpoint: its destination, input files and settings. Immutable.
  *
- * @param files in the order in which they are sent, which numbers their records
- * @param settings what else numbers them
+ * @param files the files in sending order, which determines the record numbers
+ * @param settings the options that also affect the record numbers
  */
 record CheckpointHeader(
     String endpoints, String topic, List<FileDigest> files, SendSettings settings) {
@@ -38,7 +38,7 @@ record CheckpointHeader(
         endpoints, topic, files.stream().map(FileDigest::of).toList(), settings);
   }
 
-  /** The first line of a checkpoint. */
+  /** Returns this header as one line of JSON. */
   String line() {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("version", VERSION);
@@ -51,7 +51,7 @@ record CheckpointHeader(
     return new String(CanonicalJson.write(json), StandardCharsets.UTF_8);
   }
 
-  /** Reads {@link #line} of a checkpoint. */
+  /** Parses the first line of a checkpoint. */
   static CheckpointHeader read(Path checkpoint, String line) {
     try {
       JsonNode json = CanonicalJson.read(line.getBytes(StandardCharsets.UTF_8));
@@ -81,10 +81,10 @@ record CheckpointHeader(
   }
 
   /**
-   * Makes sure that a checkpoint is about this and nothing else, since its numbers would point at
-   * other records.
+   * Verifies that a checkpoint belongs to this run. Otherwise its numbers would refer to other
+   * records.
    *
-   * @throws ProgramException when it is not
+   * @throws ProgramException if the destination, the files or the settings differ
    */
   void requireMatch(Path checkpoint, CheckpointHeader begun) {
     if (!begun.endpoints().equals(endpoints) || !begun.topic().equals(topic)) {

@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * The numbers of the records that are confirmed. Takes no more memory than there are numbers beyond
- * the first one that is missing. For one thread.
+ * The set of confirmed record numbers. Only the numbers after the first gap take memory. Not
+ * thread-safe.
  */
 final class ConfirmedNumbers {
   private final TreeSet<Long> beyond = new TreeSet<>();
   private long prefix;
   private long size;
 
-  /** Numbers from one to another, both included. Immutable. */
+  /** An inclusive range of record numbers. Immutable. */
   record Range(long from, long to) {}
 
   void add(Range range) {
@@ -42,7 +42,7 @@ final class ConfirmedNumbers {
     return size;
   }
 
-  /** The same in as few ranges as it takes. */
+  /** Returns the numbers as the smallest possible list of ranges. */
   List<Range> ranges() {
     List<Range> ranges = new ArrayList<>();
     if (prefix > 0) {

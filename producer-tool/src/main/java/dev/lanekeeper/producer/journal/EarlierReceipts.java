@@ -14,14 +14,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** What earlier runs have sent, as their receipts say. Stateless. */
+/** Reads the receipts of earlier runs. Stateless. */
 public final class EarlierReceipts {
   private EarlierReceipts() {}
 
   /**
-   * The last sequence of each message group.
+   * Returns the highest sequence of each message group.
    *
-   * @throws ProgramException when a file cannot be read, or has other lines
+   * @throws ProgramException if a file cannot be read, or has a line that is not a receipt
    */
   public static Map<String, Long> lastSequences(List<Path> files) {
     Map<String, Long> last = new HashMap<>();

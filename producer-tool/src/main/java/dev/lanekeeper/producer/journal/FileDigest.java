@@ -9,18 +9,18 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /**
- * What a ledger file holds, in short. Immutable.
+ * The hash of an input file. Immutable.
  *
- * @param file for people; a ledger may be moved
- * @param sha256 of its bytes, in hexadecimal digits
+ * @param file the file's name; it is not compared, so the file may be moved
+ * @param sha256 the hash of the raw bytes, in hexadecimal
  */
 record FileDigest(String file, String sha256) {
   private static final int BUFFER = 1 << 16;
 
   /**
-   * Reads all that was checked.
+   * Hashes the bytes that were checked.
    *
-   * @throws dev.lanekeeper.program.ProgramException when it is not there any more
+   * @throws dev.lanekeeper.program.ProgramException if the file has changed or is missing
    */
   static FileDigest of(CheckedFile checked) {
     MessageDigest digest = newDigest();

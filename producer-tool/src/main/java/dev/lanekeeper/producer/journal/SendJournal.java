@@ -15,9 +15,9 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * Writes down each confirmation, first as a receipt, then in the checkpoint, so that whatever the
- * checkpoint leaves out has its receipt. Both are with the operating system before the group's next
- * message is sent, and on the disk every second. For one thread.
+ * Records each confirmation, first as a receipt and then in the checkpoint, so every record that a
+ * resumed run skips has a receipt. Both are written before the group's next message is sent, and
+ * synced to disk every second. Not thread-safe.
  */
 public final class SendJournal implements Confirmations, AutoCloseable {
   private static final long SYNC_NANOS = 1_000_000_000L;
@@ -39,12 +39,12 @@ public final class SendJournal implements Confirmations, AutoCloseable {
   }
 
   /**
-   * Continues where the checkpoint ends; without one, begins.
+   * Opens a journal, resuming from the checkpoint if it exists.
    *
-   * @param checkpoint where it is or will be; empty for none
-   * @param receipts where they go; empty for none
+   * @param checkpoint the checkpoint file; empty for none
+   * @param receipts the receipts file; empty for none
    * @param nanoTime a monotonic clock
-   * @throws ProgramException when the checkpoint is of something else, receipts of what it has are
+   * @throws ProgramException if the checkpoint belongs to another run, earlier receipts are
    *     missing, or a file cannot be written
    */
   public static SendJournal open(
@@ -68,7 +68,7 @@ public final class SendJournal implements Confirmations, AutoCloseable {
         nanoTime);
   }
 
-  /** A file with the rest alone would prove that alone, and look like all. */
+  /** Requires the receipts of the interrupted run, because a partial file would look complete. */
   private static void requireEarlierReceipts(Path receipts, Checkpoint checkpoint) {
     long before = AppendOnlyFile.lines(receipts);
     long confirmed = checkpoint.confirmed().size();
@@ -87,23 +87,23 @@ public final class SendJournal implements Confirmations, AutoCloseable {
     }
   }
 
-  /** The journal of a run that sends nothing: receipts without a place. */
+  /** Creates a journal for a dry run, whose receipts have no queue or offset. */
   public static SendJournal ofDryRun(Path receipts, LongSupplier nanoTime) {
     return new SendJournal(
         Optional.empty(), Optional.of(AppendOnlyFile.create(receipts)), nanoTime);
   }
 
-  /** All files that are written for a checkpoint. */
+  /** Returns the checkpoint file and its temporary file. */
   public static List<Path> checkpointFiles(Path checkpoint) {
     return List.of(checkpoint, Checkpoint.replacementOf(checkpoint));
   }
 
-  /** The files that a checkpoint is about, in their order; none where it is no checkpoint. */
+  /** Returns a checkpoint's input files in order, or an empty list if the checkpoint is invalid. */
   public static List<String> files(Path checkpoint) {
     return Checkpoint.files(checkpoint);
   }
 
-  /** Whether a later run continues after what this one has seen confirmed. */
+  /** Returns whether a later run can resume from this one. */
   public boolean hasCheckpoint() {
     return checkpoint.isPresent();
   }
@@ -139,14 +139,14 @@ public final class SendJournal implements Confirmations, AutoCloseable {
     syncedNanos = nanoTime.getAsLong();
   }
 
-  /** Everything is confirmed: the receipts are kept, and the checkpoint is not needed again. */
+  /** Finishes a fully confirmed run: syncs the receipts and deletes the checkpoint. */
   public void complete() {
     receipts.ifPresent(AppendOnlyFile::sync);
     checkpoint.ifPresent(Checkpoint::delete);
     complete = true;
   }
 
-  /** Keeps the checkpoint, unless nothing at all is confirmed. */
+  /** Closes the files. The checkpoint is deleted if no record was confirmed. */
   @Override
   public void close() {
     if (!complete) {

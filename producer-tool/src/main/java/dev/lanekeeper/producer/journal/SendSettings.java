@@ -14,10 +14,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The settings that decide which records of a ledger are sent and who they are: with others, the
- * same number is another record. Immutable.
+ * The options that determine which records are sent and how they are identified. With other values,
+ * a number in a checkpoint could refer to another record. Immutable.
  *
- * @param values by the option's name; an option that was not given has none
+ * @param values the values by option name, without unset options
  */
 public record SendSettings(SortedMap<String, String> values) {
   public SendSettings {
@@ -25,10 +25,10 @@ public record SendSettings(SortedMap<String, String> values) {
   }
 
   /**
-   * Those of a run.
+   * Collects the settings of a run.
    *
-   * @param files all read by the same rules
-   * @param onError what was done about wrong records, as it is written on the command line
+   * @param files the input files, which share their reading rules
+   * @param onError the value of {@code --on-error}
    */
   public static SendSettings of(List<CheckedFile> files, boolean wholeOrders, String onError) {
     SortedMap<String, String> values = new TreeMap<>();
@@ -81,7 +81,7 @@ public record SendSettings(SortedMap<String, String> values) {
             });
   }
 
-  /** What each file is read as, however that was told: one format, or that of each file. */
+  /** Returns the common format of the files, or the format of each file if they differ. */
   private static String formats(List<CheckedFile> files) {
     List<String> all =
         files.stream()
@@ -93,7 +93,7 @@ public record SendSettings(SortedMap<String, String> values) {
     return String.join(",", distinct.size() == 1 ? distinct : all);
   }
 
-  /** Says the first setting in which a run that was begun differs from this one. */
+  /** Describes the first setting in which an earlier run differs from this one. */
   Optional<String> differenceFrom(SendSettings begun) {
     TreeSet<String> names = new TreeSet<>(values.keySet());
     names.addAll(begun.values.keySet());

@@ -1,4 +1,4 @@
-/** What is written down while sending: the checkpoint and the receipts. */
+/** The files that record the progress of sending: the checkpoint and the receipts. */
 @NullMarked
 package dev.lanekeeper.producer.journal;
 

@@ -11,11 +11,11 @@ import java.net.URI;
 import java.net.URLEncoder;
 
 /**
- * A ledger message while it is filled: a JSON array of records, each in canonical JSON with its
- * sequence. Its id is the fingerprint of what it holds. For one thread.
+ * Builds a ledger message: a JSON array of canonical records with their sequences. The message id
+ * is the fingerprint of the body. Not thread-safe.
  */
 public final class BatchMessage {
-  /** Bytes around a single record: the array's begin and end. */
+  /** The size of the array's two brackets. */
   public static final int AROUND = 2;
 
   private static final String TYPE = "ledger.batch.v1";
@@ -28,9 +28,9 @@ public final class BatchMessage {
   private int records;
 
   /**
-   * @param ledger names the ledger: the message group of all its ledger messages
-   * @param limit how many records it takes
-   * @param bodyBytes how long its body may be
+   * @param ledger the ledger's name, which is the message group
+   * @param limit the maximum number of records
+   * @param bodyBytes the maximum body size
    */
   public BatchMessage(String ledger, int limit, int bodyBytes) {
     this.ledger = ledger;
@@ -38,9 +38,7 @@ public final class BatchMessage {
     this.bodyBytes = bodyBytes;
   }
 
-  /**
-   * Adds a record, unless there is no room for it: one that fits into no message is never added.
-   */
+  /** Adds a record if it fits, and returns whether it was added. */
   public boolean add(LedgerRecord record, long sequence) {
     byte[] json = RecordMessages.body(record, sequence);
     if (records == limit || body.size() + 1 + json.length + 1 > bodyBytes) {
@@ -57,9 +55,9 @@ public final class BatchMessage {
   }
 
   /**
-   * What is sent.
+   * Completes the body and returns the message.
    *
-   * @param number its place among the ledger's messages of this run, from 1
+   * @param number the message's number in this run, from 1
    */
   public EventMessage message(long number) {
     body.write(']');

@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A CloudEvent as a RocketMQ message. Immutable, but for the body's bytes, which nobody may change.
- * Building it again from an equal record gives equal content, so a resend is recognised.
+ * A CloudEvent as a RocketMQ message. Equal records give equal content, so the worker recognizes a
+ * resend. Immutable; callers must not modify the body array.
  */
 public final class EventMessage {
   private final String messageGroup;
@@ -43,10 +43,10 @@ public final class EventMessage {
   }
 
   /**
-   * Builds the message of a CloudEvent in binary mode: its attributes become properties.
+   * Builds the message of a CloudEvent in binary mode, whose attributes become properties.
    *
-   * @param sequence its place in its message group, from 1
-   * @param tag empty for none
+   * @param sequence the sequence number in the message group, from 1
+   * @param tag the tag, or an empty string
    */
   public static EventMessage of(
       CloudEvent event, String messageGroup, long sequence, String tag, String key, byte[] body) {
@@ -81,22 +81,24 @@ public final class EventMessage {
     return properties;
   }
 
-  /** The same message with more properties; those that it has stay as they are. */
+  /** Returns a copy with additional properties. Existing properties take precedence. */
   public EventMessage with(Map<String, String> more) {
     Map<String, String> all = new HashMap<>(more);
     all.putAll(properties);
     return new EventMessage(messageGroup, dedupKey, sequence, tag, key, all, body);
   }
 
-  /** The same, unless RocketMQ would refuse that many: then it stays as it is. */
+  /**
+   * Returns a copy with additional properties, or this message if they exceed RocketMQ's limits.
+   */
   public EventMessage withAsFits(Map<String, String> more) {
     EventMessage larger = with(more);
     return MessageLimits.problem(larger, Integer.MAX_VALUE).isEmpty() ? larger : this;
   }
 
   /**
-   * The same message with its extensions a second time, named as the attributes are: the SDKs of
-   * CloudEvents read them there alone, and older workers only without the prefix.
+   * Returns a copy that repeats the extensions with the attribute prefix. The CloudEvents SDKs read
+   * only prefixed extensions, and older workers only unprefixed ones.
    */
   public EventMessage withPrefixedExtensions() {
     Map<String, String> prefixed = new HashMap<>();
@@ -109,7 +111,6 @@ public final class EventMessage {
     return withAsFits(prefixed);
   }
 
-  /** The order id, byte for byte. */
   public String messageGroup() {
     return messageGroup;
   }
@@ -118,35 +119,37 @@ public final class EventMessage {
     return dedupKey;
   }
 
-  /** Its place in its message group, from 1, whether or not the message carries it. */
+  /** Returns the sequence number from 1, even if the message does not carry it. */
   public long sequence() {
     return sequence;
   }
 
-  /** For filters; empty for none. */
+  /** Returns the tag for subscription filters, or an empty string. */
   public String tag() {
     return tag;
   }
 
-  /** For an operator's look-up only: RocketMQ joins keys by spaces, so it has none. */
+  /**
+   * Returns the key for lookups by operators. It has no spaces, which separate keys in RocketMQ.
+   */
   public String key() {
     return key;
   }
 
-  /** The attributes of the CloudEvent. */
+  /** Returns the attributes of the CloudEvent. */
   public Map<String, String> properties() {
     return properties;
   }
 
-  /** Canonical JSON. */
+  /** Returns the body without copying it. */
   public byte[] body() {
     return body;
   }
 
   /**
-   * What can be shown for it.
+   * Returns the receipt for this message.
    *
-   * @param stored where the broker stored it, if it was sent
+   * @param stored the broker's confirmation; empty if the message was not sent
    */
   public Receipt receipt(Optional<Receipt.Stored> stored) {
     String fingerprint = Fingerprint.of(MessageAttributes.JSON, body).hex();

@@ -7,29 +7,28 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What RocketMQ 5 takes, so that a message it would refuse, or change, is known before it is sent:
- * the proxy's defaults of version 5.5.0, and what the client checks (rocketmq-client-java 5.2.0).
- * Stateless.
+ * Detects messages that RocketMQ would refuse or change, before they are sent. The limits are the
+ * defaults of proxy 5.5.0 and the checks of rocketmq-client-java 5.2.0. Stateless.
  */
 public final class MessageLimits {
 
-  /** Of a message group, in UTF-8. */
+  /** The maximum size of a message group in UTF-8. */
   public static final int GROUP_BYTES = 63;
 
-  /** Of a body, unless the server says otherwise. */
+  /** The maximum body size, unless the server announces another. */
   public static final int BODY_BYTES = 4 * 1024 * 1024;
 
   static final int PROPERTIES = 128;
 
-  /** Of names and values of all properties, tag and key together, in UTF-8. */
+  /** The maximum total size of property names, property values, tag and key in UTF-8. */
   static final int PROPERTIES_BYTES = 16 * 1024;
 
   private MessageLimits() {}
 
   /**
-   * The first thing that is wrong with a message, and what to write instead.
+   * Returns the first violated limit with its correction, or empty if the message is valid.
    *
-   * @param bodyBytes how long a body may be
+   * @param bodyBytes the maximum body size
    */
   public static Optional<String> problem(EventMessage message, int bodyBytes) {
     return group(message.messageGroup())
@@ -62,7 +61,7 @@ public final class MessageLimits {
     return control("tag", tag);
   }
 
-  /** Keys are joined by spaces, so one with a space would come back as two. */
+  /** Validates the key. RocketMQ would split a key with a space into two. */
   private static Optional<String> key(String key) {
     if (key.isBlank() || key.indexOf(' ') >= 0) {
       return Optional.of("key: blank, or with a space, which separates keys; percent-encode it");

@@ -16,12 +16,11 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Builds the messages of records by the message contract: CloudEvents 1.0 in binary mode.
- * Stateless.
+ * Builds the messages of records as CloudEvents 1.0 in binary mode. Stateless.
  *
- * <p>The dedup key of a ledger record is made of the order id and the sequence alone, never of
- * where or how a file spells the record; that of a generic record of its source and id, so that it
- * may move between files (worker/design.md, G1).
+ * <p>The dedup key of a ledger record consists of its order id and sequence, and that of a generic
+ * record of its source and id. Neither includes the file, so a record may move between files
+ * (worker/design.md, G1).
  */
 public final class RecordMessages {
   private RecordMessages() {}
@@ -29,7 +28,7 @@ public final class RecordMessages {
   /**
    * Builds the message of a record.
    *
-   * @param sequence the record's place in its message group, from 1
+   * @param sequence the sequence number in the message group, from 1
    */
   public static EventMessage of(FileRecord record, long sequence) {
     return record instanceof GenericRecord generic
@@ -37,7 +36,7 @@ public final class RecordMessages {
         : ofLedger(LedgerRecord.of(record), sequence);
   }
 
-  /** Only the body of {@link #of}, for callers that only compare contents. */
+  /** Builds only the message body, for callers that compare or measure content. */
   public static byte[] body(FileRecord record, long sequence) {
     return record instanceof GenericRecord generic
         ? generic.body()
@@ -68,9 +67,9 @@ public final class RecordMessages {
         ledgerBody(record, sequence));
   }
 
-  /** The record in canonical JSON, without the fields that have no value. */
+  /** Returns the record as canonical JSON, without absent fields. */
   private static byte[] ledgerBody(LedgerRecord record, long sequence) {
-    // In the order of their names, so that there is nothing to sort.
+    // The fields are added in alphabetical order, so the writer need not sort them.
     ObjectNode body = JsonNodeFactory.instance.objectNode();
     record
         .money()

@@ -1,4 +1,4 @@
-/** Records to messages: the message contract (worker/design.md). */
+/** Converts records to messages according to the message contract (worker/design.md). */
 @NullMarked
 package dev.lanekeeper.producer.message;
 

@@ -6,10 +6,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** The marks with which files name their encoding. */
+/** The byte order marks that identify the encoding of a file. */
 enum ByteOrderMark {
   UTF_8(StandardCharsets.UTF_8, 0xEF, 0xBB, 0xBF),
-  // Before those of UTF-16, since one of these begins alike.
+  // UTF-32 is tested first, because its little-endian mark begins with that of UTF-16.
   UTF_32LE(Charset.forName("UTF-32LE"), 0xFF, 0xFE, 0, 0),
   UTF_32BE(Charset.forName("UTF-32BE"), 0, 0, 0xFE, 0xFF),
   UTF_16LE(StandardCharsets.UTF_16LE, 0xFF, 0xFE),
@@ -31,7 +31,7 @@ enum ByteOrderMark {
     return bytes.length;
   }
 
-  /** The mark with which a text begins. */
+  /** Returns the mark at the beginning of the text, if any. */
   static Optional<ByteOrderMark> of(ByteBuffer text) {
     return Arrays.stream(values()).filter(mark -> mark.begins(text)).findFirst();
   }

@@ -16,14 +16,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes the ledger record out of a CloudEvent in JSON (CloudEvents 1.0, JSON event format). The
- * event must be valid, checked by the CloudEvents SDK, but its id and source are not sent: a
- * message's dedup key is made of the record. Stateless.
+ * Extracts the ledger record from a CloudEvent in the JSON event format 1.0. The CloudEvents SDK
+ * validates the event. Its id and source are not sent, because the dedup key is derived from the
+ * record. Stateless.
  */
 final class CloudEventJson {
   private CloudEventJson() {}
 
-  /** No field of a ledger record has these names. */
+  /** Returns whether an object has CloudEvent attributes, which no ledger record has. */
   static boolean isOne(JsonObject object) {
     return object.has("specversion")
         || object.has("data")
@@ -31,7 +31,7 @@ final class CloudEventJson {
         || (object.has("source") && object.has("type"));
   }
 
-  /** The record, as an object. */
+  /** Returns the record in the event's {@code data} or {@code data_base64}. */
   static JsonObject data(JsonObject event) throws MalformedObjectException {
     checkAttributes(event);
     if (event.has("data") && event.has("data_base64")) {
@@ -63,12 +63,12 @@ final class CloudEventJson {
     }
   }
 
-  /** When it happened, where the record does not say. */
+  /** Returns the event's time, which is the default for {@code occurred_at}. */
   static Optional<RawValue> time(JsonObject event) {
     return Optional.ofNullable(event.text("time")).map(time -> new RawValue(time, Kind.TEXT));
   }
 
-  /** Strictly, as the file itself: a replacement character would be other data. */
+  /** Decodes UTF-8 strictly, because a replacement character would change the data. */
   private static String text(byte[] data) throws MalformedObjectException {
     ByteBuffer bytes = ByteBuffer.wrap(data);
     try {

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PushbackInputStream;
 
-/** Decompresses gzip, which its first two bytes tell (RFC 1952), since no text begins so. */
+/** Decompresses a stream that begins with the gzip magic number (RFC 1952), which no text does. */
 final class Compression {
   private Compression() {}
 

@@ -11,22 +11,22 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * How a CSV file is laid out, which the names of its columns reveal. This is the only place that
- * decides it; everything behind it sees rows of values. Immutable.
+ * The layout of a CSV file, detected from its column names. Later steps only see rows of values.
+ * Immutable.
  *
- * @param above lines above the header
- * @param separator what separates values
+ * @param above the number of lines above the header
+ * @param separator the field separator
  * @param spaced whether a space follows each separator, also in the header
  */
 record CsvDialect(int above, char separator, boolean spaced) {
-  /** How far down a header is looked for. */
+  /** The number of lines that are searched for the header. */
   static final int LINES = 200;
 
   private static final char COMMA = ',';
   private static final List<Character> SEPARATORS = List.of(COMMA, ';', '\t', '|');
   private static final Pattern DECLARATION = Pattern.compile("\"?sep=([^\"\\w])\"?[,;\t| ]*");
 
-  /** Looks at the first lines of a file. */
+  /** Detects the dialect from the first lines of a file. */
   static CsvDialect of(HeadReader text, CsvRowParser parser) throws IOException {
     List<Character> separators = SEPARATORS;
     List<String> lines = text.lines(LINES);
@@ -50,7 +50,7 @@ record CsvDialect(int above, char separator, boolean spaced) {
         }
       }
     }
-    return nearest; // Its names are wrong, which reading them will tell.
+    return nearest; // The row parser reports which columns are missing.
   }
 
   private static List<String> split(String line, char separator) {
@@ -68,7 +68,7 @@ record CsvDialect(int above, char separator, boolean spaced) {
     }
   }
 
-  /** Names that are right as they stand have no spaces to leave out. */
+  /** Returns whether each separator is followed by a space that is not part of a column name. */
   private static boolean isSpaced(List<String> names, CsvRowParser parser) {
     return names.size() > 1
         && names.stream().skip(1).allMatch(name -> name.startsWith(" "))
@@ -88,7 +88,7 @@ record CsvDialect(int above, char separator, boolean spaced) {
     };
   }
 
-  /** What is not as RFC 4180 has it, one text each. */
+  /** Returns one note for each deviation from RFC 4180. */
   List<String> notes() {
     List<String> notes = new ArrayList<>();
     if (above > 0) {

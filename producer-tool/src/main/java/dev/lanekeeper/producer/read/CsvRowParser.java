@@ -4,23 +4,23 @@ import dev.lanekeeper.producer.record.ParsedRecord;
 import dev.lanekeeper.producer.record.Position;
 import java.util.List;
 
-/** Turns the rows of one CSV file into records. For one thread. */
+/** Turns the rows of one CSV file into records. Not thread-safe. */
 interface CsvRowParser {
-  /** Whether a line has the names without which no record can be read, however they are spelled. */
+  /** Returns whether a line has all required column names, ignoring case and spacing. */
   boolean isHeader(List<String> names);
 
-  /** Whether it has these names to the letter. */
+  /** Returns whether a line has all required column names in their exact spelling. */
   boolean isExactHeader(List<String> names);
 
-  /** How many of its names are known. */
+  /** Returns how many of the column names are known. */
   long known(List<String> names);
 
-  /** Takes the header, which names the columns in any order, and returns what is wrong with it. */
+  /** Reads the header, whose columns may be in any order, and returns its problems. */
   List<String> begin(Position position, List<String> names);
 
-  /** Reads a row that has as many fields as the header, one of them with a value. */
+  /** Parses a row that is not blank and has as many fields as the header. */
   ParsedRecord parse(Position position, CsvRow row);
 
-  /** Whether a row has no value in any column that tells records from each other. */
+  /** Returns whether all columns that identify a record are blank. */
   boolean isNameless(CsvRow row);
 }

@@ -14,15 +14,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Finds the fields that the columns or keys of one ledger file mean. An unknown name is left out,
- * unless it resembles a known one: a typo must not switch off the protection of an order. For one
- * thread.
+ * Maps the columns or keys of one ledger file to fields. An unknown name is ignored unless it
+ * resembles a known one, because a typo must not disable the protection of an order. Not
+ * thread-safe.
  */
 final class FieldNames {
-  /** More different keys than this are looked up each time. */
+
   private static final int REMEMBERED = 1_000;
 
-  /** Which order protection depends on, whatever else the name says. */
+  /** A name with this part is never ignored, because ordering depends on the sequence. */
   private static final String SEQUENCE = "seq";
 
   private static final String OTHER_DATA = "not a ledger: ";
@@ -32,22 +32,22 @@ final class FieldNames {
   private final Map<String, Meaning> others = new HashMap<>();
 
   /**
-   * What a name means. Immutable.
+   * The result of resolving a name. Immutable.
    *
-   * @param field empty for none
-   * @param problem why it cannot be read; empty when it can, or is left out
+   * @param field the field; empty if the name is unknown
+   * @param problem the reason to refuse the name; empty if it is read or ignored
    */
   record Meaning(Optional<Field> field, Optional<String> problem) {}
 
   /**
-   * @param kind what has the names: column or key
+   * @param kind the word for a name in messages: "column" or "key"
    */
   FieldNames(String kind, Notes notes) {
     this.kind = kind;
     this.notes = notes;
   }
 
-  /** Finds the meaning of a name that no field has to the letter. */
+  /** Resolves a name that matches no field exactly. */
   Meaning other(Position position, String name) {
     Meaning meaning = others.get(name);
     if (meaning == null) {
@@ -83,21 +83,21 @@ final class FieldNames {
         : Suggestion.nearest(normalized, Field.labels());
   }
 
-  /** Whether a problem is one that {@link #notALedger} found. */
+  /** Returns whether a problem came from {@link #notALedger}. */
   static boolean isAboutOtherData(String problem) {
     return problem.startsWith(OTHER_DATA);
   }
 
-  /** How many fields have one of these names. */
+  /** Returns the number of distinct fields among the names. */
   static long known(List<String> names) {
     return names.stream().map(Field::spelledAs).flatMap(Optional::stream).distinct().count();
   }
 
   /**
-   * Says how to send data that is no ledger: no name is like the one of the operation, and some are
-   * of no field. Empty for a ledger, also for one with misspelled names.
+   * Returns advice for data that is not a ledger: no name resembles {@code op}, and some names are
+   * unknown. Returns empty for a ledger, even with misspelled names.
    *
-   * @param missing says that a name is not there, such as "it has no key"
+   * @param missing the phrase for an absent name, such as "it has no key"
    */
   static Optional<String> notALedger(String missing, Collection<String> names) {
     Set<String> normalized = names.stream().map(Field::normalized).collect(Collectors.toSet());

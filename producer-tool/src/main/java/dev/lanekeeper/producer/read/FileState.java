@@ -2,5 +2,5 @@ package dev.lanekeeper.producer.read;
 
 import java.nio.file.attribute.FileTime;
 
-/** What tells that a file has changed without reading it. Immutable. */
+/** The attributes that reveal a change of a file without reading it. Immutable. */
 public record FileState(long size, FileTime modified) {}

@@ -3,7 +3,7 @@ package dev.lanekeeper.producer.read;
 import java.nio.file.Path;
 import java.util.Comparator;
 
-/** Sorts names as people do: {@code part-2} before {@code part-10}. Stateless. */
+/** Sorts file names in natural order: {@code part-2} before {@code part-10}. Stateless. */
 final class FolderOrder implements Comparator<Path> {
 
   @Override

@@ -5,7 +5,9 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Tells files that are no text by how they begin, whatever their name. Stateless. */
+/**
+ * Recognizes unsupported file formats by their first bytes, regardless of the file name. Stateless.
+ */
 final class ForeignFormat {
   private static final String ZIP = "PK\u0003\u0004";
   private static final String OLE = "\u00d0\u00cf\u0011\u00e0";
@@ -15,9 +17,9 @@ final class ForeignFormat {
   private ForeignFormat() {}
 
   /**
-   * Says what a file is, and how to get a ledger out of it; empty for text.
+   * Returns the name of an unsupported format and how to convert it, or empty for plain text.
    *
-   * @param head the first bytes
+   * @param head the first bytes of the file
    */
   static Optional<String> problem(byte[] head, int length) {
     String text = new String(head, 0, Math.min(length, 4096), ISO_8859_1);

@@ -11,7 +11,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Records of generic data: each any JSON object, sent as it is. Immutable. */
+/** Parses JSON objects as generic records, whose body is the unchanged text. Not thread-safe. */
 final class GenericLineParser implements JsonLinesRecordReader.LineParser {
   private final FieldMapping fields;
   private final ReadingContext context;

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Rows of generic data: each a JSON object of texts, named by the header. For one file. */
+/** Parses the CSV rows of one file as generic records, keyed by column name. Not thread-safe. */
 final class GenericRowParser implements CsvRowParser {
   private final FieldMapping fields;
   private final Notes notes;
@@ -83,7 +83,7 @@ final class GenericRowParser implements CsvRowParser {
     return problems;
   }
 
-  /** The columns that options name, as they name them; others without white space around them. */
+  /** Returns the column names, stripped and respelled to match the options that refer to them. */
   private List<String> renamed(Position position, List<String> names) {
     Set<String> normalized = names.stream().map(Field::normalized).collect(Collectors.toSet());
     List<String> wanted = fields.names(name -> normalized.contains(Field.normalized(name)));

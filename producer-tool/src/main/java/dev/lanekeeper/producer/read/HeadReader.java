@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Text whose first lines can be looked at, and left out, before it is read. For one thread. */
+/** A reader whose first lines can be previewed and skipped. Not thread-safe. */
 final class HeadReader extends Reader {
   private static final int LONGEST = 1024 * 1024;
 
@@ -25,8 +25,8 @@ final class HeadReader extends Reader {
   }
 
   /**
-   * The first lines, without what ends them; fewer where the text ends or cannot be decoded, which
-   * reading on will tell.
+   * Returns the first lines without their terminators. Stops early at the end of the text or at a
+   * decoding error, which a later read reports.
    */
   List<String> lines(int most) throws IOException {
     List<String> lines = new ArrayList<>();
@@ -51,7 +51,7 @@ final class HeadReader extends Reader {
     return longestLineLength;
   }
 
-  /** Leaves out lines. */
+  /** Skips previewed lines. */
   void skip(int lines) throws IOException {
     for (int i = 0; i < lines; i++) {
       position = next(end(position));

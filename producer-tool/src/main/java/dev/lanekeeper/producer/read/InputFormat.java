@@ -22,7 +22,7 @@ public enum InputFormat {
               .orElseGet(() -> new LedgerRowParser(context)));
     }
   },
-  /** One JSON object a line: a record, or a CloudEvent that holds one. */
+  /** One JSON object per line: a record, or a CloudEvent that contains one. */
   JSONL {
     @Override
     RecordReader read(ReadingContext context, Reader reader) {
@@ -40,7 +40,7 @@ public enum InputFormat {
       return (position, line) -> records.parse(position, JsonObjectParser.parse(line));
     }
   },
-  /** A JSON array of such objects, or a single one, laid out as one likes. */
+  /** A JSON array of records or CloudEvents, or a single object, in any layout. */
   JSON {
     @Override
     RecordReader read(ReadingContext context, Reader reader) {
@@ -74,7 +74,7 @@ public enum InputFormat {
 
   abstract RecordReader read(ReadingContext context, Reader reader);
 
-  /** The format that a file's name ends with, before {@code .gz} if that is there. */
+  /** Returns the format for a file's extension, ignoring a final {@code .gz}. */
   static Optional<InputFormat> ofName(Path file) {
     String name = file.toString().toLowerCase(Locale.ROOT);
     if (name.endsWith(".gz")) {

@@ -7,7 +7,7 @@ import java.io.Reader;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Reads JSON Lines: one object a line. Blank lines are left out. For one thread. */
+/** Reads JSON Lines: one object per line. Blank lines are skipped. Not thread-safe. */
 final class JsonLinesRecordReader implements RecordReader {
   /** Turns a line into a record. */
   interface LineParser {

@@ -5,11 +5,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A JSON object whose values are plain, or objects of such values. A number keeps its spelling and
- * never passes through double; null and the empty string count as absent. Immutable.
+ * A parsed JSON object. Numbers keep their text and are never converted to double. Null and the
+ * empty string count as absent. Immutable.
  *
- * @param names of all its keys, also of those without a value, in the order of the text
- * @param nested the values that are objects
+ * @param names all keys in text order, including those without a value
+ * @param nested the values that are objects; an array is represented by an empty object
  */
 record JsonObject(
     Map<String, Boolean> names, Map<String, RawValue> plain, Map<String, JsonObject> nested) {
@@ -23,7 +23,7 @@ record JsonObject(
     return value == null ? null : value.text();
   }
 
-  /** Says why an object is no record. */
+  /** Thrown if a JSON value is not a valid record. */
   static final class MalformedObjectException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -40,12 +40,15 @@ record JsonObject(
       this.genericData = genericData;
     }
 
-    /** For an object that is right, but no record of a ledger. */
+    /** Creates the exception for valid JSON that is not a ledger record. */
     static MalformedObjectException ofOtherData(String problem) {
       return new MalformedObjectException(problem, true);
     }
 
-    /** Whether all of a file is likely to be like this, when its first object is. */
+    /**
+     * Returns whether the object is generic data, in which case the rest of the file probably is
+     * too.
+     */
     boolean isOtherData() {
       return genericData;
     }

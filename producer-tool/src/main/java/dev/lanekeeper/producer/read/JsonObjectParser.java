@@ -19,7 +19,7 @@ final class JsonObjectParser {
 
   private JsonObjectParser() {}
 
-  /** Reads an object that is all of a line. */
+  /** Parses a line that contains exactly one object. */
   static JsonObject parse(String line) throws MalformedObjectException {
     return parse(line, JsonLimits.LEDGER_PARSERS);
   }
@@ -51,9 +51,9 @@ final class JsonObjectParser {
   }
 
   /**
-   * Reads the object that the parser has begun, to its end.
+   * Reads the object at the parser's current token to its end.
    *
-   * @throws MalformedObjectException with the first thing that is wrong with it
+   * @throws MalformedObjectException with the object's first problem
    */
   static JsonObject read(JsonParser parser) throws MalformedObjectException {
     List<String> problems = new ArrayList<>();

@@ -12,10 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Takes ledger records out of the JSON objects of one file, or out of the CloudEvents that they
- * are. For one thread.
- */
+/** Converts the JSON objects or CloudEvents of one file to ledger records. Not thread-safe. */
 final class JsonRecord {
   private final LedgerRecordParser records;
   private final FieldNames fieldNames;

@@ -16,11 +16,11 @@ import tools.jackson.core.exc.UnexpectedEndOfInputException;
 import tools.jackson.core.json.JsonFactory;
 
 /**
- * Reads a JSON array of objects, one at a time, or a single object. A problem in an object is
- * reported with the number of the record; reading ends at text that is not JSON. For one thread.
+ * Streams a JSON array of objects, or reads a single object. Problems are reported with the record
+ * number. Reading ends at the first syntax error. Not thread-safe.
  */
 final class JsonRecordReader implements RecordReader {
-  /** Turns the object that a parser has begun into a record, and reads it to its end. */
+  /** Consumes the object at the parser's current token and converts it to a record. */
   interface ObjectParser {
     ParsedRecord parse(Position position, JsonParser parser) throws MalformedObjectException;
   }

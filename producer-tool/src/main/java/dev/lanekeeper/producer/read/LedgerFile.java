@@ -34,16 +34,16 @@ public final class LedgerFile {
     this.found = found;
   }
 
-  /** A file that nobody has named: it lies in a folder, maybe for another purpose. */
+  /** Creates a file that was found in a folder, and may therefore not be a ledger. */
   static LedgerFile inFolder(Path path, ReadingRules rules) {
     return new LedgerFile(new Source.OnDisk(path), path, rules, true);
   }
 
   /**
-   * A file with a name of its own in errors.
+   * Creates a file with a display name.
    *
-   * @param path where its bytes are
-   * @param name what it is called; its end tells the format, where the rules do not
+   * @param path the location of the content
+   * @param name the name in errors; its extension decides the format unless the rules do
    */
   public LedgerFile(Path path, Path name, ReadingRules rules) {
     this(new Source.OnDisk(path), name, rules, false);
@@ -53,22 +53,22 @@ public final class LedgerFile {
     this(path, path, rules);
   }
 
-  /** A file in UTF-8 whose name tells its format. */
+  /** Creates a UTF-8 file whose extension decides its format. */
   public LedgerFile(Path path) {
     this(path, ReadingRules.DEFAULT);
   }
 
-  /** Standard input, which has been read. */
+  /** Creates a file for spooled standard input. */
   static LedgerFile ofStandardInput(Spool input, ReadingRules rules) {
     return new LedgerFile(input, Path.of("standard input"), rules, false);
   }
 
-  /** Where it is; empty for standard input, which nobody can read again. */
+  /** Returns the path, or empty for standard input. */
   public Optional<Path> path() {
     return source instanceof Source.OnDisk file ? Optional.of(file.path()) : Optional.empty();
   }
 
-  /** What it is called in errors. */
+  /** Returns the name that errors use. */
   public Path name() {
     return name;
   }
@@ -77,12 +77,16 @@ public final class LedgerFile {
     return rules;
   }
 
-  /** Its bytes from their beginning, still packed. */
+  /** Opens the raw bytes without decompressing them. */
   public InputStream bytes() throws IOException {
     return source.open();
   }
 
-  /** Looks at it from outside; throws a {@link ProgramException} when it is not there any more. */
+  /**
+   * Returns the current size and modification time.
+   *
+   * @throws ProgramException if the file no longer exists
+   */
   public FileState state() {
     try {
       return source.state();
@@ -91,26 +95,28 @@ public final class LedgerFile {
     }
   }
 
-  /** Whether a file's name tells a format that can be read. */
+  /** Returns whether a file name has the extension of a supported format. */
   public static boolean isNamedAsOne(Path file) {
     return InputFormat.ofName(file).isPresent();
   }
 
   /**
-   * Opens it from its beginning.
+   * Opens a reader at the first record.
    *
-   * @throws ProgramException when it is missing, no regular file, or nothing tells its format
+   * @throws ProgramException if the file is missing, is not a regular file, or has an unknown
+   *     format
    */
   public RecordReader open() {
     return open(UnaryOperator.identity(), new Notes());
   }
 
   /**
-   * Opens it from its beginning.
+   * Opens a reader at the first record.
    *
-   * @param through what its bytes, still packed, pass on their way
-   * @param notes takes what is spelled otherwise and read all the same
-   * @throws ProgramException when it is missing, no regular file, or nothing tells its format
+   * @param through wraps the raw stream before decompression
+   * @param notes collects unusual spellings
+   * @throws ProgramException if the file is missing, is not a regular file, or has an unknown
+   *     format
    */
   public RecordReader open(UnaryOperator<InputStream> through, Notes notes) {
     return open(through, notes, this::numberFormats);
@@ -139,7 +145,7 @@ public final class LedgerFile {
     return rules.newestFirst().orElse(false) ? new ReversedReader(reader) : reader;
   }
 
-  /** Whether nobody has named it, but a folder that it is in. */
+  /** Returns whether the user named the file's folder instead of the file. */
   public boolean isFoundInFolder() {
     return found;
   }
@@ -172,7 +178,7 @@ public final class LedgerFile {
     }
   }
 
-  /** The formats with which each amount of the file is right, when those of the rules are not. */
+  /** Returns the other number formats in which all amounts of the file are valid. */
   private List<NumberFormat> numberFormats() {
     List<NumberFormat> fitting =
         Arrays.stream(NumberFormat.values())
@@ -192,15 +198,15 @@ public final class LedgerFile {
                     .noneMatch(problem -> problem.startsWith(Field.AMOUNT.label())));
   }
 
-  /** It is read once to check, once to send. */
+  /** Returns whether a path is a pipe or device, which cannot be read again after the check. */
   private static boolean cannotBeReadTwice(Path path) {
     return Files.exists(path) && !Files.isRegularFile(path);
   }
 
   /**
-   * What it is read as.
+   * Returns the format from the rules, or else from the file name.
    *
-   * @throws ProgramException when nothing tells
+   * @throws ProgramException if neither specifies a format
    */
   public InputFormat format() {
     return rules
@@ -211,10 +217,10 @@ public final class LedgerFile {
   }
 
   /**
-   * Gives each record of an open reader to a receiver, until that returns false; then closes it.
+   * Passes each record to a receiver until the receiver returns false, then closes the reader.
    *
-   * @return whether the receiver took all of them
-   * @throws ProgramException when the file cannot be read to its end
+   * @return whether the receiver accepted all records
+   * @throws ProgramException if the file cannot be read to its end
    */
   public boolean readAll(RecordReader opened, Predicate<ParsedRecord> receiver) {
     try (RecordReader reader = opened) {
@@ -231,7 +237,7 @@ public final class LedgerFile {
     }
   }
 
-  /** The error for a file that could be opened, but not read to its end. */
+  /** Translates a read failure into an error for the user. */
   public ProgramException unreadable(IOException failure) {
     if (failure instanceof ZipException) {
       return new ProgramException(

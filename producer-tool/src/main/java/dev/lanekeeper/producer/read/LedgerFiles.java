@@ -17,11 +17,10 @@ public final class LedgerFiles {
   private LedgerFiles() {}
 
   /**
-   * Gives a file for each path; for a folder those in it whose names tell a format, without hidden
-   * ones, sorted by name and number; for {@code -} standard input, all of which is taken first,
-   * since all is read twice.
+   * Resolves paths to files. A folder expands to its entries that look like data, in natural order.
+   * For {@code -}, standard input is spooled first, because every file is read twice.
    *
-   * @throws ProgramException when a folder has no such file, or reading fails
+   * @throws ProgramException if a folder contains no data, or reading fails
    */
   public static List<LedgerFile> of(List<Path> paths, ReadingRules rules, InputStream input) {
     List<LedgerFile> files = new ArrayList<>();

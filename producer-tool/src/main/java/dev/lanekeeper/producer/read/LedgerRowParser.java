@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Rows that are ledger records. For one thread and one file. */
+/** Parses the CSV rows of one file as ledger records. Not thread-safe. */
 final class LedgerRowParser implements CsvRowParser {
   private static final List<Field> NAMES = List.of(Field.OP, Field.ORDER_ID);
 

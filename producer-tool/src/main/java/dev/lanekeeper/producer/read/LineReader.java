@@ -7,8 +7,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Splits text at line feeds, and at nothing else, since JSON strings may hold other separators.
- * Bounded in memory. For one thread.
+ * Splits text at line feeds only, because JSON strings may contain other line separators. The line
+ * length is limited. Not thread-safe.
  */
 final class LineReader implements Closeable {
   private final Reader reader;
@@ -24,9 +24,9 @@ final class LineReader implements Closeable {
   }
 
   /**
-   * Returns the next line without its line feed; empty at the end.
+   * Returns the next line without its line feed, or empty at the end.
    *
-   * @throws MalformedTextException when the line is too long, or no UTF-8
+   * @throws MalformedTextException if the line is too long or cannot be decoded
    */
   Optional<String> next() throws IOException {
     StringBuilder line = new StringBuilder();
@@ -56,7 +56,7 @@ final class LineReader implements Closeable {
     }
   }
 
-  /** The number of the line that was returned last, from 1. */
+  /** Returns the number of the last line read, from 1. */
   long number() {
     return number;
   }

@@ -5,7 +5,7 @@ import dev.lanekeeper.producer.record.Position;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Bytes that are no UTF-8. */
+/** Thrown if reading cannot continue because of a decoding error, a syntax error or a limit. */
 final class MalformedTextException extends IOException {
   private static final long serialVersionUID = 1L;
 

@@ -3,20 +3,20 @@ package dev.lanekeeper.producer.read;
 import java.nio.ByteBuffer;
 
 /**
- * Names the encoding that text without a byte order mark probably has, for errors: it is never used
- * to read, since other encodings give other characters for the same bytes. Stateless.
+ * Guesses the encoding of text that is not UTF-8. The guess only appears in errors, because
+ * decoding with a wrong one would silently change characters. Stateless.
  */
 final class ProbableEncoding {
-  /** So many Chinese characters are never all in the part of the table that Korean uses. */
+  /** A Chinese text of this many characters has some outside the byte range of Hangul. */
   private static final int ENOUGH = 8;
 
   private ProbableEncoding() {}
 
   /**
-   * Looks at the runs of bytes beyond ASCII: single ones are accented letters, pairs are Chinese,
-   * Japanese or Korean, and longer runs of any length are Cyrillic words.
+   * Guesses from the runs of non-ASCII bytes. Single bytes suggest accented letters, pairs suggest
+   * Chinese, Japanese or Korean, and runs of any length suggest Cyrillic words.
    *
-   * @param text what follows, from the first byte that is not UTF-8
+   * @param text the bytes from the first one that is not UTF-8
    */
   static String of(ByteBuffer text) {
     int single = 0;
@@ -53,8 +53,8 @@ final class ProbableEncoding {
       return "windows-1252";
     }
     // A few runs are odd in GBK too, where the second byte of a rare character is ASCII.
-    if (4 * uneven > runs
-        || 2 * small > all) { // Small Cyrillic letters, which are rare in Chinese.
+    if (4 * uneven > runs || 2 * small > all) {
+      // The bytes of lower-case Cyrillic letters are rare in Chinese.
       return "windows-1251";
     }
     return beyondHangul > 0 || pairs < ENOUGH ? "GBK" : "EUC-KR";

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * What the readers of one file share.
+ * The state shared by the readers of one file.
  *
- * @param name what the file is called in errors
- * @param numberFormats finds the other formats that fit all of its amounts, for errors
- * @param notes takes what is spelled otherwise and read all the same
+ * @param name the file's name in errors
+ * @param numberFormats finds the other formats that fit all amounts of the file, for errors
+ * @param notes collects unusual spellings
  */
 record ReadingContext(
     Path name, ReadingRules rules, Supplier<List<NumberFormat>> numberFormats, Notes notes) {

@@ -9,15 +9,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a run declares about its files, where they could be read in more than one way. Immutable.
+ * The options that decide how the files of a run are read. Immutable.
  *
- * @param encoding of files without a byte order mark
- * @param format the format of all files, whatever their names; else the name tells
- * @param values how amounts and times are spelled
- * @param genericData which fields are what, in records of generic data; empty for ledgers
- * @param newestFirst whether the last record of a file is the oldest; empty to refuse such files
- * @param strict whether only clean files are taken
- * @param confirmed the last sequence of each message group that earlier files had
+ * @param encoding the encoding of files without a byte order mark
+ * @param format the format of all files; empty to use their extensions
+ * @param values the rules for ambiguous values
+ * @param genericData the field mapping for generic data; empty for ledgers
+ * @param newestFirst whether to read files backwards; empty to refuse files that begin with the
+ *     newest record
+ * @param strict whether unusual spellings are refused
+ * @param confirmed the last sequence of each message group in earlier runs
  */
 public record ReadingRules(
     Charset encoding,
@@ -34,12 +35,12 @@ public record ReadingRules(
     confirmed = Map.copyOf(confirmed);
   }
 
-  /** The rules for ledgers. */
+  /** Creates the default rules for ledgers. */
   public ReadingRules(Charset encoding, Optional<InputFormat> format, NumberFormat numbers) {
     this(encoding, format, numbers, Optional.empty());
   }
 
-  /** The rules for any data. */
+  /** Creates the default rules for ledgers or generic data. */
   public ReadingRules(
       Charset encoding,
       Optional<InputFormat> format,
@@ -48,7 +49,7 @@ public record ReadingRules(
     this(encoding, format, ValueRules.of(numbers), genericData, Optional.empty(), false, Map.of());
   }
 
-  /** The same with amounts that are spelled otherwise. */
+  /** Returns a copy with another number format. */
   ReadingRules with(NumberFormat numbers) {
     return new ReadingRules(
         encoding, format, values.with(numbers), genericData, newestFirst, strict, confirmed);

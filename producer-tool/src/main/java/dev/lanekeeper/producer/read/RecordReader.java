@@ -5,13 +5,13 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Reads the records of one file in file order, holding one at a time. For one thread. */
+/** Reads the records of one file in file order, holding one at a time. Not thread-safe. */
 public interface RecordReader extends Closeable {
 
   /**
-   * Returns what comes next; empty at the end of the file, or of what can be read of it.
+   * Returns the next record, or empty at the end of the file or after an unrecoverable problem.
    *
-   * @throws IOException when the file cannot be read, which is not about its content
+   * @throws IOException if reading fails; invalid content is returned as an invalid record
    */
   Optional<ParsedRecord> next() throws IOException;
 }

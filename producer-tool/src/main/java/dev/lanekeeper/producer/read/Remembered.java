@@ -3,7 +3,7 @@ package dev.lanekeeper.producer.read;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Asks once, when somebody wants to know. For one thread. */
+/** Computes a value on first use and caches it. Not thread-safe. */
 final class Remembered<T> implements Supplier<T> {
   private final Supplier<T> source;
   private @Nullable T value;

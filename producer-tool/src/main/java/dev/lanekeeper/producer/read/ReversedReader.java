@@ -6,7 +6,9 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 
-/** Gives the last record of a file first. Holds all of them. For one thread. */
+/**
+ * Returns the records of a file in reverse order, holding all of them in memory. Not thread-safe.
+ */
 final class ReversedReader implements RecordReader {
   private final RecordReader reader;
   private final Deque<ParsedRecord> records = new ArrayDeque<>();

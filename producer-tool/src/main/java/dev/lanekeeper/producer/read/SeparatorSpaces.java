@@ -2,7 +2,7 @@ package dev.lanekeeper.producer.read;
 
 import de.siegmar.fastcsv.reader.FieldModifier;
 
-/** Leaves out the space after each separator, and sees where one is missing. For one thread. */
+/** Removes the space after each separator, and detects rows that lack some. Not thread-safe. */
 final class SeparatorSpaces implements FieldModifier {
   private long line;
   private boolean with;
@@ -24,7 +24,10 @@ final class SeparatorSpaces implements FieldModifier {
     return spaced ? text.substring(1) : text;
   }
 
-  /** Whether only some separators of the last row had a space, which may belong to an id then. */
+  /**
+   * Returns whether only some separators of the last row had a space, which may then be part of an
+   * id.
+   */
   boolean isUneven() {
     return with && without;
   }

@@ -6,14 +6,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 
-/** Where the bytes of a ledger are, to be read from their beginning as often as needed. */
+/** The bytes of a file, which can be read repeatedly. */
 sealed interface Source permits Source.OnDisk, Spool {
 
   InputStream open() throws IOException;
 
   FileState state() throws IOException;
 
-  /** A file that others may change meanwhile. */
+  /** A regular file, which other processes may change between reads. */
   record OnDisk(Path path) implements Source {
     @Override
     public InputStream open() throws IOException {

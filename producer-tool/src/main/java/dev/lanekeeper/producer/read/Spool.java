@@ -11,9 +11,9 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 
 /**
- * Standard input in a temporary file, since a ledger is read more than once. The file loses its
- * name as soon as it is open, and so goes with this process, however that ends; nobody else can
- * change it. Open until then. For one thread.
+ * A temporary copy of standard input, which must be read more than once. The file is unlinked when
+ * it is opened, so no other process can change it, and it disappears even after a crash. It stays
+ * open until the process exits. Not thread-safe.
  */
 final class Spool implements Source {
   private final FileChannel file;
@@ -24,7 +24,7 @@ final class Spool implements Source {
     this.state = state;
   }
 
-  /** Takes all of it. */
+  /** Copies a stream to its end. */
   static Spool of(InputStream input) throws IOException {
     Path path = Files.createTempFile("lanekeeper-ledger", ".spool");
     FileChannel file =
@@ -52,7 +52,7 @@ final class Spool implements Source {
     return state;
   }
 
-  /** Reads at its own place, so that there may be several. */
+  /** A stream with its own position, so that several can be open at once. */
   private final class FromBeginning extends InputStream {
     private long position;
 

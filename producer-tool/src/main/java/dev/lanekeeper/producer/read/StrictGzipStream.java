@@ -8,9 +8,8 @@ import java.util.zip.Inflater;
 import java.util.zip.ZipException;
 
 /**
- * Unpacks gzip (RFC 1952) to the end of the file, member by member. Unlike the JDK's stream, which
- * takes whatever follows a whole member for nothing when it does not begin as one, it refuses what
- * is not gzip anywhere. For one thread.
+ * Decompresses all members of a gzip file (RFC 1952). Unlike the JDK's stream, which silently
+ * ignores invalid bytes after a complete member, this stream refuses them. Not thread-safe.
  */
 final class StrictGzipStream extends InputStream {
   private static final int BUFFER = 64 * 1024;
@@ -72,7 +71,7 @@ final class StrictGzipStream extends InputStream {
     }
   }
 
-  /** Reads a header, and returns whether there was anything. */
+  /** Reads the header of the next member. Returns false at the end of the file. */
   private boolean begin() throws IOException {
     if (next == end && !fill()) {
       return false;

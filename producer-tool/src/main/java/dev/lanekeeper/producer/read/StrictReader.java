@@ -15,8 +15,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Decodes text strictly: what is malformed is an error with its place, never a replacement
- * character. A byte order mark decides where UTF-8 is expected, and is left out. For one thread.
+ * Decodes text, and reports malformed bytes with their position instead of replacing them. A byte
+ * order mark overrides the default of UTF-8 and is skipped. Not thread-safe.
  */
 final class StrictReader extends Reader {
   private static final int BUFFER = 64 * 1024;
@@ -44,7 +44,7 @@ final class StrictReader extends Reader {
   }
 
   /**
-   * Reads from a stream, which it closes at its own end.
+   * Creates a reader that takes ownership of a stream.
    *
    * @param declared the encoding of text without a byte order mark
    */
@@ -69,7 +69,7 @@ final class StrictReader extends Reader {
     return reader;
   }
 
-  /** Letters of UTF-16 are right UTF-8 too, with a zero for each. */
+  /** Detects UTF-16 without a byte order mark, which would pass as UTF-8 with many zero bytes. */
   private static Optional<String> utf16(ByteBuffer bytes) {
     if (bytes.limit() < 4 || (bytes.get(0) == 0) == (bytes.get(1) == 0)) {
       return Optional.empty();
@@ -102,7 +102,7 @@ final class StrictReader extends Reader {
       count(buffer, start, characters.position() - begin);
       if (result.isError()) {
         if (characters.position() > begin) {
-          break; // The error comes again with the next call, after what was right.
+          break; // Return the valid text first. The next call reports the error.
         }
         throw malformed();
       }
@@ -119,7 +119,7 @@ final class StrictReader extends Reader {
     return characters.position() - begin;
   }
 
-  /** Some encodings hold back what only the end makes clear. */
+  /** Flushes the decoder, which may hold back characters until the input ends. */
   private int flush(CharBuffer characters, int begin) {
     if (!flushed) {
       decoder.flush(characters);

@@ -1,4 +1,4 @@
-/** Ledger files to raw records with their positions: CSV, JSON Lines and JSON. */
+/** Reads CSV, JSON Lines and JSON files into records with their positions. */
 @NullMarked
 package dev.lanekeeper.producer.read;
 

@@ -11,9 +11,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The rule for amounts: a plain decimal with a dot, no grouping, at most 29 digits before the dot
- * and 9 behind it, which is what the ledger's column holds. Nothing is guessed or rounded: an
- * exponent is read where it hides no digit that the currency has.
+ * Parses amounts. The ledger's column holds at most 29 digits before the decimal point and 9 after
+ * it. Amounts are never guessed or rounded, so an exponent is accepted only if all decimals of the
+ * currency are present.
  */
 final class Amount {
   private static final int INTEGER_DIGITS = 29;
@@ -29,7 +29,7 @@ final class Amount {
 
   private Amount() {}
 
-  /** Reads an amount as nearly all are spelled; {@link #parseOther} reads others. */
+  /** Parses an amount in the declared format; see {@link #parseOther} for other spellings. */
   static BigDecimal parse(String spelled, NumberFormat format) throws FieldException {
     checkLength(spelled);
     Optional<String> plain = format.plain(spelled);
@@ -40,10 +40,10 @@ final class Amount {
   }
 
   /**
-   * Reads an amount with white space around it, or with an exponent that has all decimals.
+   * Parses an amount that has surrounding white space or an exponent.
    *
-   * @param decimals how many the currency has; empty when that is unknown
-   * @param fitting the number formats that all amounts of the file have
+   * @param decimals the currency's number of decimals; empty if unknown
+   * @param fitting supplies the number formats that fit all amounts of the file
    */
   static BigDecimal parseOther(
       String spelled,

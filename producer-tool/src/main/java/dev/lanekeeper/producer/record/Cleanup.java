@@ -9,7 +9,7 @@ public enum Cleanup {
   /** The text was added by the export. */
   REMOVE;
 
-  /** As it is written on the command line. */
+  /** Returns the command-line spelling. */
   @Override
   public String toString() {
     return name().toLowerCase(Locale.ROOT);

@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
 
-/** The rule for currencies: an ISO 4217 code in upper case, and no more decimals than it has. */
+/** Validates ISO 4217 currency codes and the decimals of their amounts. */
 final class CurrencyCode {
-  /** Looked up for each record, so not asked of the platform each time. */
+  /** The decimals by currency code, cached because every record needs them. */
   private static final Map<String, Integer> DECIMALS =
       Currency.getAvailableCurrencies().stream()
           .collect(
@@ -26,7 +26,7 @@ final class CurrencyCode {
         "currency " + Quoted.of(text) + ": not a code of ISO 4217; write one like EUR");
   }
 
-  /** How many decimals an amount has; empty for gold and the like, and for what is no code. */
+  /** Returns a currency's number of decimals, or empty if it is unknown or has no minor unit. */
   static OptionalInt decimals(String code) {
     int decimals = DECIMALS.getOrDefault(code, -1);
     return decimals < 0 ? OptionalInt.empty() : OptionalInt.of(decimals);
@@ -36,11 +36,11 @@ final class CurrencyCode {
     return DECIMALS.containsKey(code);
   }
 
-  /** Refuses an amount that the currency has no coins for; it is not rounded. */
+  /** Combines an amount with its currency. Excess decimals are refused, never rounded. */
   static Money money(BigDecimal amount, String code) throws FieldException {
     Money money = new Money(amount, code);
     int decimals = DECIMALS.getOrDefault(code, -1);
-    // Gold and the like have no minor unit: -1.
+    // Currencies without a minor unit, such as gold, have -1 decimals.
     if (decimals >= 0 && money.amount().scale() > decimals) {
       throw new FieldException(
           String.format(

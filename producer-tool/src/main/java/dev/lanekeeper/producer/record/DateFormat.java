@@ -9,19 +9,19 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * How dates are spelled that do not begin with the year. Immutable.
+ * The format of dates that do not begin with the year. Immutable.
  *
  * @param pattern day, month and year in any order, such as {@code dd/MM/yyyy} or {@code d MMM yy};
- *     digits may lack their leading zero
+ *     leading zeros are optional in the data
  */
 public record DateFormat(String pattern) {
   private static final Pattern PARTS =
       Pattern.compile("(?=.*d)(?=.*M)(?=.*y)(d{1,2}|M{1,4}|yyyy|yy|[-/., ])+");
 
   /**
-   * Checks the pattern.
+   * Validates the pattern.
    *
-   * @throws IllegalArgumentException when it is none
+   * @throws IllegalArgumentException if the pattern does not consist of day, month and year
    */
   public DateFormat {
     if (!PARTS.matcher(pattern).matches()) {
@@ -30,9 +30,9 @@ public record DateFormat(String pattern) {
   }
 
   /**
-   * Reads a date.
+   * Parses a date.
    *
-   * @throws DateTimeException when it is spelled otherwise, or there is none such
+   * @throws DateTimeException if the text has another format, or the date does not exist
    */
   LocalDate parse(String text) {
     return LocalDate.parse(text, formatter());

@@ -4,13 +4,13 @@ import java.time.DateTimeException;
 import java.time.OffsetDateTime;
 
 /**
- * The rule for times: RFC 3339 with an offset. Digits beyond the microsecond, which is what the
- * database keeps, are cut off, never rounded.
+ * Parses and formats event times in RFC 3339. Fractions are truncated to microseconds, the
+ * precision of the database.
  */
 public final class EventTime {
   private EventTime() {}
 
-  /** Reads a time as nearly all are spelled; {@link TimeRules} reads others. */
+  /** Parses strict RFC 3339; see {@link TimeRules} for other spellings. */
   static OffsetDateTime parse(String text) throws FieldException {
     if (!Rfc3339.isSpelling(text)) {
       throw problem(text, "not RFC 3339; write it like 2024-02-05T09:30:00Z");
@@ -22,7 +22,7 @@ public final class EventTime {
     }
   }
 
-  /** The one spelling that messages carry. */
+  /** Returns the canonical spelling that messages use. */
   public static String format(OffsetDateTime time) {
     return Rfc3339.write(time);
   }

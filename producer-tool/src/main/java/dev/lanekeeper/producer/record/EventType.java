@@ -1,8 +1,8 @@
 package dev.lanekeeper.producer.record;
 
 /**
- * The rule for types that a field holds: an id that can be the message's tag, too. White space at
- * an end would make another type, which no handler knows.
+ * Validates an event type, which is also the message's tag. Surrounding white space is refused,
+ * because no handler would know such a type.
  */
 final class EventType {
   private static final int MOST_BYTES = 120;

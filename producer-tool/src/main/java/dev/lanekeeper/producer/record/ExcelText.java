@@ -1,6 +1,6 @@
 package dev.lanekeeper.producer.record;
 
-/** A text that people write as a formula, {@code ="0042"}, so that Excel keeps its zeros. */
+/** Unwraps formulas such as {@code ="0042"}, which make Excel keep leading zeros. */
 public final class ExcelText {
   private static final String START = "=\"";
 
@@ -12,7 +12,7 @@ public final class ExcelText {
         && text.indexOf('"', START.length()) == text.length() - 1;
   }
 
-  /** What the formula stands for; any other text as it is. */
+  /** Returns the text inside such a formula, or any other text unchanged. */
   public static String value(String text) {
     return isOne(text) ? text.substring(START.length(), text.length() - 1) : text;
   }

@@ -30,12 +30,12 @@ public enum Field {
     this.column = column;
   }
 
-  /** The column's name in CSV, the key in JSON. */
+  /** Returns the column name in CSV, which is also the key in JSON. */
   public String label() {
     return label;
   }
 
-  /** Whether a CSV file must have the column. */
+  /** Returns whether a CSV file must have the column. */
   public boolean isRequiredColumn() {
     return column;
   }
@@ -44,12 +44,12 @@ public enum Field {
     return Optional.ofNullable(BY_LABEL.get(label));
   }
 
-  /** The field whose name this is in other letters, such as {@code Order ID}. */
+  /** Returns the field for a name such as {@code Order ID}, ignoring case and spacing. */
   public static Optional<Field> spelledAs(String name) {
     return of(normalized(name));
   }
 
-  /** A name in small letters, with an underscore for each gap. */
+  /** Returns a name in lower case, with one underscore between words. */
   public static String normalized(String name) {
     return WhiteSpace.strip(name).toLowerCase(Locale.ROOT).replaceAll("[\\s\u00a0_-]+", "_");
   }

@@ -1,6 +1,6 @@
 package dev.lanekeeper.producer.record;
 
-/** Says what is wrong with one field's value, and what to write. */
+/** Thrown if the value of a field is invalid. The message includes the correction. */
 final class FieldException extends Exception {
   private static final long serialVersionUID = 1L;
 
@@ -11,7 +11,7 @@ final class FieldException extends Exception {
     this.problem = problem;
   }
 
-  /** Begins with the field's name and its value. */
+  /** Returns the message, which begins with the field's name and value. */
   String problem() {
     return problem;
   }

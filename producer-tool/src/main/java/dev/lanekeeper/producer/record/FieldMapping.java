@@ -9,12 +9,12 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Which fields of generic data, which is any but a ledger's, say what a message needs. Immutable.
+ * Maps the fields of generic data, which is any data but a ledger, to message attributes.
+ * Immutable.
  *
- * @param id the field with what tells the record from all others
+ * @param id the fields that identify a record
  * @param numbered whether messages carry a sequence
- * @param sequence the field with the record's place in its group; where there is none, file order
- *     tells
+ * @param sequence the field with the sequence number; empty to number records in file order
  * @param type the CloudEvents type of all records; with a type field, only a part of their source
  * @param typeField the field with each record's own type
  */
@@ -28,7 +28,7 @@ public record FieldMapping(
 
   private static final String SOURCE = "/records";
 
-  /** Records of one type, each with a sequence. */
+  /** Creates a mapping for numbered records of one type. */
   public static FieldMapping of(String group, String id, Optional<String> sequence, String type) {
     return new FieldMapping(
         new KeyFields(group),
@@ -40,9 +40,9 @@ public record FieldMapping(
   }
 
   /**
-   * All names, which a record must have.
+   * Returns the names of all required fields.
    *
-   * @param exists whether there is a field with a name
+   * @param exists tests whether the data has a field with a given name
    */
   public List<String> names(Predicate<String> exists) {
     return Stream.of(
@@ -55,9 +55,9 @@ public record FieldMapping(
   }
 
   /**
-   * Reads a record, or says everything that is wrong with these fields.
+   * Returns a valid record, or an invalid one with all problems of the mapped fields.
    *
-   * @param body what is sent of it
+   * @param body the message body
    */
   public ParsedRecord parse(
       Position position, ObjectNode record, byte[] body, ValueRules rules, Notes notes) {
@@ -89,13 +89,13 @@ public record FieldMapping(
     return typeField.isEmpty() ? type.orElseThrow() : fields.type(typeField.get());
   }
 
-  /** Without a record's own type: a record whose type was corrected is still the same one. */
+  /** Returns the source. It ignores the type field, so correcting a type keeps the dedup key. */
   private String source() {
     return type.map(name -> SOURCE + "/" + name).orElse(SOURCE);
   }
 
   private Optional<RecordIdentity> identity(@Nullable String messageGroup) {
-    // Sequences rise, so the position says enough.
+    // Sequences of generic data always increase, so the file position is sufficient.
     return Optional.ofNullable(messageGroup)
         .map(name -> new RecordIdentity(name, sequence.isPresent(), OptionalLong.empty()));
   }

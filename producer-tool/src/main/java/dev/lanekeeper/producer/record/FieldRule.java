@@ -1,6 +1,6 @@
 package dev.lanekeeper.producer.record;
 
-/** Reads one field's text by its rule. */
+/** Parses and validates the text of one field. */
 interface FieldRule<T> {
   T parse(String text) throws FieldException;
 }

@@ -2,12 +2,12 @@ package dev.lanekeeper.producer.record;
 
 import java.util.OptionalLong;
 
-/** A record whose fields obey their rules, ready to become a message. */
+/** A valid record, ready to become a message. */
 public sealed interface FileRecord permits LedgerRecord, GenericRecord {
 
-  /** Records of one message group are sent and applied one after the other. */
+  /** Returns the message group, whose records are sent and applied in order. */
   String messageGroup();
 
-  /** Its place in its message group, from 1; absent when file order tells. */
+  /** Returns the sequence number from 1, or empty if records are numbered in file order. */
   OptionalLong sequence();
 }

@@ -3,14 +3,13 @@ package dev.lanekeeper.producer.record;
 import java.util.OptionalLong;
 
 /**
- * A record of any data but a ledger's. Immutable, but for the body's bytes, which nobody may
- * change.
+ * A record of data other than a ledger. Immutable; callers must not modify the body array.
  *
- * @param source what CloudEvents calls so
- * @param id unique among all records of its source
+ * @param source the CloudEvents source
+ * @param id the id, which is unique within the source
  * @param numbered whether the message carries its sequence
- * @param type what CloudEvents calls so; also the tag
- * @param body all of the record, in JSON
+ * @param type the CloudEvents type, which is also the tag
+ * @param body the whole record as JSON
  */
 public record GenericRecord(
     String messageGroup,
@@ -22,7 +21,7 @@ public record GenericRecord(
     byte[] body)
     implements FileRecord {
 
-  /** Two records are never compared. */
+  /** Compares by identity, because no caller compares the content of records. */
   @Override
   public boolean equals(Object other) {
     return this == other;

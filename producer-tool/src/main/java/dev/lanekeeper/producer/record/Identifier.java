@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.Locale;
 
 /**
- * The rule for ids: text, taken byte for byte, not blank, without control characters. White space
- * at an end and look-alike letters make another id.
+ * Validates ids, which must not be blank or contain control characters. Ids are compared byte for
+ * byte, so surrounding white space and look-alike letters are significant.
  */
 final class Identifier {
   private Identifier() {}
@@ -40,7 +40,7 @@ final class Identifier {
     return text;
   }
 
-  /** Visible ASCII, as most ids are: nothing else is to be looked at. */
+  /** Returns whether a text is visible ASCII, which needs no further character checks. */
   private static boolean isPlain(String text) {
     for (int i = 0; i < text.length(); i++) {
       if (text.charAt(i) <= ' ' || text.charAt(i) > '~') {

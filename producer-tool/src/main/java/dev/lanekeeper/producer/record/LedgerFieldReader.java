@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the fields of one ledger record and collects every problem. For one thread. */
+/** Reads the fields of one ledger record and collects every problem. Not thread-safe. */
 final class LedgerFieldReader {
   private final Position position;
   private final Map<Field, RawValue> values;
@@ -23,7 +23,7 @@ final class LedgerFieldReader {
     this.notes = notes;
   }
 
-  /** Whether a value that is no id had white space around it. */
+  /** Returns whether a value was accepted only after stripping white space. */
   boolean isPadded() {
     return padded;
   }
@@ -32,7 +32,7 @@ final class LedgerFieldReader {
     return problems;
   }
 
-  /** The value, or null with a problem noted. */
+  /** Returns the parsed value, or null after adding a problem. */
   <T> @Nullable T required(
       Field field, @Nullable Kind kind, FieldRule<T> rule, OtherSpelling<T> other) {
     if (!values.containsKey(field)) {
@@ -47,11 +47,11 @@ final class LedgerFieldReader {
   }
 
   /**
-   * The value; null when there is none, or with a problem noted.
+   * Returns the parsed value, or null if it is absent or a problem was added.
    *
-   * @param kind what a JSON value must be; null for text or number
-   * @param rule for values as nearly all are spelled
-   * @param other for those that the rule refuses
+   * @param kind the expected JSON type; null for a string or number
+   * @param rule parses the documented spelling
+   * @param other parses the spellings that the rule refuses
    */
   <T> @Nullable T optional(
       Field field, @Nullable Kind kind, FieldRule<T> rule, OtherSpelling<T> other) {
@@ -125,13 +125,13 @@ final class LedgerFieldReader {
     return kind == Kind.BOOLEAN ? "true or false without quotes" : "a number without quotes";
   }
 
-  /** Reads a value that is spelled in another way, which can only mean one thing. */
+  /** Parses an unusual but unambiguous spelling. */
   interface OtherSpelling<T> {
-    /** Returns null when the usual rule has said all that is wrong with it. */
+    /** Returns the value, or null to report the problem that the strict rule found. */
     @Nullable T parse(String text) throws FieldException;
   }
 
-  /** A step that may find a problem. */
+  /** A parsing step that can fail. */
   interface Checked<T> {
     T get() throws FieldException;
   }

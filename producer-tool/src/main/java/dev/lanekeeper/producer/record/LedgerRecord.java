@@ -6,13 +6,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * One event of an order: what a line of a ledger file says. Immutable; each value obeys the rules
- * of its field, and equal values are equal however the file spelled them.
+ * One validated event of an order. Values are normalized, so equality does not depend on their
+ * spelling in the file. Immutable.
  *
- * @param transactionId the transaction that it creates or modifies; absent at most on a delete
- * @param sequence its place among the order's records, from 1; absent when file order tells
- * @param money absent at most on a delete
- * @param last whether the order ends with it
+ * @param transactionId the transaction to create or modify; optional only for a delete
+ * @param sequence the sequence number from 1; empty if records are numbered in file order
+ * @param money the amount and currency; optional only for a delete
+ * @param last whether this record ends the order
  */
 public record LedgerRecord(
     LedgerOperation operation,
@@ -25,7 +25,7 @@ public record LedgerRecord(
     boolean last)
     implements FileRecord {
 
-  /** A record of a file that was read as a ledger. */
+  /** Casts a record from a file that was read as a ledger. */
   public static LedgerRecord of(FileRecord record) {
     if (record instanceof LedgerRecord ledger) {
       return ledger;
@@ -33,7 +33,7 @@ public record LedgerRecord(
     throw new IllegalArgumentException("not a ledger record");
   }
 
-  /** The order id, byte for byte. */
+  /** Returns the order id unchanged. */
   @Override
   public String messageGroup() {
     return orderId;

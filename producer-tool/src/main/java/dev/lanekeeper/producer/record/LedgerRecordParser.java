@@ -18,16 +18,16 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns the values of one file into ledger records, or says everything that is wrong with them. For
- * one thread.
+ * Parses the raw values of one file into ledger records, and reports all their problems. Not
+ * thread-safe.
  */
 public final class LedgerRecordParser {
-  /** RocketMQ takes message groups of less than 64 bytes, and the order id is the message group. */
+  /** The order id is the message group, which RocketMQ limits to 63 bytes. */
   static final int ORDER_ID_BYTES = 63;
 
   static final int TXN_ID_BYTES = 255;
 
-  /** No rule takes it, so that it is read as the formula that it is. */
+  /** Sends a formula or a padded id to the fallback rule, which adds a note. */
   private static final FieldException FORMULA = new FieldException("a formula");
 
   private final ValueRules rules;
@@ -36,10 +36,10 @@ public final class LedgerRecordParser {
   private final ExportSpellings exportSpellings;
 
   /**
-   * Begins a file.
+   * Creates a parser for one file.
    *
-   * @param numberFormats finds the other formats that fit all of its amounts, for errors
-   * @param notes takes what is spelled otherwise and read all the same
+   * @param numberFormats finds the other formats that fit all amounts of the file, for errors
+   * @param notes collects unusual spellings
    */
   public LedgerRecordParser(
       ValueRules rules, Supplier<List<NumberFormat>> numberFormats, Notes notes) {
@@ -50,9 +50,9 @@ public final class LedgerRecordParser {
   }
 
   /**
-   * Reads a record.
+   * Parses a record.
    *
-   * @param rawValues the fields that the record has a value for
+   * @param rawValues the values of the fields that are present
    */
   public ParsedRecord parse(Position position, Map<Field, RawValue> rawValues) {
     Map<Field, RawValue> values = exportSpellings.normalize(position, rawValues);
@@ -126,7 +126,10 @@ public final class LedgerRecordParser {
         : fields.optional(field, Kind.TEXT, rule, other);
   }
 
-  /** Padding of a whole row may have come to its ids, too, which would make them other ids. */
+  /**
+   * Returns whether the ids of a padded row are free of spaces, and adds a problem otherwise. Such
+   * spaces could be either padding or part of the id.
+   */
   private static boolean hasClearIds(LedgerFieldReader fields, Map<Field, RawValue> values) {
     boolean clear = true;
     for (Field field : List.of(Field.ORDER_ID, Field.TXN_ID)) {
@@ -158,7 +161,7 @@ public final class LedgerRecordParser {
       fields.optional(Field.CURRENCY, Kind.TEXT, CurrencyCode::parse, currencies);
       return null;
     }
-    // An amount may be a JSON number or, for exactness on its way here, a string.
+    // An amount may be a JSON number, or a string that protects it from rounding.
     RawValue spelled = values.get(Field.AMOUNT);
     NumberFormat numbers =
         spelled != null && spelled.kind() == Kind.NUMBER ? NumberFormat.DOT : rules.numbers();
@@ -215,7 +218,7 @@ public final class LedgerRecordParser {
     };
   }
 
-  /** Spreadsheets write TRUE in the language of their user, people write yes. */
+  /** Parses "yes", "no" and the localized booleans of spreadsheets. */
   private static @Nullable Boolean word(String text) {
     return switch (lower(text)) {
       case "true", "yes", "wahr", "vrai", "verdadero", "vero", "verdadeiro", "waar" -> true;

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * What was read although files do not spell it as documented, and what people should know about
- * their records: each kind once, with its first place and how often it occurs. For one thread.
+ * Collects unusual spellings and warnings for the summary. Each kind is reported once, with its
+ * first position and its count. Not thread-safe.
  */
 public final class Notes {
   private final Map<String, Note> found = new LinkedHashMap<>();
@@ -35,10 +35,10 @@ public final class Notes {
   }
 
   /**
-   * Adds another spelling that can only mean one thing.
+   * Adds an unusual spelling, which {@code --strict} refuses.
    *
-   * @param kind what counts as the same again
-   * @param text what was read as what; asked for the first one only
+   * @param kind the key under which occurrences are counted
+   * @param text supplies the note for the first occurrence
    */
   public void addSpelling(Position position, String kind, Supplier<String> text) {
     add(position, kind, text, true);
@@ -57,7 +57,7 @@ public final class Notes {
     return hasExportSpellings;
   }
 
-  /** Adds what is right in the file, and may still be not what is meant. */
+  /** Adds a warning about content that is valid but may be unintended. */
   public void addWarning(Position position, String kind, Supplier<String> text) {
     add(position, kind, text, false);
   }
@@ -66,12 +66,12 @@ public final class Notes {
     found.computeIfAbsent(kind, first -> new Note(position, text.get(), spelling)).count++;
   }
 
-  /** All of them, one line each, with file and line. */
+  /** Returns all notes, each with its file and line. */
   public List<String> lines() {
     return found.values().stream().map(Note::line).toList();
   }
 
-  /** Those about spelling, which a clean file has none of. */
+  /** Returns only the notes about unusual spellings. */
   public List<String> spellings() {
     return found.values().stream().filter(note -> note.spelling).map(Note::line).toList();
   }

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** How a run's files spell amounts: one way for all of them, declared and never guessed. */
+/** The format of all amounts in a run. The user declares it; it is never guessed. */
 public enum NumberFormat {
   /** 1234.56. */
   DOT("-?(0|[1-9]\\d*)(\\.\\d+)?", "1234.56"),
@@ -28,7 +28,7 @@ public enum NumberFormat {
     return example;
   }
 
-  /** Whether others read the same amounts alike, since none has a thousands separator. */
+  /** Returns whether this is a grouped format whose ungrouped variant also fits. */
   public boolean isNeedlessIn(List<NumberFormat> fitting) {
     return switch (this) {
       case DOT, COMMA -> false;
@@ -37,10 +37,10 @@ public enum NumberFormat {
     };
   }
 
-  /** The amount with a dot and without grouping; empty when it is not spelled so. */
+  /** Returns an amount with a dot and without grouping, or empty if it has another format. */
   Optional<String> plain(String text) {
     if (this == DOT && Digits.isDecimal(text)) {
-      return Optional.of(text); // As nearly all are.
+      return Optional.of(text); // The common case needs no regular expression.
     }
     if (!pattern.matcher(text).matches()) {
       return Optional.empty();
@@ -54,7 +54,7 @@ public enum NumberFormat {
         });
   }
 
-  /** As it is written on the command line. */
+  /** Returns the command-line spelling. */
   @Override
   public String toString() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');

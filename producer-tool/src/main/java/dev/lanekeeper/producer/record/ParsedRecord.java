@@ -3,19 +3,19 @@ package dev.lanekeeper.producer.record;
 import java.util.List;
 import java.util.Optional;
 
-/** A record of a file, checked by the rules of its fields. */
+/** The result of parsing one row or object of a file. */
 public sealed interface ParsedRecord {
-  /** Where it begins. */
+  /** Returns the position at which the row or object begins. */
   Position position();
 
-  /** Each of its fields obeys its rule. */
+  /** A record whose fields are all valid. */
   record Valid(Position position, FileRecord record) implements ParsedRecord {}
 
   /**
-   * It cannot be read, or some of its fields break their rules.
+   * A record that is malformed or has invalid fields.
    *
-   * @param problems one line each, without the position
-   * @param identity empty when it does not say which group it belongs to
+   * @param problems one message per problem, without the position
+   * @param identity the record's group and sequence; empty if the group is unknown
    */
   record Invalid(Position position, List<String> problems, Optional<RecordIdentity> identity)
       implements ParsedRecord {
@@ -23,7 +23,7 @@ public sealed interface ParsedRecord {
       problems = List.copyOf(problems);
     }
 
-    /** A place in a file that holds no record. */
+    /** Creates a problem that belongs to no message group. */
     public Invalid(Position position, String problem) {
       this(position, List.of(problem), Optional.empty());
     }

@@ -4,10 +4,10 @@ import java.nio.file.Path;
 import java.util.OptionalLong;
 
 /**
- * A place in a ledger file. Immutable.
+ * A position in a file. Immutable.
  *
  * @param line the physical line, from 1
- * @param record the number of the record, from 1, where the line alone would be hard to find
+ * @param record the record number from 1; empty if the line is enough to find the record
  */
 public record Position(Path file, long line, OptionalLong record) {
 
@@ -15,7 +15,7 @@ public record Position(Path file, long line, OptionalLong record) {
     return new Position(file, line, OptionalLong.empty());
   }
 
-  /** As errors begin: {@code ledger.csv: line 7}. */
+  /** Returns the prefix of error messages, such as {@code ledger.csv: line 7}. */
   @Override
   public String toString() {
     return file

@@ -2,7 +2,7 @@ package dev.lanekeeper.producer.record;
 
 import java.util.Locale;
 
-/** Shows a value of a file in an error, on one line and not too long. */
+/** Quotes a value for an error message, escaping control characters and truncating long text. */
 final class Quoted {
   private static final int LONGEST = 60;
 
@@ -23,7 +23,7 @@ final class Quoted {
     return quoted.append(text.codePointCount(0, text.length()) > LONGEST ? "…\"" : "\"").toString();
   }
 
-  /** Whether a text holds half a surrogate pair, which is no character. */
+  /** Returns whether a text contains an unpaired surrogate. */
   static boolean hasHalfPair(String text) {
     for (int i = 0; i < text.length(); i++) {
       if (Character.isSurrogate(text.charAt(i))) {

@@ -1,20 +1,20 @@
 package dev.lanekeeper.producer.record;
 
 /**
- * A field's value as the file spells it. Immutable.
+ * The unparsed value of a field. Immutable.
  *
  * @param text the characters, without a JSON string's quotes and escapes
- * @param kind what the file says it is
+ * @param kind the value's type in the file
  */
 public record RawValue(String text, Kind kind) {
 
-  /** What a value can be. */
+  /** The type of a value in the file. */
   public enum Kind {
-    /** A CSV field, which can be anything. */
+    /** A CSV field, which has no type. */
     UNTYPED,
     /** A JSON string. */
     TEXT,
-    /** A JSON number, in its own spelling. */
+    /** A JSON number, in its original spelling. */
     NUMBER,
     /** A JSON {@code true} or {@code false}. */
     BOOLEAN

@@ -3,9 +3,9 @@ package dev.lanekeeper.producer.record;
 import java.util.OptionalLong;
 
 /**
- * The message group and the sequence of a record in which something else is wrong. Immutable.
+ * The message group and sequence of an invalid record. Immutable.
  *
- * @param numbered whether it has a sequence, right or wrong
- * @param sequence the sequence, if it is a right one
+ * @param numbered whether the record has a sequence, valid or not
+ * @param sequence the sequence, if it is valid
  */
 public record RecordIdentity(String messageGroup, boolean numbered, OptionalLong sequence) {}

@@ -5,8 +5,8 @@ import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 
 /**
- * Reads and writes times of RFC 3339 as {@code DateTimeFormatter.ISO_OFFSET_DATE_TIME} does, which
- * took a third of the time of checking a ledger. Stateless.
+ * Parses and formats RFC 3339 times. It replaces {@code DateTimeFormatter.ISO_OFFSET_DATE_TIME},
+ * which took a third of the time of checking a ledger. Stateless.
  */
 final class Rfc3339 {
   private static final String SECONDS = "0000-00-00T00:00:00";
@@ -16,7 +16,9 @@ final class Rfc3339 {
 
   private Rfc3339() {}
 
-  /** Whether a text is spelled like a time, whatever its numbers are. */
+  /**
+   * Returns whether a text has the syntax of a time, without checking the ranges of its numbers.
+   */
   static boolean isSpelling(String text) {
     if (!hasShape(text, 0, SECONDS)) {
       return false;
@@ -30,7 +32,8 @@ final class Rfc3339 {
   }
 
   /**
-   * Whether a text continues with a shape: 0 is any digit, + may be -, and letters may be small.
+   * Returns whether a text matches a template at an index. In the template, 0 matches any digit, +
+   * matches either sign, and letters match either case.
    */
   private static boolean hasShape(String text, int start, String shape) {
     if (text.length() - start < shape.length()) {
@@ -54,9 +57,9 @@ final class Rfc3339 {
   }
 
   /**
-   * Reads what {@link #isSpelling} lets pass, without what is less than a microsecond.
+   * Parses a text that {@link #isSpelling} accepts, truncated to microseconds.
    *
-   * @throws DateTimeException when there is no such date, time or offset
+   * @throws DateTimeException if the date, time or offset does not exist
    */
   static OffsetDateTime read(String text) {
     return OffsetDateTime.of(
@@ -97,7 +100,7 @@ final class Rfc3339 {
     return Integer.parseInt(text, start, end, 10);
   }
 
-  /** Writes seconds always, a fraction without zeros at its end, and Z for no offset. */
+  /** Formats a time with seconds, a fraction without trailing zeros, and Z for UTC. */
   static String write(OffsetDateTime time) {
     StringBuilder text = new StringBuilder(32).append(time.toLocalDate());
     append(text, 'T', time.getHour());

@@ -3,7 +3,7 @@ package dev.lanekeeper.producer.record;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The rule for sequence numbers: a whole number from 1. */
+/** Parses sequence numbers, which are whole numbers from 1. */
 final class SequenceNumber {
   private static final int DIGITS = 18;
 

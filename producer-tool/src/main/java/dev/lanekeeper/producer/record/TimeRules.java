@@ -15,11 +15,11 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads times that are not spelled as RFC 3339 has it, where they can mean only one. A leap second
- * is read as the second before it, as {@code DateTimeFormatter.ISO_INSTANT} does. Immutable.
+ * Parses unambiguous times that are not RFC 3339. A leap second is read as the second before it, as
+ * in {@code DateTimeFormatter.ISO_INSTANT}. Immutable.
  *
- * @param zone where times without an offset are from
- * @param dates how dates are spelled that do not begin with the year
+ * @param zone the zone of times without an offset
+ * @param dates the format of dates that do not begin with the year
  */
 public record TimeRules(Optional<ZoneId> zone, Optional<DateFormat> dates) {
   public static final TimeRules NONE = new TimeRules(Optional.empty(), Optional.empty());
@@ -39,7 +39,7 @@ public record TimeRules(Optional<ZoneId> zone, Optional<DateFormat> dates) {
   private static final Pattern YEAR_LAST =
       Pattern.compile("(\\d\\d?)([-/.])(\\d\\d?)\\2(\\d{4}|\\d\\d)");
 
-  /** Reads a time, or says what would make it clear. */
+  /** Parses a time. For an ambiguous one, the exception names the option that resolves it. */
   OffsetDateTime parse(String spelled) throws FieldException {
     Matcher time = TIME.matcher(WhiteSpace.strip(spelled));
     if (!time.matches()) {
@@ -81,7 +81,7 @@ public record TimeRules(Optional<ZoneId> zone, Optional<DateFormat> dates) {
             : "not RFC 3339; write it like 2024-02-05T09:30:00Z, or add --date-format");
   }
 
-  /** Both readings of a date with the year last, or the one that there is. */
+  /** Suggests the date formats that fit a date with the year last. */
   private String formats(Matcher date) {
     String rest = date.group(2) + (date.group(4).length() == 4 ? "yyyy" : "yy");
     String dayFirst = "dd" + date.group(2) + "MM" + rest;
@@ -129,7 +129,7 @@ public record TimeRules(Optional<ZoneId> zone, Optional<DateFormat> dates) {
     return "60".equals(time.group("second"));
   }
 
-  /** Leap seconds are at the end of a day in UTC. */
+  /** Rejects a leap second that is not at the end of a UTC day. */
   private static OffsetDateTime requireLeap(OffsetDateTime time) {
     LocalTime utc = time.withOffsetSameInstant(ZoneOffset.UTC).toLocalTime();
     if (utc.getHour() != 23 || utc.getMinute() != 59) {

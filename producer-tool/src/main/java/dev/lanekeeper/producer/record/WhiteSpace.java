@@ -1,10 +1,10 @@
 package dev.lanekeeper.producer.record;
 
-/** White space as spreadsheets leave it, with no-break spaces and byte order marks. Stateless. */
+/** Handles white space, including the no-break spaces and byte order marks of spreadsheets. */
 public final class WhiteSpace {
   private WhiteSpace() {}
 
-  /** A text without what surrounds it. */
+  /** Returns a text without leading and trailing white space. */
   public static String strip(String text) {
     int start = 0;
     int end = text.length();
@@ -26,7 +26,7 @@ public final class WhiteSpace {
     return true;
   }
 
-  /** Whether there is some at the beginning or the end. */
+  /** Returns whether a text begins or ends with white space. */
   static boolean surrounds(String text) {
     return !text.isEmpty() && (isSpace(text.charAt(0)) || isSpace(text.charAt(text.length() - 1)));
   }

@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The message groups that are blocked, each behind a row that cannot be sent until a person has
- * corrected it. One line is logged for such a row; it is tried again after a while. For one thread.
+ * Tracks the message groups that are blocked by a row which an operator must correct. Each such row
+ * is logged once and retried periodically. Not thread-safe.
  */
 final class BlockedGroups {
   private static final Logger log = LoggerFactory.getLogger("dev.lanekeeper.events");
@@ -39,14 +39,14 @@ final class BlockedGroups {
     }
   }
 
-  /** A row was sent. */
+  /** Unblocks the group of a row that was sent. */
   void sent(OutboxRow row) {
     if (groups.remove(row.messageGroup()) != null) {
       log.info("{} was sent; its group continues", row);
     }
   }
 
-  /** The groups whose row is not due to be tried again yet. */
+  /** Returns the groups whose retry is not due yet. */
   List<String> excluded() {
     long now = nanoTime.getAsLong();
     return groups.entrySet().stream()
@@ -55,7 +55,7 @@ final class BlockedGroups {
         .toList();
   }
 
-  /** Keeps the groups whose row still waits; others may have sent a row, or deleted it. */
+  /** Unblocks the groups whose row another process has sent or deleted. */
   void retain(BiPredicate<String, Long> isUnsent) {
     groups.entrySet().removeIf(one -> !isUnsent.test(one.getKey(), one.getValue().sequence()));
   }

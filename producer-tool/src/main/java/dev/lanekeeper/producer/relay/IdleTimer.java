@@ -4,14 +4,14 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
-/** How long there was nothing to send. For one thread. */
+/** Measures how long the relay has had nothing to send. Not thread-safe. */
 final class IdleTimer {
   private final Optional<Duration> limit;
   private final LongSupplier nanoTime;
   private long begin;
 
   /**
-   * @param limit when it is over; empty for never
+   * @param limit the idle time after which the timer expires; empty for never
    * @param nanoTime a monotonic clock
    */
   IdleTimer(Optional<Duration> limit, LongSupplier nanoTime) {
@@ -20,7 +20,7 @@ final class IdleTimer {
     this.begin = nanoTime.getAsLong();
   }
 
-  /** Something was sent, or nobody could know whether there is something. */
+  /** Restarts the timer, after sending or after a period in which the outbox could not be read. */
   void restart() {
     begin = nanoTime.getAsLong();
   }

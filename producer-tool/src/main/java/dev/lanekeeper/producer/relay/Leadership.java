@@ -7,10 +7,7 @@ import org.jdbi.v3.core.JdbiException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Whether this relay is the active one, which holds the lease; logs when that changes. For one
- * thread.
- */
+/** Tracks whether this relay holds the lease, and logs each change. Not thread-safe. */
 final class Leadership {
   private static final Logger log = LoggerFactory.getLogger(Relay.class);
 
@@ -23,7 +20,7 @@ final class Leadership {
   private long takeovers;
 
   /**
-   * @param holder names this process, and no other
+   * @param holder the unique id of this process
    */
   Leadership(OutboxDatabase database, RelaySettings settings, String holder, IdleTimer idle) {
     this.database = database;
@@ -32,7 +29,7 @@ final class Leadership {
     this.idle = idle;
   }
 
-  /** Takes the lease, or prolongs it; returns whether this relay has it. */
+  /** Acquires or renews the lease, and returns whether this relay holds it. */
   boolean take() throws UnreachableException {
     RelayLease.Result claim = database.reach(lease::take);
     if (claim instanceof RelayLease.Held held) {
@@ -42,7 +39,8 @@ final class Leadership {
     if (claim instanceof RelayLease.HeldByAnother) {
       standBy();
     } else {
-      idle.restart(); // Who may not count does not know that there is nothing.
+      // The outbox is not read while the lease is locked, so this is not idle time.
+      idle.restart();
     }
     return false;
   }
@@ -76,17 +74,17 @@ final class Leadership {
     loggedStandby = true;
   }
 
-  /** Whether this relay had the lease when it asked last. */
+  /** Returns whether this relay held the lease at its last attempt. */
   boolean isOurs() {
     return epoch.isPresent();
   }
 
-  /** How often this relay has become the active one. */
+  /** Returns how often this relay has become active. */
   long takeovers() {
     return takeovers;
   }
 
-  /** Gives the lease up at the end, so that another need not wait. */
+  /** Releases the lease, so that another relay can take over at once. */
   void release() {
     if (epoch.isPresent()) {
       try {

@@ -12,8 +12,8 @@ import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The database that holds the outbox, reached over one connection; opened again after a failure,
- * since an embedded one's door moves when its worker starts again. For one thread.
+ * The connection to the outbox database. It is reopened after a failure, because the port of an
+ * embedded database changes when its worker restarts. Not thread-safe.
  */
 public final class OutboxDatabase implements AutoCloseable {
   private static final String PROBE =
@@ -30,9 +30,9 @@ public final class OutboxDatabase implements AutoCloseable {
   }
 
   /**
-   * Makes sure that there is an outbox, and that looking for it makes no database.
+   * Verifies that the outbox exists, without creating an embedded database.
    *
-   * @throws ProgramException when there is none, with what to do
+   * @throws ProgramException if there is no outbox
    */
   public void requireOutbox() {
     if (Database.isYetToBeMade(settings.url())) {
@@ -64,10 +64,10 @@ public final class OutboxDatabase implements AutoCloseable {
   }
 
   /**
-   * Does something over the connection, and gives it back.
+   * Runs a callback with a handle, opening the database if necessary.
    *
-   * @throws ProgramException when the database cannot be reached, with what to do
-   * @throws JdbiException when a statement fails
+   * @throws ProgramException if the database is unreachable
+   * @throws JdbiException if a statement fails
    */
   public <T, X extends Exception> T with(HandleCallback<T, X> callback) throws X {
     Database database = open == null ? Database.openShared(settings) : open;
@@ -75,15 +75,16 @@ public final class OutboxDatabase implements AutoCloseable {
     return database.jdbi().withHandle(callback);
   }
 
-  /** Something to do over the connection. */
+  /** A database operation. */
   interface Work<T> {
     T on(Handle handle);
   }
 
   /**
-   * The same for who waits until it works again.
+   * Runs an operation for a caller that retries during an outage.
    *
-   * @throws JdbiException when a statement fails
+   * @throws UnreachableException if the database cannot be opened
+   * @throws JdbiException if a statement fails
    */
   <T> T reach(Work<T> work) throws UnreachableException {
     try {
@@ -93,7 +94,7 @@ public final class OutboxDatabase implements AutoCloseable {
     }
   }
 
-  /** Forgets the connection, which may be broken. */
+  /** Discards a possibly broken connection. The next operation opens a new one. */
   void reopen() {
     close();
   }

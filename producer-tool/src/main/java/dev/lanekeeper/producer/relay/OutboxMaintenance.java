@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What is done from time to time while there is nothing to send: old rows are removed, and what
- * waits is counted. For one thread.
+ * The periodic tasks of an idle relay: purging old rows and counting waiting groups. Not
+ * thread-safe.
  */
 final class OutboxMaintenance {
   private static final Logger log = LoggerFactory.getLogger(Relay.class);
@@ -42,7 +42,7 @@ final class OutboxMaintenance {
     this.nextCount = nextPurge;
   }
 
-  /** Does what is due. */
+  /** Runs the tasks that are due. */
   void run() throws UnreachableException {
     purge();
     if (nanoTime.getAsLong() - nextCount >= 0) {
@@ -59,7 +59,7 @@ final class OutboxMaintenance {
     nextPurge = nanoTime.getAsLong() + pause.toNanos();
   }
 
-  /** Counts once more, at the end. */
+  /** Updates the counts for the final summary. */
   void finish() {
     try {
       countWaiting();
@@ -68,7 +68,7 @@ final class OutboxMaintenance {
     }
   }
 
-  /** What waits, and for what. */
+  /** Refreshes the blocked groups and the sequence gaps. */
   private void countWaiting() throws UnreachableException {
     database.reach(
         handle -> {
@@ -79,7 +79,7 @@ final class OutboxMaintenance {
     nextCount = nanoTime.getAsLong() + COUNT_EVERY.toNanos();
   }
 
-  /** Who waited for a missing number when that was counted last. */
+  /** Returns the sequence gaps from the latest count. */
   SequenceGaps.Found waiting() {
     return gaps.found();
   }

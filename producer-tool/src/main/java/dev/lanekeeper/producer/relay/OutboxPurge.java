@@ -9,13 +9,13 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.PreparedBatch;
 
 /**
- * Removes rows that were sent long ago, by the database's clock, one small batch at a time. How far
- * their groups are sent stays recorded. What goes is found first: with the limit in a subquery of
- * the delete, H2 2.5 removed a row too many. Stateless but for names, and thread-safe.
+ * Deletes sent rows after their retention, by the database's clock, in small batches. The last sent
+ * sequence of each group is kept. The rows are selected first, because H2 2.5 deleted one row too
+ * many with the limit in a subquery. Thread-safe.
  */
 final class OutboxPurge {
 
-  /** Rows of one batch at most; a guess that no measurement backs yet. */
+  /** The maximum number of rows per batch. The value has not been tuned by measurement. */
   static final int BATCH = 500;
 
   private static final String NOW =

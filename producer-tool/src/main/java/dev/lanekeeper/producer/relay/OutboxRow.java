@@ -5,12 +5,12 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * A message that an application has committed and nobody has marked as sent. Immutable, but for the
- * body's bytes, which nobody may change.
+ * A committed outbox row that is not marked as sent. Immutable; callers must not modify the body
+ * array.
  *
- * @param number its place among all rows, in the order in which they were inserted
- * @param sequence its place in its message group, from 1, in the order of the commits
- * @param lastSent the sequence up to which its group is confirmed; 0 when nothing is
+ * @param number the position among all rows, in insertion order
+ * @param sequence the position in the message group, from 1, in commit order
+ * @param lastSent the group's last confirmed sequence, or 0
  */
 record OutboxRow(
     long number,
@@ -28,7 +28,7 @@ record OutboxRow(
     Optional<String> traceParent,
     byte[] body) {
 
-  /** As errors and log lines call it. */
+  /** Returns the row's name in errors and log lines. */
   @Override
   public String toString() {
     return String.format(

@@ -19,7 +19,7 @@ import org.jdbi.v3.core.result.ResultIterable;
 import org.jdbi.v3.core.result.ResultIterator;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what is not sent yet. Stateless and thread-safe. */
+/** Reads unsent rows from the outbox. Thread-safe. */
 final class OutboxRows {
   private static final String UNSENT =
       """
@@ -57,12 +57,12 @@ final class OutboxRows {
          and sent_at is null
       """;
 
-  /** Rows fetched at once, since bodies may be large. */
+  /** The JDBC fetch size is small because bodies may be large. */
   private static final int FETCH = 16;
 
   private static final long MOST_BYTES = 32L * 1024 * 1024;
 
-  /** For a list that must not be empty: every group has a name. */
+  /** Keeps the SQL list from being empty. No real group has an empty name. */
   private static final String NO_GROUP = "";
 
   private final String topic;
@@ -72,14 +72,13 @@ final class OutboxRows {
   }
 
   /**
-   * The next rows that are not sent, in the order in which they were inserted; fewer when their
-   * bodies are large. Left out is what cannot be in turn now, so that its bodies are not read in
-   * each round: rows of groups that rest, those after a number that is not there, and those further
-   * behind than a page.
+   * Returns the next unsent rows in insertion order, and fewer if their bodies are large. To avoid
+   * reading bodies repeatedly, it omits excluded groups, groups whose next sequence is missing, and
+   * rows more than a page ahead in their group.
    *
-   * @param after the number behind which to count
-   * @param page rows at most
-   * @param excluded message groups to leave out
+   * @param after the row number after which to start
+   * @param page the maximum number of rows
+   * @param excluded the message groups to omit
    */
   List<OutboxRow> unsent(Handle handle, long after, int page, Collection<String> excluded) {
     return handle.inTransaction(
@@ -99,9 +98,8 @@ final class OutboxRows {
   }
 
   /**
-   * What of a page can be sent: of each message group the rows that follow what is confirmed,
-   * without a gap, in the order of their sequences. A row whose predecessor cannot be seen, since
-   * its transaction has not committed yet or its number was never given, waits with all behind it
+   * Returns the rows that continue their group's confirmed sequence without a gap, in sequence
+   * order. A row whose predecessor is uncommitted or missing waits, as do its successors
    * (ops/adr/0006).
    */
   static List<OutboxRow> inTurn(List<OutboxRow> page) {
@@ -123,7 +121,7 @@ final class OutboxRows {
     return inTurn;
   }
 
-  /** Whether a row is there and not sent. */
+  /** Returns whether a row exists and is unsent. */
   boolean isUnsent(Handle handle, String messageGroup, long sequence) {
     return handle
             .createQuery(IS_UNSENT)

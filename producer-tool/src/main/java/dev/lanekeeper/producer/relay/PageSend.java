@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
- * Sends rows that are in turn, of each message group the next only once the one before is
- * confirmed. Holds no connection to the database. For one thread.
+ * Sends a page of outbox rows, each after the previous row of its group is confirmed. Holds no
+ * database connection. Not thread-safe.
  */
 public final class PageSend {
   private static final Path OUTBOX = Path.of("outbox");
@@ -28,8 +28,8 @@ public final class PageSend {
   private final BooleanSupplier stopRequested;
 
   /**
-   * @param bodyBytes how long a body the broker takes
-   * @param stopRequested asked before each message
+   * @param bodyBytes the broker's maximum body size
+   * @param stopRequested checked before each message
    */
   public PageSend(
       MessageSender sender, SendPolicy policy, int bodyBytes, BooleanSupplier stopRequested) {
@@ -40,11 +40,11 @@ public final class PageSend {
   }
 
   /**
-   * How it went.
+   * The result of sending a page.
    *
-   * @param confirmed what may be marked, of each group in the order of the sequences
-   * @param unsendable rows that no try can send
-   * @param failures what was tried and not confirmed
+   * @param confirmed the rows to mark as sent, in sequence order within each group
+   * @param unsendable the rows that are not valid messages
+   * @param failures the rows that were attempted and not confirmed
    */
   record Result(List<OutboxRow> confirmed, List<Unsendable> unsendable, List<Failed> failures) {}
 
@@ -84,7 +84,7 @@ public final class PageSend {
     return new Result(confirmed, unsendable, failed(inTurn, send.failures()));
   }
 
-  /** Its number is its place in the page. */
+  /** Wraps a message, using its index in the page as its number and line. */
   private static PendingMessage pending(int index, EventMessage message) {
     return new PendingMessage(index, Position.ofLine(OUTBOX, index), message);
   }

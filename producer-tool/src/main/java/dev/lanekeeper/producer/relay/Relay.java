@@ -14,10 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends what the outbox holds, over and over: reads a page, sends what is in turn, marks what is
- * confirmed. Only while it holds the lease; otherwise it waits for it. A crash between sending and
- * marking means that a page at most is sent again, with the same dedup keys. No transaction is open
- * while it sends or waits. For one thread.
+ * The relay loop: reads a page of the outbox, sends the ready rows, and marks the confirmed ones.
+ * It works only while it holds the lease. After a crash, at most one page is sent again, with the
+ * same dedup keys. No transaction is open while it sends or waits. Not thread-safe.
  */
 public final class Relay {
   private static final Logger log = LoggerFactory.getLogger(Relay.class);
@@ -38,8 +37,8 @@ public final class Relay {
   private long sent;
 
   /**
-   * @param start says what a failure of the broker means
-   * @param holder names this process, and no other
+   * @param start translates broker failures into errors for the user
+   * @param holder the unique id of this process
    * @param nanoTime a monotonic clock
    */
   public Relay(
@@ -84,9 +83,9 @@ public final class Relay {
   }
 
   /**
-   * Relays until a stop is requested, or there is nothing to send for as long as the settings say.
+   * Relays until a stop is requested or the idle limit is reached.
    *
-   * @throws ProgramException when the broker refuses to be sent to at all, with what to do
+   * @throws ProgramException if the broker refuses all messages
    */
   public void run() throws InterruptedException {
     try {
@@ -116,14 +115,14 @@ public final class Relay {
 
   private void waitAfter(Throwable cause) throws InterruptedException {
     reading.failed(cause);
-    idle.restart(); // Who cannot read does not know that there is nothing.
+    idle.restart(); // A database outage does not count as idle time.
   }
 
   private boolean isIdle() {
     return leadership.isOurs() && idle.isOver();
   }
 
-  /** Returns whether there is more to do at once. */
+  /** Relays one page, and returns whether to continue without a pause. */
   private boolean round() throws InterruptedException, UnreachableException {
     if (!leadership.take()) {
       return false;
@@ -139,17 +138,17 @@ public final class Relay {
           marks.mark(handle, result.confirmed());
           return true;
         });
-    record(result); // Who has lost the lease meanwhile notices when it takes it next.
+    record(result); // A lost lease is detected at the next renewal.
     Optional<Throwable> cause = passing(result);
-    // The pause is on top of what the tries took.
+    // Renew the lease first, because the backoff adds to the time that the attempts took.
     if (cause.isPresent() && leadership.take()) {
       sending.failed(cause.get());
-      idle.restart(); // The pause may be longer than a relay may be idle, and rows are left.
+      idle.restart(); // The backoff is not idle time, because rows remain.
     }
     return true;
   }
 
-  /** Reads on after rows that wait, until some are in turn or there are no more. */
+  /** Reads pages until one has rows that can be sent, or the outbox is exhausted. */
   private List<OutboxRow> nextInTurn() throws UnreachableException {
     long after = 0;
     while (true) {
@@ -169,7 +168,7 @@ public final class Relay {
     result.confirmed().forEach(blocked::sent);
     sent += result.confirmed().size();
     if (!result.confirmed().isEmpty() || passing(result).isPresent()) {
-      idle.restart(); // A row that is blocked is tried again and is no work.
+      idle.restart(); // Retries of blocked rows do not count as activity.
     }
     result.unsendable().forEach(row -> blocked.block(row.row(), row.problem()));
     if (!result.confirmed().isEmpty()) {
@@ -184,7 +183,7 @@ public final class Relay {
       }
     }
     if (blocked.count() > blockedBefore) {
-      idle.restart(); // Other groups may have rows after the one that was just found.
+      idle.restart(); // Other groups may have rows after the newly blocked one.
     }
   }
 

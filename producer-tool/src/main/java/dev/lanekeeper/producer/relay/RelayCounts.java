@@ -1,13 +1,13 @@
 package dev.lanekeeper.producer.relay;
 
 /**
- * What a relay did. Immutable.
+ * The counters of a relay. Immutable.
  *
- * @param sent rows that were confirmed and marked
+ * @param sent the number of rows confirmed and marked
  * @param takeovers how often this process became the active relay
- * @param blockedGroups message groups that are blocked by a row that cannot be sent
- * @param waitingGroups message groups whose next number is not there
- * @param firstMissing the smallest number that one of them waits for; 0 when none does
+ * @param blockedGroups the number of groups blocked by a row that cannot be sent
+ * @param waitingGroups the number of groups whose next sequence is missing
+ * @param firstMissing the lowest missing sequence, or 0
  */
 public record RelayCounts(
     long sent, long takeovers, int blockedGroups, long waitingGroups, long firstMissing) {}

@@ -7,11 +7,12 @@ import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Lets one process at a time relay a topic: a row says who does until when, by the database's
- * clock. Its epoch grows whenever somebody else takes over, so that takeovers can be counted. Two
- * relays at once would only send repeats, and still keep the order (ops/adr/0006). Nobody waits for
- * the row's lock, and a relay that is not active does not take it to look, so the active one never
- * finds it taken. For one thread.
+ * A lease that lets one process at a time relay a topic. A row stores the holder, the expiry by the
+ * database's clock, and an epoch that counts takeovers. Two active relays would only send
+ * duplicates, still in order (ops/adr/0006).
+ *
+ * <p>No relay waits for the row lock. A standby relay reads without locking, so it never blocks a
+ * renewal. Not thread-safe.
  */
 final class RelayLease {
   private static final String PREPARE =
@@ -62,8 +63,8 @@ final class RelayLease {
   private final Duration length;
 
   /**
-   * @param holder names this process, and no other
-   * @param length for how long the others wait when this process is silent
+   * @param holder the unique id of this process
+   * @param length the time after which the lease expires without renewal
    */
   RelayLease(String topic, String holder, Duration length) {
     this.topic = topic;
@@ -71,18 +72,18 @@ final class RelayLease {
     this.length = length;
   }
 
-  /** What came of asking for the lease. */
+  /** The result of an attempt to acquire the lease. */
   sealed interface Result {}
 
-  /** It is ours until further notice; the epoch stays the same while it is prolonged. */
+  /** This relay holds the lease. Renewals keep the epoch. */
   record Held(long epoch) implements Result {}
 
   /** Another relay is active. */
   record HeldByAnother() implements Result {}
 
   /**
-   * The row says that it is ours, and somebody has it locked: a relay that may be about to take
-   * over, or a connection of our own that has broken. The next attempt tells.
+   * The row names this relay but is locked, either by a relay that is taking over or by a broken
+   * connection of this one. The next attempt resolves this.
    */
   record Locked() implements Result {}
 
@@ -90,7 +91,7 @@ final class RelayLease {
 
   private record Row(String holder, long epoch, Instant now) {}
 
-  /** Takes the lease, or prolongs it. */
+  /** Acquires or renews the lease. */
   Result take(Handle handle) {
     return handle.inTransaction(
         transaction -> {
@@ -141,7 +142,7 @@ final class RelayLease {
         .findOne();
   }
 
-  /** Gives it up, so that another need not wait for its end. */
+  /** Releases the lease, so that another relay need not wait for its expiry. */
   void release(Handle handle, long epoch) {
     handle
         .createUpdate(RELEASE)

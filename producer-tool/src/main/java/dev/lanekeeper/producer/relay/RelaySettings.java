@@ -4,13 +4,13 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * How a relay works. Immutable.
+ * The settings of a relay. Immutable.
  *
- * @param page rows that are read, sent and marked together, at most
- * @param poll how long to wait when there is nothing to send, or another relay is active
- * @param lease for how long the others wait when the active relay is silent
- * @param retention after how long sent rows are removed; empty for never
- * @param untilIdle ends an active relay that has had nothing to send for so long
+ * @param page the maximum number of rows that are read, sent and marked together
+ * @param poll the pause if there is nothing to send or another relay is active
+ * @param lease the time after which the lease expires without renewal
+ * @param retention how long sent rows are kept; empty for ever
+ * @param untilIdle the idle time after which an active relay exits; empty for never
  */
 public record RelaySettings(
     String topic,

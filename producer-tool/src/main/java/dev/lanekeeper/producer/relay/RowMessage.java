@@ -14,7 +14,7 @@ import java.net.URLEncoder;
 final class RowMessage {
   private RowMessage() {}
 
-  /** Says why a row is no message that RocketMQ takes. */
+  /** Thrown if a row cannot become a valid RocketMQ message. */
   static final class UnsendableException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -24,9 +24,9 @@ final class RowMessage {
   }
 
   /**
-   * Builds it.
+   * Builds and validates the message.
    *
-   * @param bodyBytes how long a body the broker takes
+   * @param bodyBytes the broker's maximum body size
    */
   static EventMessage of(OutboxRow row, int bodyBytes) throws UnsendableException {
     EventMessage message;

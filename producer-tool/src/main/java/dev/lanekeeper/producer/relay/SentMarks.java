@@ -8,10 +8,9 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.PreparedBatch;
 
 /**
- * Marks rows as sent that the broker has confirmed, even if another relay holds the lease by then:
- * confirmed is confirmed, and two relays that never mark what they send would send it forever. How
- * far a group is confirmed only grows (ops/adr/0006). Stateless but for the topic's name, and
- * thread-safe.
+ * Marks confirmed rows as sent, even if the lease has been lost. Otherwise two competing relays
+ * could resend the same rows forever. A group's last sent sequence never decreases (ops/adr/0006).
+ * Thread-safe.
  */
 final class SentMarks {
   private static final String MARK =
@@ -42,7 +41,7 @@ final class SentMarks {
          and last_sequence < :sequence
       """;
 
-  /** The same for all, so that two relays that mark the same rows do not deadlock. */
+  /** A fixed lock order prevents deadlocks between relays that mark the same rows. */
   private static final Comparator<OutboxRow> LOCKING =
       Comparator.comparing(OutboxRow::messageGroup).thenComparingLong(OutboxRow::sequence);
 
@@ -53,9 +52,9 @@ final class SentMarks {
   }
 
   /**
-   * Marks rows, in one transaction; those that are marked already stay as they are.
+   * Marks rows in one transaction. Rows that are already marked stay unchanged.
    *
-   * @param confirmed of each group without a gap, from behind what was confirmed when it was read
+   * @param confirmed rows that continue their group's last sent sequence without a gap
    */
   void mark(Handle handle, List<OutboxRow> confirmed) {
     if (confirmed.isEmpty()) {

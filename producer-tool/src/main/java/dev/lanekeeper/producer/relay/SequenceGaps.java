@@ -6,9 +6,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The message groups whose next number is not there, so that all their rows wait: its transaction
- * has not committed yet, or nobody will ever write it. One line is logged when there are any, and
- * one when there are none left. For one thread.
+ * Counts the message groups that wait because their next sequence is uncommitted or was never
+ * written. Logs when the first gap appears and when the last one closes. Not thread-safe.
  */
 final class SequenceGaps {
   private static final Logger log = LoggerFactory.getLogger("dev.lanekeeper.events");
@@ -35,14 +34,14 @@ final class SequenceGaps {
   }
 
   /**
-   * What was found.
+   * The result of a count.
    *
-   * @param groups how many message groups wait
-   * @param first the smallest number that one of them waits for; 0 when none does
+   * @param groups the number of waiting groups
+   * @param first the lowest missing sequence, or 0
    */
   record Found(long groups, long first) {}
 
-  /** Looks for them, and says so when that begins or ends. */
+  /** Counts the waiting groups, and logs a change from or to zero. */
   void count(Handle handle) {
     Found before = found;
     found =
@@ -65,7 +64,7 @@ final class SequenceGaps {
     }
   }
 
-  /** What the last look has found. */
+  /** Returns the result of the latest count. */
   Found found() {
     return found;
   }

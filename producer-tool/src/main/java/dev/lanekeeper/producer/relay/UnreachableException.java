@@ -2,7 +2,7 @@ package dev.lanekeeper.producer.relay;
 
 import dev.lanekeeper.program.ProgramException;
 
-/** The database cannot be opened again, for now. */
+/** Thrown if the outbox database is temporarily unreachable. */
 final class UnreachableException extends Exception {
   private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,6 @@
 /**
- * The transactional outbox's other half: what an application has written in its own transactions is
- * sent, of each message group in the order of the commits (ops/adr/0006).
+ * The relay of the transactional outbox. It sends the rows that applications have committed, in
+ * commit order within each message group (ops/adr/0006).
  */
 @NullMarked
 package dev.lanekeeper.producer.relay;

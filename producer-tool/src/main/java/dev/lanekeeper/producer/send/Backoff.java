@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Waits between the tries of something that fails, longer from try to try. Logs one line when it
- * begins to fail, and one when it works again. For one thread.
+ * Waits between failed attempts with exponential backoff. Logs the first failure and the recovery.
+ * Not thread-safe.
  */
 public final class Backoff {
   private static final Logger log = LoggerFactory.getLogger("dev.lanekeeper.events");
@@ -25,8 +25,8 @@ public final class Backoff {
   private long since;
 
   /**
-   * @param what cannot be done meanwhile, as in "receiving from topic ledgers"
-   * @param stop ends a pause at once
+   * @param what the activity for log lines, such as "receiving from topic ledgers"
+   * @param stop interrupts a pause
    * @param nanoTime a monotonic clock
    */
   public Backoff(String what, StopSignal stop, LongSupplier nanoTime) {
@@ -35,12 +35,12 @@ public final class Backoff {
     this.nanoTime = nanoTime;
   }
 
-  /** Whether this process was asked to stop. */
+  /** Returns whether this process was asked to stop. */
   public boolean stopRequested() {
     return stop.isRequested();
   }
 
-  /** Waits before the next try. */
+  /** Records a failure and waits before the next attempt. */
   public void failed(Throwable cause) throws InterruptedException {
     if (failures == 0) {
       since = nanoTime.getAsLong();
@@ -50,7 +50,7 @@ public final class Backoff {
     stop.await(pauseMillis(), TimeUnit.MILLISECONDS);
   }
 
-  /** Ends the waiting. */
+  /** Records a success and resets the delay. */
   public void worked() {
     if (failures > 0) {
       long millis = TimeUnit.NANOSECONDS.toMillis(nanoTime.getAsLong() - since);
@@ -60,8 +60,8 @@ public final class Backoff {
   }
 
   /**
-   * Doubled from failure to failure; by chance up to a quarter less, so that two processes do not
-   * meet.
+   * Returns a delay that doubles with each failure. Up to 25% jitter keeps processes from retrying
+   * together.
    */
   private long pauseMillis() {
     long doubled = FIRST_PAUSE_MILLIS << Math.min(failures - 1, 10);

@@ -9,8 +9,8 @@ import dev.lanekeeper.producer.record.Position;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends checked files as ledger messages, of so many records each, all in the message group of
- * their ledger and so one after the other. For one thread and one use.
+ * Sends checked files as ledger messages. They share one message group, so they are sent one at a
+ * time. Single-use and not thread-safe.
  */
 public final class BatchSend {
   private final GroupedSend send;
@@ -30,16 +30,16 @@ public final class BatchSend {
   }
 
   /**
-   * Sends until all is confirmed, or a ledger message is given up.
+   * Sends until all ledger messages are confirmed or one fails permanently.
    *
-   * @param size records of one ledger message at most
-   * @param bodyBytes how long a ledger message's body may be, as the broker says
-   * @throws dev.lanekeeper.program.ProgramException before anything is sent when a record is longer
+   * @param size the maximum number of records per ledger message
+   * @param bodyBytes the broker's maximum body size
+   * @throws dev.lanekeeper.program.ProgramException before sending, if a single record is too large
    */
   public static SendResult of(
       CheckResult check, MessageSender sender, String ledger, int size, int bodyBytes) {
     check.requireBodies(bodyBytes - BatchMessage.AROUND);
-    // Every run sends all of it: the operations within are known by their own keys.
+    // No checkpoint is needed: the worker deduplicates the records by their own keys.
     GroupedSend grouped =
         new GroupedSend(sender, SendPolicy.of(1), Confirmations.NONE, Progress.NONE, () -> false);
     BatchSend send = new BatchSend(grouped, ledger, size, bodyBytes);

@@ -2,20 +2,20 @@ package dev.lanekeeper.producer.send;
 
 import dev.lanekeeper.api.Receipt;
 
-/** Remembers what the broker has confirmed. For one thread. */
+/** Records the broker's confirmations. Not thread-safe. */
 public interface Confirmations {
-  /** Remembers nothing. */
+  /** Discards all confirmations. */
   Confirmations NONE = (message, stored) -> {};
 
   /**
-   * Whether an earlier run has seen this record confirmed.
+   * Returns whether a record has already been confirmed.
    *
-   * @param number of the record among all records of all files, from 0
+   * @param number the record's index across all files
    */
   default boolean contains(long number) {
     return false;
   }
 
-  /** The broker has confirmed a message. */
+  /** Records the confirmation of a message. */
   void add(PendingMessage message, Receipt.Stored stored);
 }

@@ -7,9 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Unconfirmed messages by message group. A group gives out its first message, and the next one only
- * once the first is done with; groups take turns in the order in which they became ready. For one
- * thread; keeps nothing of a group without messages.
+ * Queues unconfirmed messages by message group. Only the head of each group can be sent, and groups
+ * are served in the order in which they become ready. Empty groups take no memory. Not thread-safe.
  */
 final class GroupQueues {
   private final Map<String, Deque<PendingMessage>> groups = new HashMap<>();
@@ -28,12 +27,12 @@ final class GroupQueues {
     bytes += pending.message().body().length;
   }
 
-  /** Gives out the first message of a group that has none given out. */
+  /** Returns the head of the next group that has no message in flight. */
   Optional<PendingMessage> next() {
     return Optional.ofNullable(ready.poll());
   }
 
-  /** Is done with a message that was given out. */
+  /** Removes a confirmed message, which makes its successor ready. */
   void remove(PendingMessage pending) {
     String name = pending.message().messageGroup();
     Deque<PendingMessage> group = groups.get(name);

@@ -12,10 +12,10 @@ import java.util.concurrent.DelayQueue;
 import java.util.function.BooleanSupplier;
 
 /**
- * Sends messages of many groups at once, of each group one at a time, all from the calling thread
- * (worker/design.md, G2). A message that is not confirmed is sent again, the same, while its group
- * waits; once it is given up, nothing more is begun, and what is under way is waited for. The same
- * when a stop is requested. For one thread and one use.
+ * Sends many groups concurrently from the calling thread, with one message in flight per group
+ * (worker/design.md, G2). An unconfirmed message is retried unchanged while its group waits. After
+ * a permanent failure or a stop request, only the messages in flight are completed. Single-use and
+ * not thread-safe.
  */
 public final class GroupedSend {
   private static final long LOOK_AHEAD_BYTES = 32L * 1024 * 1024;
@@ -33,7 +33,7 @@ public final class GroupedSend {
   private boolean stopped;
 
   /**
-   * @param stopRequested asked before each message, and by no other thread
+   * @param stopRequested checked by the calling thread before each message
    */
   public GroupedSend(
       MessageSender sender,
@@ -48,7 +48,7 @@ public final class GroupedSend {
     this.stopRequested = stopRequested;
   }
 
-  /** Takes a message, waits for room, and returns whether it wants another. */
+  /** Queues a message and blocks while the queue is full. Returns whether sending continues. */
   public boolean add(PendingMessage pending) {
     queues.add(pending);
     sendReady();
@@ -65,7 +65,7 @@ public final class GroupedSend {
     return stopped || stopRequested.getAsBoolean();
   }
 
-  /** Waits until everything is answered. */
+  /** Waits until no message is in flight. */
   public void finish() {
     while (underWay > 0) {
       awaitEvent();
@@ -80,7 +80,7 @@ public final class GroupedSend {
     return confirmed;
   }
 
-  /** What was begun and is not confirmed, the first cause first. */
+  /** Returns the messages that failed permanently, in the order of failure. */
   public List<Failure> failures() {
     return failures;
   }
@@ -107,7 +107,7 @@ public final class GroupedSend {
           .send(pending.message())
           .whenComplete(
               (stored, failure) -> events.add(SendEvent.answer(pending, tries, stored, failure)));
-    } catch (RuntimeException failure) { // The client refuses some messages without a future.
+    } catch (RuntimeException failure) { // The client rejects some messages synchronously.
       events.add(SendEvent.answer(pending, tries, null, failure));
     }
   }
@@ -140,7 +140,7 @@ public final class GroupedSend {
     try {
       confirmations.add(pending, stored);
     } catch (RuntimeException failure) {
-      stopped = true; // What cannot be remembered must not become more.
+      stopped = true; // Further confirmations could not be recorded either.
       throw failure;
     }
     progress.step();

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 
-/** Finds how far each order was sent that is not sent to its end. For one thread and one use. */
+/** Determines how far each incomplete order was sent. Single-use and not thread-safe. */
 public final class IncompleteOrders {
   private final List<CheckedFile> files;
   private final Confirmations confirmations;
@@ -22,17 +22,17 @@ public final class IncompleteOrders {
   private final Map<String, OrderProgress> incomplete = new LinkedHashMap<>();
 
   /**
-   * An order with records that are not confirmed. Immutable.
+   * An order with unconfirmed records. Immutable.
    *
-   * @param lastConfirmed the sequence up to which all of its records are confirmed; empty when the
-   *     first one is not
-   * @param unconfirmed how many are not, with those that are left out
-   * @param skippedFrom the first sequence that is left out; empty when none is
+   * @param lastConfirmed the sequence up to which all records are confirmed; empty if the first is
+   *     not
+   * @param unconfirmed the number of unconfirmed records, including skipped ones
+   * @param skippedFrom the first skipped sequence; empty if no record is skipped
    */
   public record IncompleteOrder(
       String orderId, OptionalLong lastConfirmed, long unconfirmed, OptionalLong skippedFrom) {}
 
-  /** How far an order was sent; 0 stands for no sequence. */
+  /** The progress of one order. A sequence of 0 means none. */
   private static final class OrderProgress {
     private long sequence;
     private boolean isSorted = true;
@@ -50,7 +50,7 @@ public final class IncompleteOrders {
     }
   }
 
-  /** Takes a record with its state. */
+  /** Receives each record with its confirmation state. */
   private interface Receiver {
     void take(String orderId, long sequence, boolean confirmed);
   }
@@ -60,7 +60,7 @@ public final class IncompleteOrders {
     this.confirmations = confirmations;
   }
 
-  /** Reads the files once more; the orders are in the order of their first missing records. */
+  /** Reads the files again, and returns the incomplete orders by their first missing record. */
   public static List<IncompleteOrder> of(List<CheckedFile> files, Confirmations confirmations) {
     IncompleteOrders orders = new IncompleteOrders(files, confirmations);
     orders.read(orders::add, orders::addSkipped);
@@ -70,7 +70,7 @@ public final class IncompleteOrders {
         .toList();
   }
 
-  /** The orders of which something is left out, before anything is sent. */
+  /** Returns the orders with skipped records, assuming that nothing has been sent. */
   public static List<IncompleteOrder> skippedOrders(List<CheckedFile> files) {
     return of(files, Confirmations.NONE).stream()
         .filter(order -> order.skippedFrom().isPresent())
@@ -115,7 +115,9 @@ public final class IncompleteOrders {
     incomplete.put(orderId, order);
   }
 
-  /** Where sequences do not rise, the last confirmed one in the files is not the highest. */
+  /**
+   * Recomputes the last confirmed sequence for orders whose records are not sorted in the files.
+   */
   private void correctUnsorted() {
     Map<String, Integer> numbers = new HashMap<>();
     List<OrderProgress> unsorted = new ArrayList<>();
@@ -130,7 +132,7 @@ public final class IncompleteOrders {
     if (unsorted.isEmpty()) {
       return;
     }
-    try (SortedRows rows = new SortedRows(3)) { // Order, sequence, and 0 if it is confirmed.
+    try (SortedRows rows = new SortedRows(3)) { // Columns: order, sequence, 0 if confirmed.
       read(
           (orderId, sequence, confirmed) -> {
             Integer number = numbers.get(orderId);

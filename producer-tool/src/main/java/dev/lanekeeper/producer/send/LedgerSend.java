@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * Sends checked files: of each order the next record only once the broker has confirmed the one
- * before, so that each order's messages are stored in order. Leaves out what an earlier run has
- * seen confirmed. For one thread and one use.
+ * Sends checked files. An order's next record is sent only after the previous one is confirmed, so
+ * the broker stores them in order. Records confirmed in an earlier run are skipped. Single-use and
+ * not thread-safe.
  */
 public final class LedgerSend {
   private final GroupedSend send;
@@ -29,9 +29,9 @@ public final class LedgerSend {
   }
 
   /**
-   * Sends until all is confirmed, a record is given up, or a stop is requested; then waits for the
-   * messages that are under way. What else ends it early, such as a file that has changed or a full
-   * disk, is in the result.
+   * Sends until all records are confirmed, one fails permanently, or a stop is requested. Then
+   * waits for the messages in flight. Other errors, such as a changed file or a full disk, are
+   * returned in the result.
    */
   public static SendResult of(
       List<CheckedFile> files,
@@ -55,7 +55,7 @@ public final class LedgerSend {
     return new SendResult(grouped.confirmed(), send.confirmedBefore, grouped.failures(), broken);
   }
 
-  /** Waits for what is under way, each of which may break off again; the first cause counts. */
+  /** Waits for all messages in flight despite further errors, and returns the first error. */
   private static Optional<ProgramException> finished(
       GroupedSend grouped, Optional<ProgramException> before) {
     Optional<ProgramException> broken = before;

@@ -8,8 +8,8 @@ import java.util.concurrent.CompletableFuture;
 public interface MessageSender extends AutoCloseable {
 
   /**
-   * Begins to send. The future ends once the broker has stored the message; it fails when the
-   * broker has not, or when nobody knows whether it has. It may end in any thread.
+   * Sends a message asynchronously. The future completes, in any thread, once the broker has stored
+   * the message. It fails if the message was refused or the outcome is unknown.
    */
   CompletableFuture<Receipt.Stored> send(EventMessage message);
 

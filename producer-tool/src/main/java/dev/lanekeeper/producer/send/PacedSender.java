@@ -7,8 +7,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Sends at most so many messages a second, at equal distances. What was not sent during a pause is
- * not made up for, so nothing is sent in a burst. For one thread.
+ * Limits the send rate by spacing messages evenly. It does not catch up after a delay, so there are
+ * no bursts. Not thread-safe.
  */
 public final class PacedSender implements MessageSender {
   private final MessageSender sender;
@@ -17,14 +17,14 @@ public final class PacedSender implements MessageSender {
   private final Pause pause;
   private long next;
 
-  /** Waits. */
+  /** Blocks the calling thread for a given time. */
   public interface Pause {
     void await(long nanos) throws InterruptedException;
   }
 
   /**
-   * @param sender closed by whoever opened it
-   * @param perSecond above 0
+   * @param sender the delegate, which the caller must close
+   * @param perSecond the maximum rate, greater than 0
    * @param nanoTime a monotonic clock
    */
   public PacedSender(MessageSender sender, double perSecond, LongSupplier nanoTime, Pause pause) {
@@ -42,7 +42,8 @@ public final class PacedSender implements MessageSender {
       try {
         pause.await(early);
       } catch (InterruptedException interrupted) {
-        Thread.currentThread().interrupt(); // Whoever waits for the answer ends the sending.
+        // The caller stops when it waits for the response.
+        Thread.currentThread().interrupt();
       }
     }
     next += distance + Math.max(0, -early);

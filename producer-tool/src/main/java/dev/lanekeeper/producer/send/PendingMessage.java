@@ -4,8 +4,8 @@ import dev.lanekeeper.producer.message.EventMessage;
 import dev.lanekeeper.producer.record.Position;
 
 /**
- * A message on its way. Immutable.
+ * A message that awaits confirmation. Immutable.
  *
- * @param number of its record among all records of all files, from 0
+ * @param number the record's index across all files
  */
 public record PendingMessage(long number, Position position, EventMessage message) {}

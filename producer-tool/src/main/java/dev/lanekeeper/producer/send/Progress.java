@@ -1,11 +1,11 @@
 package dev.lanekeeper.producer.send;
 
-/** Shows how far sending is. */
+/** Displays the progress of sending. */
 public interface Progress extends AutoCloseable {
   /** Shows nothing. */
   Progress NONE = () -> {};
 
-  /** One more record is confirmed. */
+  /** Counts one confirmed record. */
   void step();
 
   @Override

@@ -18,11 +18,11 @@ import org.apache.rocketmq.client.java.impl.ClientImpl;
 import org.apache.rocketmq.client.java.impl.producer.PublishingSettings;
 import org.apache.rocketmq.client.java.impl.producer.SendReceiptImpl;
 
-/** Sends to a FIFO topic, in the message group of each message. For one thread. */
+/** Sends to a FIFO topic, in the message group of each message. Not thread-safe. */
 public final class RocketMqSender implements MessageSender {
   private static final Duration CLOSE_LIMIT = Duration.ofSeconds(5);
 
-  /** A short replay sends all its spans at its end. */
+  /** The time to export spans on close, when a short replay exports all of them. */
   private static final Duration LAST_SPANS = Duration.ofSeconds(10);
 
   private final ClientServiceProvider client;
@@ -40,9 +40,9 @@ public final class RocketMqSender implements MessageSender {
   }
 
   /**
-   * Connects, and starts tracing where the environment asks for it.
+   * Connects to the proxy, and starts tracing if the environment configures it.
    *
-   * @throws dev.lanekeeper.program.ProgramException when that fails, with what to do
+   * @throws dev.lanekeeper.program.ProgramException if the client cannot start
    */
   public static RocketMqSender start(BrokerOptions broker, ClientStart start) {
     Tracing tracing = Tracing.open("lanekeeper-producer-tool", LAST_SPANS, System.getenv());
@@ -64,13 +64,13 @@ public final class RocketMqSender implements MessageSender {
                     .newProducerBuilder()
                     .setClientConfiguration(configuration)
                     .setTopics(start.topic())
-                    // One try, so that no late one can overtake the next message.
+                    // A late retry by the client could overtake the next message.
                     .setMaxAttempts(1)
                     .build());
     return new RocketMqSender(client, producer, start.topic(), tracing);
   }
 
-  /** How long a body may be, by the settings that the server sent when it connected. */
+  /** Returns the maximum body size that the server announced on connection. */
   public int largestBody() {
     return producer instanceof ClientImpl known
             && known.getSettings() instanceof PublishingSettings settings
@@ -98,7 +98,7 @@ public final class RocketMqSender implements MessageSender {
     return producer.sendAsync(builder.build()).thenApply(RocketMqSender::stored);
   }
 
-  /** The client's interface tells the id alone; the class behind it knows the place too. */
+  /** Converts a receipt. Only the client's implementation class exposes the queue and offset. */
   private static Receipt.Stored stored(SendReceipt receipt) {
     String messageId = receipt.getMessageId().toString();
     return receipt instanceof SendReceiptImpl known

@@ -7,11 +7,11 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that the sending thread has to act on: an answer, or a try that is due. Immutable.
+ * An event for the sending thread: a response or a scheduled retry. Immutable.
  *
- * @param tries how often the message was sent so far
- * @param stored the broker's confirmation
- * @param failure why there is none; of the last try, when the next one is due
+ * @param tries the number of attempts so far
+ * @param stored the broker's confirmation, if any
+ * @param failure the cause of the last failed attempt, if any
  */
 record SendEvent(
     PendingMessage pending,
@@ -34,7 +34,7 @@ record SendEvent(
     return new SendEvent(pending, tries, null, failure, true, System.nanoTime() + delay.toNanos());
   }
 
-  /** The failure of an answer that is no confirmation. */
+  /** Returns the cause of a failed attempt. */
   Throwable cause() {
     return failure == null ? new IllegalStateException("no answer") : failure;
   }

@@ -5,34 +5,34 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * How many messages are under way, and how often one is tried. Immutable.
+ * The limits for concurrency and retries when sending. Immutable.
  *
- * @param inFlight message groups with a message under way, at most
- * @param lookAhead unconfirmed messages held in memory beyond the one that is being read, at most
- * @param attempts tries of one message, where another try can help
- * @param firstDelay before the second try; doubled from try to try
- * @param longestDelay where the doubling ends
+ * @param inFlight the maximum number of groups with a message in flight
+ * @param lookAhead the maximum number of buffered messages besides the current one
+ * @param attempts the maximum number of attempts after transient failures
+ * @param firstDelay the delay before the first retry, doubled for each further one
+ * @param longestDelay the upper bound of the delay
  */
 public record SendPolicy(
     int inFlight, int lookAhead, int attempts, Duration firstDelay, Duration longestDelay) {
 
-  /** As many messages as look-ahead reads of, to find groups that have nothing under way. */
+  /** The number of messages to read ahead in search of groups with nothing in flight. */
   private static final int LOOK_AHEAD = 10_000;
 
-  /** Five tries, over some four seconds and what the tries themselves take. */
+  /** Returns the default policy: five attempts, with about four seconds of delays in total. */
   public static SendPolicy of(int inFlight) {
     return new SendPolicy(
         inFlight, inFlight == 1 ? 0 : LOOK_AHEAD, 5, Duration.ofMillis(250), Duration.ofSeconds(4));
   }
 
-  /** As {@link #of}, without waiting between the tries. */
+  /** Returns the default policy without retry delays. */
   static SendPolicy withoutDelay(int inFlight) {
     SendPolicy policy = of(inFlight);
     return new SendPolicy(
         inFlight, policy.lookAhead(), policy.attempts(), Duration.ZERO, Duration.ZERO);
   }
 
-  /** How long to wait before the next try; empty when there is none. */
+  /** Returns the delay before the next attempt, or empty if the message is not retried. */
   Optional<Duration> delayAfter(int tries, Throwable failure) {
     if (tries >= attempts || !ClientFailure.of(failure).isPassing()) {
       return Optional.empty();

@@ -7,13 +7,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How sending ended. Immutable.
+ * The result of sending. Immutable.
  *
- * @param sent how many records the broker confirmed
- * @param confirmedBefore how many an earlier run of the same command has seen confirmed
- * @param failures the records that were begun and not confirmed, the one that stopped it first; at
- *     most one of each order
- * @param broken what else made it stop before the end, such as a full disk
+ * @param sent the number of records confirmed in this run
+ * @param confirmedBefore the number of records confirmed in earlier runs
+ * @param failures the failed records in the order of failure, at most one per order
+ * @param broken another error that aborted sending, such as a full disk
  */
 public record SendResult(
     long sent, long confirmedBefore, List<Failure> failures, Optional<ProgramException> broken) {
@@ -26,9 +25,9 @@ public record SendResult(
   }
 
   /**
-   * The same result.
+   * Returns this result.
    *
-   * @throws ProgramException what else made it stop before the end
+   * @throws ProgramException if an error such as a full disk aborted sending
    */
   public SendResult orThrow() {
     if (broken.isPresent()) {
@@ -37,35 +36,35 @@ public record SendResult(
     return this;
   }
 
-  /** How many the broker has confirmed, in this run or before. */
+  /** Returns the number of records confirmed in this run and earlier ones. */
   public long confirmed() {
     return sent + confirmedBefore;
   }
 
-  /** Why it stopped before the end. */
+  /** Returns the failure that stopped sending, if any. */
   public Optional<Failure> failure() {
     return failures.stream().findFirst();
   }
 
-  /** Whether the broker has confirmed anything, in this run or an earlier one. */
+  /** Returns whether the broker has confirmed anything, in this run or an earlier one. */
   public boolean hasConfirmed() {
     return confirmed() > 0;
   }
 
-  /** How many the broker, or the client, refused. */
+  /** Returns the number of records that the broker or the client refused. */
   public long refused() {
     return failures.size() - unknown();
   }
 
-  /** How many may be stored or not. */
+  /** Returns the number of failed records that the broker may have stored. */
   public long unknown() {
     return failures.stream().filter(Failure::isUnknown).count();
   }
 
   /**
-   * A record that was not confirmed, after which none of its order was sent.
+   * An unconfirmed record. No later record of its order was sent.
    *
-   * @param cause what the client said at the last try
+   * @param cause the client's error from the last attempt
    */
   public record Failure(Position position, String orderId, long sequence, Throwable cause) {
 
@@ -77,7 +76,7 @@ public record SendResult(
           cause);
     }
 
-    /** Whether the broker may have stored it all the same. */
+    /** Returns whether the broker may have stored the record despite the failure. */
     public boolean isUnknown() {
       return ClientFailure.of(cause).leavesOutcomeUnknown();
     }

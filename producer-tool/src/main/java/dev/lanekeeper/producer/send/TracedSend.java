@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** Puts a span around each try to send a message. Thread-safe. */
+/** Records a span for each attempt to send a message. Thread-safe. */
 final class TracedSend {
   private final MessageSpans spans;
   private final String topic;
@@ -20,9 +20,9 @@ final class TracedSend {
   }
 
   /**
-   * Sends a message.
+   * Sends a message within a span.
    *
-   * @param send gets the message, with the context of the span where it has none of its own
+   * @param send receives the message, with the span's trace context unless it already has one
    */
   CompletableFuture<Receipt.Stored> of(
       EventMessage message, Function<EventMessage, CompletableFuture<Receipt.Stored>> send) {

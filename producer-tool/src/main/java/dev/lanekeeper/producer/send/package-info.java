@@ -1,4 +1,4 @@
-/** Records to messages, and messages to RocketMQ, of each group one at a time. */
+/** Sends messages to RocketMQ, one at a time per message group. */
 @NullMarked
 package dev.lanekeeper.producer.send;
 

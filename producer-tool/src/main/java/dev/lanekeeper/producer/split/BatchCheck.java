@@ -6,18 +6,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** What a ledger message has to obey beyond the rules of a ledger file. Stateless. */
+/** The checks for a ledger message in addition to those for a file. Stateless. */
 final class BatchCheck {
   private static final int SHOWN = 20;
 
   private BatchCheck() {}
 
   /**
-   * Says what is wrong with a body that is a right ledger. Each operation has its sequence, since
-   * an order's operations come in many ledger messages, and only their author can count them. And
-   * the broker takes each as a message, since one that it refuses would leave the rest unsent.
+   * Returns the problems of a body that is otherwise a valid ledger. Each record needs a sequence,
+   * because an order spans ledger messages and only their author can count its records. Each must
+   * also fit into a message, because a refused record would leave the rest unsent.
    *
-   * @param bodyBytes how long an operation's body may be
+   * @param bodyBytes the broker's maximum body size
    */
   static List<String> problems(CheckResult check, int bodyBytes) {
     List<String> problems = new ArrayList<>();

@@ -15,10 +15,9 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * A ledger message's body as a file, so that it passes the same checks and the same sending as a
- * ledger file. While it is worked on it has a name that nobody can guess and, where the file system
- * knows owners, only its owner reads it: the folder may be one that others write to. Deleted when
- * closed, unless it is to be kept for a person. For one thread.
+ * The body of a ledger message as a temporary file, so it is checked and sent like any ledger file.
+ * The folder may be shared, so the file has a random name and, where supported, owner-only
+ * permissions. It is deleted on close unless it is kept for correction. Not thread-safe.
  */
 final class BatchFile implements AutoCloseable {
   private static final String PREFIX = "ledger-message-";
@@ -35,9 +34,9 @@ final class BatchFile implements AutoCloseable {
   }
 
   /**
-   * Writes it.
+   * Writes the body to a new file in a folder.
    *
-   * @throws ProgramException when the folder does not take it
+   * @throws ProgramException if the file cannot be written
    */
   static BatchFile write(Path folder, LedgerBatch batch, InputFormat format) {
     String suffix = "." + format.name().toLowerCase(Locale.ROOT);
@@ -80,13 +79,13 @@ final class BatchFile implements AutoCloseable {
   }
 
   /**
-   * Keeps the body under the ledger message's name, and says where. A file that has this name
-   * already is left alone, since a person may have corrected it, or somebody else have put it
-   * there: unless it is the same, the body stays under the name it has.
+   * Keeps the body in a file named after the message id, and returns its path. An existing file is
+   * never overwritten, because it may contain corrections or belong to another user. If its content
+   * differs, the body keeps its temporary name.
    */
   Path keep() {
     try {
-      Files.copy(path, named); // Makes the file, or fails: it never writes into one that is there.
+      Files.copy(path, named); // Fails if the target exists.
       return named;
     } catch (IOException taken) {
       kept = !isTheSame();

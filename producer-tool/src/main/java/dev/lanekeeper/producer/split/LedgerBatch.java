@@ -5,11 +5,11 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * A ledger message: a batch of operations over many orders. Immutable, but for the body's bytes,
- * which nobody may change.
+ * A ledger message: a batch of operations of many orders. Immutable; callers must not modify the
+ * body array.
  *
- * @param messageGroup the name of its ledger, whose messages are taken one after the other
- * @param contentType what the body is, where the message says so
+ * @param messageGroup the name of the ledger, whose messages are split in order
+ * @param contentType the declared media type, if any
  * @param damaged whether the body does not match its checksum
  */
 public record LedgerBatch(
@@ -21,7 +21,7 @@ public record LedgerBatch(
 
   static final String ACCEPTED = "application/json, application/x-ndjson or text/csv";
 
-  /** The format of the body by its content type: JSON where none is given, empty when unknown. */
+  /** Returns the format for the content type: JSON by default, or empty for an unknown type. */
   Optional<InputFormat> format() {
     String type =
         contentType
@@ -38,7 +38,7 @@ public record LedgerBatch(
     };
   }
 
-  /** As errors and log lines call it. */
+  /** Returns the message's name in errors and log lines. */
   @Override
   public String toString() {
     return "ledger message " + messageId;

@@ -22,14 +22,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Splits ledger messages: checks all of one, then sends its operations, each in the message group
- * of its order, with the same dedup key and sequence however often the ledger message comes. While
- * the broker is away it waits, and then continues where it stopped. For one thread.
+ * Checks a whole ledger message, then sends each operation in the message group of its order. Dedup
+ * keys and sequences are the same on every delivery. During a broker outage, sending waits and then
+ * resumes. Not thread-safe.
  *
- * <p>Two processes that split the same ledger message do no harm: each sends an order's operation
- * only once the one before is stored, so whichever of the two copies is stored first has its
- * predecessor before it. The other one is a repeat, which the inbox answers (worker/design.md, G1,
- * G2).
+ * <p>Two processes can safely split the same message. Each sends an operation only after the
+ * previous one is stored, so the first stored copy always follows its predecessor. The inbox
+ * discards the second copy (worker/design.md, G1, G2).
  */
 public final class LedgerSplit {
   private static final Logger log = LoggerFactory.getLogger(LedgerSplit.class);
@@ -41,9 +40,9 @@ public final class LedgerSplit {
   private final Backoff backoff;
 
   /**
-   * @param bodyBytes how long an operation's body may be, as the broker says
-   * @param folder where bodies are put while they are worked on, and those that are refused stay
-   * @param backoff waits while the broker is away
+   * @param bodyBytes the broker's maximum body size
+   * @param folder the folder for temporary and refused bodies
+   * @param backoff waits during a broker outage
    */
   public LedgerSplit(
       MessageSender sender, SendPolicy policy, int bodyBytes, Path folder, Backoff backoff) {
@@ -55,9 +54,9 @@ public final class LedgerSplit {
   }
 
   /**
-   * Sends all operations of a ledger message, if none is wrong.
+   * Sends the operations of a ledger message if all of them are valid.
    *
-   * @throws dev.lanekeeper.program.ProgramException when the body cannot be put into the folder
+   * @throws dev.lanekeeper.program.ProgramException if the body cannot be written to the folder
    */
   public SplitOutcome split(LedgerBatch batch) throws InterruptedException {
     Optional<InputFormat> format = batch.format();
@@ -89,7 +88,7 @@ public final class LedgerSplit {
   }
 
   private SplitOutcome send(CheckResult check) throws InterruptedException {
-    // In memory: after a crash all of it is sent again, and the inbox answers the repeats.
+    // Memory is sufficient: after a crash all operations are resent and deduplicated.
     SentOperations sent = new SentOperations(new BitSet());
     while (true) {
       SendResult result =

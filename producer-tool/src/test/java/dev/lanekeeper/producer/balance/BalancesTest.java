@@ -66,13 +66,13 @@ class BalancesTest {
           create,A,t1,1,1,EUR,,, | add,A,t2,3,1,EUR,,,    | line 3: add of order 'A' has seq 3, and seq 2 is missing
           create,A,t1,1,1,EUR,,, | add,A,t2,2,1,USD,,,    | line 3: add of order 'A' is in USD, and the order in EUR
           """)
-  void recordThatCannotBeAppliedIsTold(String first, String second, String problem) {
+  void recordThatCannotBeAppliedIsReported(String first, String second, String problem) {
     assertThatThrownBy(() -> of(first + "\n" + second + "\n"))
         .isInstanceOf(ProgramException.class)
         .hasMessageEndingWith(problem);
   }
 
-  /** Summed from the other end: an order's last amounts, each once. */
+  /** Computes the balances independently, from the last amount of each transaction. */
   @Test
   void generatedLedgerComesToWhatAnIndependentSumSays() throws IOException {
     List<LedgerRecord> records = new ArrayList<>();

@@ -13,7 +13,7 @@ import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What was read once is read again, or nothing is. */
+/** A second read returns the checked bytes or fails. */
 class BlockChecksumsTest {
   private static final int BLOCK = 64 * 1024;
 

@@ -14,7 +14,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is wrong with files that are no ledgers. */
+/** The problems that are reported for generic data. */
 class GenericDataProblemsTest {
   @TempDir private Path folder = Path.of("");
 
@@ -131,11 +131,11 @@ class GenericDataProblemsTest {
     assertThat(check.skippedOrders().orElseThrow().from()).containsOnlyKeys("B");
   }
 
-  /** As data that is no ledger: its lines 3 to 6 repeat the id of line 2. */
+  /** Read as generic data, lines 3 to 6 repeat the id of line 2. */
   @Test
-  void repeatsOfAPublicCaseAreFound() {
+  void repeatedIdsAreFound() {
     FieldMapping names = FieldMapping.of("order_id", "txn_id", Optional.of("seq"), "hoard.v1");
-    List<String> problems = problems(names, LedgerFiles.ofCase("B9.jsonl"));
+    List<String> problems = problems(names, LedgerFiles.ofCase("ids/repeated.jsonl"));
 
     assertThat(problems).hasSize(4).allMatch(p -> p.contains("sequence 2 of group 'H-1'"));
   }

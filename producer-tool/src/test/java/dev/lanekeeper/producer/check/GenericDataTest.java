@@ -22,7 +22,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Files that are no ledgers. */
+/** The messages of generic data. */
 class GenericDataTest {
 
   static final FieldMapping STOCK =

@@ -106,7 +106,7 @@ class LedgerCheckTest {
   }
 
   @Test
-  void firstTwentyProblemsAreToldAndAllCounted() throws IOException {
+  void firstTwentyProblemsAreReportedAndAllCounted() throws IOException {
     CheckResult result = LedgerFiles.check(csv("l.csv", "add,A,t1,0,1,EUR,,,\n".repeat(25)));
 
     assertThat(result.isClean()).isFalse();

@@ -21,13 +21,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What is left of orders with wrong records never has a hole. */
+/** Skipping invalid records never leaves a gap in an order. */
 class SkippedOrdersTest {
   private static final int LEDGERS = 100;
 
   @TempDir private Path folder = Path.of("");
 
-  /** A row as it came to be, before something went wrong with it. */
+  /** A generated row with its original, valid values. */
   private record Row(String order, long sequence, boolean numbered, String text, boolean bad) {}
 
   @DisplayName("An order is sent up to its first wrong record, whatever number that claims")
@@ -63,7 +63,7 @@ class SkippedOrdersTest {
 
   @DisplayName("What another reading finds wrong cuts at its place too")
   @Test
-  void whatIsFoundWrongLaterCutsAtItsPlaceToo() throws IOException {
+  void whatIsFoundWrongLaterCutsAtItsPositionToo() throws IOException {
     String rows =
         "create,A,t1,1,1,EUR,,,\nadd,A,t2,2,1,EUR,,,\nadd,A,t1,5,1,EUR,,,\n"
             + "add,A,t3,3,1,EUR,,,\nadd,A,t4,4,1,EUR,,,\n";
@@ -74,7 +74,7 @@ class SkippedOrdersTest {
 
   @DisplayName("Of made-up ledgers with wrong records anywhere, each order is sent as 1 to k")
   @Test
-  void eachOrderOfMadeUpLedgersIsSentWithoutAHole() throws IOException {
+  void eachOrderOfMadeUpLedgersIsSentWithoutAGap() throws IOException {
     long cut = 0;
     for (int seed = 1; seed <= LEDGERS; seed++) {
       Random random = new Random(seed);
@@ -128,7 +128,7 @@ class SkippedOrdersTest {
     return interleaved(rows, random);
   }
 
-  /** Each order's in its own order still. */
+  /** The rows of each order keep their relative order. */
   private static List<Row> interleaved(List<Row> rows, Random random) {
     Map<String, List<Row>> byOrder = new TreeMap<>();
     rows.forEach(row -> byOrder.computeIfAbsent(row.order(), key -> new ArrayList<>()).add(row));

@@ -91,7 +91,7 @@ class GenerateCommandTest {
   }
 
   @Test
-  void whatWasDisturbedIsTold() {
+  void whatWasDisturbedIsReported() {
     Path file = folder.resolve("l.csv");
     ToolRun run =
         ToolRun.run(

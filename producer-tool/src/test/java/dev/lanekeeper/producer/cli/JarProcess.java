@@ -15,7 +15,7 @@ import java.util.List;
  * @param folder where it has its output, its home and its temporary files
  */
 record JarProcess(Path folder) {
-  /** What became of a process. */
+  /** The exit code and output of a process. */
   record Result(int exitCode, String out, String err) {}
 
   Result run(String... arguments) throws IOException, InterruptedException {

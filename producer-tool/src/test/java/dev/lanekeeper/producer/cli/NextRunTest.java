@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** What a replay that ends early says of the next run, and what that does. */
+/** The advice of an interrupted replay matches what the next run does. */
 @Timeout(60)
 class NextRunTest {
   private static final String RECORDS =
@@ -37,7 +37,7 @@ class NextRunTest {
   @TempDir private Path folder = Path.of("");
 
   @Test
-  void checkpointBesideTheFileLetsItGoOn() throws IOException {
+  void checkpointBesideTheFileResumesTheRun() throws IOException {
     Path file = Files.writeString(folder.resolve("l.csv"), RECORDS);
 
     assertThat(ended(file))
@@ -48,7 +48,7 @@ class NextRunTest {
   }
 
   @Test
-  void withoutCheckpointAllIsSentAnew() throws IOException {
+  void withoutCheckpointAllIsSentAgain() throws IOException {
     Path file = Files.writeString(folder.resolve("l.csv"), RECORDS);
 
     assertThat(ended(file, "--no-checkpoint"))
@@ -79,7 +79,7 @@ class NextRunTest {
     }
   }
 
-  /** Ends a run behind its first record, and returns what it says then. */
+  /** Stops a run after its first record, and returns the error message. */
   private String ended(Path file, String... options) {
     CheckResult check = check(file);
     StopSignal stop = new StopSignal();

@@ -32,7 +32,11 @@ class ProducerToolJarIT {
   void closedPortExitsSoonWithOnePlainLine() throws Exception {
     JarProcess.Result run =
         new JarProcess(folder)
-            .run("replay", "--endpoints", "127.0.0.1:1", LedgerFiles.ofCase("C11.csv").toString());
+            .run(
+                "replay",
+                "--endpoints",
+                "127.0.0.1:1",
+                LedgerFiles.ofCase("ids/equal-content.csv").toString());
 
     assertThat(run.exitCode()).isEqualTo(69);
     assertThat(run.out()).isEmpty();
@@ -53,7 +57,7 @@ class ProducerToolJarIT {
                 "127.0.0.1:1",
                 "--client-log-dir",
                 file.resolve("log").toString(),
-                LedgerFiles.ofCase("C11.csv").toString());
+                LedgerFiles.ofCase("ids/equal-content.csv").toString());
 
     assertThat(run.exitCode()).isEqualTo(69);
     assertThat(ownLines(run.err()))
@@ -75,7 +79,11 @@ class ProducerToolJarIT {
     List<String> command =
         new ArrayList<>(
             List.of(
-                "sh", "-c", script, folder.toString(), LedgerFiles.ofCase("C10.csv").toString()));
+                "sh",
+                "-c",
+                script,
+                folder.toString(),
+                LedgerFiles.ofCase("ids/look-alike.csv").toString()));
     command.addAll(java.command());
     JarProcess.Result run = new JarProcess(folder).result(java.command(command).start());
     assertThat(run.err()).isEmpty();
@@ -93,7 +101,11 @@ class ProducerToolJarIT {
     List<String> command =
         new ArrayList<>(
             List.of(
-                "sh", "-c", script, folder.toString(), LedgerFiles.ofCase("C10.csv").toString()));
+                "sh",
+                "-c",
+                script,
+                folder.toString(),
+                LedgerFiles.ofCase("ids/look-alike.csv").toString()));
     command.addAll(java.command());
     JarProcess.Result run = new JarProcess(folder).result(java.command(command).start());
     assertThat(run.exitCode()).isEqualTo(64);
@@ -102,9 +114,9 @@ class ProducerToolJarIT {
         .contains("LC_ALL=C.UTF-8");
   }
 
-  /** Where it is kept has no name: nothing is left behind, however the process ends. */
+  /** The spool file is unlinked, so it disappears even if the process is killed. */
   @Test
-  void standardInputIsNotLeftBehindByAKilledProcess() throws Exception {
+  void standardInputIsNotLeftAfterByAKilledProcess() throws Exception {
     byte[] records = "add,A,t1,,1,EUR,,,\n".repeat(20_000).getBytes(UTF_8);
     Process process =
         new JarProcess(folder).builder(List.of(), "validate", "--input-format", "csv", "-").start();
@@ -121,7 +133,7 @@ class ProducerToolJarIT {
     }
   }
 
-  /** Without what a JVM from 24 on says about the client's Netty. */
+  /** Removes the warnings that Java 24 and later print about the client's Netty. */
   private static List<String> ownLines(String err) {
     return err.lines().filter(line -> !line.isBlank() && !line.startsWith("WARNING: ")).toList();
   }

@@ -27,13 +27,13 @@ class ProducerToolTest {
 
     assertThat(run.exitCode()).isEqualTo(65);
     assertThat(run.out().lines()).hasSize(23).allMatch(line -> line.contains("seq \"0\""));
-    assertThat(run("validate", LedgerFiles.ofCase("C11.csv")).out())
+    assertThat(run("validate", LedgerFiles.ofCase("ids/equal-content.csv")).out())
         .isEqualTo("5 records of 1 order, no problem\n");
   }
 
   @DisplayName("A file without records is bad input, not a success that sends nothing")
   @ParameterizedTest
-  @ValueSource(strings = {"C1.empty.csv", "C1.header-only.csv", "C1.blank.jsonl"})
+  @ValueSource(strings = {"empty/no-bytes.csv", "empty/header-only.csv", "empty/blank.jsonl"})
   void fileWithoutRecordsIsBadInput(String name) {
     Path file = LedgerFiles.ofCase(name);
 
@@ -105,7 +105,7 @@ class ProducerToolTest {
   }
 
   @Test
-  void otherDataIsToldInOneLineHowItIsSent() throws IOException {
+  void otherDataIsReportedInOneLineHowItIsSent() throws IOException {
     Path file = LedgerFiles.write(folder, "stock.csv", "warehouse,article,kind,move\nA,7,in,1\n");
 
     ToolRun refused = run("replay", file);
@@ -135,7 +135,7 @@ class ProducerToolTest {
 
   @Test
   void lifeOfWholeOrdersIsCheckedOnDemand() {
-    Path file = LedgerFiles.ofCase("C17.jsonl");
+    Path file = LedgerFiles.ofCase("values/sequences.jsonl");
 
     assertThat(run("validate", file).out().lines()).hasSize(2);
     assertThat(run("validate", "--whole-orders", file).out().lines()).hasSize(8);

@@ -21,7 +21,13 @@ class ReplayCommandTest {
 
   @Test
   void dryRunChecksAndSummarises() {
-    ToolRun run = run("replay", "--dry-run", "--output", "json", LedgerFiles.ofCase("C15.jsonl"));
+    ToolRun run =
+        run(
+            "replay",
+            "--dry-run",
+            "--output",
+            "json",
+            LedgerFiles.ofCase("json/line-separators.jsonl"));
 
     assertThat(run.exitCode()).isZero();
     assertThat(run.err()).isEmpty();
@@ -38,7 +44,7 @@ class ReplayCommandTest {
   @Test
   void rateThatNoMessageWouldHaveIsRefused() {
     for (String rate : List.of("0", "-5", "NaN", "Infinity")) {
-      ToolRun run = run("replay", "--rate=" + rate, LedgerFiles.ofCase("C11.csv"));
+      ToolRun run = run("replay", "--rate=" + rate, LedgerFiles.ofCase("ids/equal-content.csv"));
 
       assertThat(run.exitCode()).isEqualTo(64);
       assertThat(run.err()).contains("--rate has to be from 0.001 to 1000000");
@@ -47,7 +53,7 @@ class ReplayCommandTest {
 
   @Test
   void summaryIsATableForPeople() {
-    assertThat(run("replay", "--dry-run", LedgerFiles.ofCase("C11.csv")).out())
+    assertThat(run("replay", "--dry-run", LedgerFiles.ofCase("ids/equal-content.csv")).out())
         .isEqualTo(
             """
             records       5
@@ -58,9 +64,9 @@ class ReplayCommandTest {
   }
 
   @Test
-  void everyProblemOfEveryFileIsToldAndNothingSent() {
-    Path first = LedgerFiles.ofCase("C3.csv");
-    Path second = LedgerFiles.ofCase("C4.csv");
+  void everyProblemOfEveryFileIsReportedAndNothingSent() {
+    Path first = LedgerFiles.ofCase("csv/repeated-column.csv");
+    Path second = LedgerFiles.ofCase("csv/multiline-field.csv");
 
     ToolRun run = run("replay", "--endpoints", "127.0.0.1:1", first, second);
 
@@ -124,7 +130,7 @@ class ReplayCommandTest {
   }
 
   @Test
-  void proxyThatIsNotThereIsToldPlainly() {
+  void proxyThatIsNotThereIsReportedPlainly() {
     ToolRun run =
         run(
             "replay",
@@ -132,7 +138,7 @@ class ReplayCommandTest {
             "127.0.0.1:1",
             "--client-log-level",
             "off",
-            LedgerFiles.ofCase("C11.csv"));
+            LedgerFiles.ofCase("ids/equal-content.csv"));
 
     assertThat(run.exitCode()).isEqualTo(69);
     assertThat(run.out()).isEmpty();
@@ -158,7 +164,7 @@ class ReplayCommandTest {
         .contains("\"complete\":false,\"outcome\":\"bad_input\",\"exit_code\":65")
         .contains("\"sent\":0,\"problems\":23");
 
-    ToolRun unavailable = run("replay", LedgerFiles.ofCase("C11.csv"), options);
+    ToolRun unavailable = run("replay", LedgerFiles.ofCase("ids/equal-content.csv"), options);
     assertThat(unavailable.exitCode()).isEqualTo(69);
     assertThat(json(unavailable.out()).path("error").asString())
         .startsWith("no RocketMQ proxy at 127.0.0.1:1");
@@ -175,7 +181,12 @@ class ReplayCommandTest {
 
     Path nowhere = folder.resolve("none").resolve("receipts.jsonl");
     ToolRun unwritable =
-        run("replay", "--dry-run", "--receipts", nowhere, LedgerFiles.ofCase("C11.csv"));
+        run(
+            "replay",
+            "--dry-run",
+            "--receipts",
+            nowhere,
+            LedgerFiles.ofCase("ids/equal-content.csv"));
     assertThat(unwritable.exitCode()).isEqualTo(74);
     assertThat(unwritable.err()).contains(nowhere + ": cannot be written");
   }
@@ -186,7 +197,7 @@ class ReplayCommandTest {
         ToolRun.runWith(
             Map.of("LANEKEEPER_DRY_RUN", "true", "LANEKEEPER_OUTPUT", "json"),
             "replay",
-            LedgerFiles.ofCase("C11.csv"));
+            LedgerFiles.ofCase("ids/equal-content.csv"));
 
     assertThat(run.exitCode()).isZero();
     assertThat(run.out()).startsWith("{\"dry_run\":true");

@@ -16,7 +16,7 @@ import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** How a replay ended that a test sent with a sender of its own. */
+/** The result of a replay with a test's own sender. */
 record ReplayEnd(int code, String error, String summary) {
   static ReplayEnd of(
       CheckResult check,

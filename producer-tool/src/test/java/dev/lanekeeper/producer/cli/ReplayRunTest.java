@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** However a replay ends, it says how far it came. */
+/** Every replay reports its progress, including a failed one. */
 @Timeout(60)
 class ReplayRunTest {
   @TempDir private Path folder = Path.of("");
@@ -47,7 +47,7 @@ class ReplayRunTest {
   }
 
   @Test
-  void signalEndsItBehindWhatIsUnderWayWithASummary() {
+  void signalEndsItAfterWhatIsInFlightWithASummary() {
     ReplayEnd end = run(after(4, stop::stop));
 
     assertThat(end.code()).isEqualTo(75);
@@ -63,14 +63,14 @@ class ReplayRunTest {
     assertThat(checkpoint).doesNotExist();
   }
 
-  /** The same once more, in a process that nobody has stopped. */
+  /** Runs the replay again without a stop signal. */
   private ReplayEnd goOn() {
     stop = new StopSignal();
     return run(new RecordingSender());
   }
 
   @Test
-  void signalBehindTheLastRecordChangesNothing() {
+  void signalAfterTheLastRecordChangesNothing() {
     assertThat(run(after(9, stop::stop)).code()).isZero();
   }
 
@@ -101,9 +101,9 @@ class ReplayRunTest {
     assertThat(checkpoint).doesNotExist();
   }
 
-  /** The record behind those that were checked is a right one, and is not sent all the same. */
+  /** A record appended after the check is not sent, even though it is valid. */
   @Test
-  void fileThatGrowsWhileItIsSentEndsItBehindWhatWasChecked() throws IOException {
+  void fileThatGrowsWhileItIsSentEndsItAfterWhatWasChecked() throws IOException {
     long length = Files.size(ledger);
 
     ReplayEnd end = run(after(1, this::grow));
@@ -168,7 +168,7 @@ class ReplayRunTest {
   }
 
   @Test
-  void nextFileIsNotSentBehindOneThatHasGrown() throws IOException {
+  void nextFileIsNotSentAfterOneThatHasGrown() throws IOException {
     Path next = LedgerFiles.write(folder, "m.csv", LedgerFiles.HEADER + "add,B,t,,1,EUR,,,\n");
 
     ReplayEnd end = run(LedgerFiles.check(ledger, next), Optional.empty(), after(9, this::grow));
@@ -178,7 +178,7 @@ class ReplayRunTest {
         .contains("{\"order_id\":\"B\",\"last_confirmed_seq\":null,\"unconfirmed\":1}");
   }
 
-  /** Same length, same time: only what stands there tells. */
+  /** Size and modification time stay the same, so only the checksums reveal the change. */
   @Test
   void nothingIsSentThatWasWrittenOverWhileTheFileIsSent() throws IOException {
     String record = "add,A,t1,,1,EUR,,padding to have some blocks,\n";

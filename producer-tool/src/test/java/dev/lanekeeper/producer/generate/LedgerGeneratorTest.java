@@ -132,7 +132,7 @@ class LedgerGeneratorTest {
   }
 
   @Test
-  void reorderedRecordsStandBehindTheirSuccessors() throws IOException {
+  void reorderedRecordsStandAfterTheirSuccessors() throws IOException {
     Path file =
         LedgerFiles.write(
             folder, "l.csv", faultInjector(100, 10_000, 0, new FaultRates(0, 0.05, 0), 9));

@@ -101,7 +101,7 @@ class CheckpointSettingsTest {
     return Optional.empty();
   }
 
-  /** As version 2 has been written since there are files that are no ledgers. */
+  /** Uses the header that version 2 checkpoints have for generic data. */
   @Test
   void checkpointOfGenericDataFromAnEarlierVersionContinues() throws Exception {
     ledger = LedgerFiles.write(folder, "o.csv", "g,i,n\nA,5,1\nA,6,2\n");
@@ -125,7 +125,7 @@ class CheckpointSettingsTest {
     }
   }
 
-  /** However the format is told: by the name or by an option. */
+  /** The format may come from the file name or from an option. */
   @Test
   void otherFormatIsRefusedAndTheSameOneIsNot() throws IOException {
     try (SendJournal journal = fixture.open()) {

@@ -70,7 +70,7 @@ final class JournalFixture {
     return SendSettings.of(check.files(), false, "stop");
   }
 
-  /** As when the broker has confirmed a record of the ledger. */
+  /** Records the broker's confirmation of one record. */
   void confirm(SendJournal journal, int number) {
     EventMessage message = LedgerFiles.messages(ledger).get(number);
     journal.add(

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is written down while a ledger is sent, and what the next run makes of it. */
+/** Writing checkpoints and receipts, and resuming from them. */
 class SendJournalTest {
   private final JournalFixture fixture;
   private final Path ledger;
@@ -144,7 +144,7 @@ class SendJournalTest {
   }
 
   @Test
-  void somethingElseInItsPlaceIsRefusedAndKept() throws IOException {
+  void somethingElseInItsPositionIsRefusedAndKept() throws IOException {
     Files.writeString(checkpoint, "mine\n");
 
     assertThatThrownBy(fixture::open).hasMessageContaining(": not a checkpoint; delete it");
@@ -152,7 +152,7 @@ class SendJournalTest {
   }
 
   @Test
-  void checkpointGoesOnceAllIsConfirmedOrWhenNothingIs() {
+  void checkpointContinuesceAllIsConfirmedOrWhenNothingIs() {
     try (SendJournal journal = fixture.open()) {
       fixture.confirm(journal, 0);
       journal.complete();

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Pins what goes over the wire. A change here makes every ledger that was ever sent new again to
- * the workers that know it, so it is no test to mend, but a decision to take back.
+ * Pins the wire format. A change would make workers treat every ledger that was sent before as new,
+ * so revert the change instead of updating this test.
  */
 class GoldenMessagesTest {
   private static final String CSV =

@@ -52,7 +52,7 @@ class FolderTest {
         .startsWith(other + ": not read: not a ledger");
   }
 
-  /** It is refused for its endpoints alone, before anything is connected. */
+  /** The checkpoint is refused only for its endpoints, before the tool connects. */
   @Test
   void checkpointThatBeganInPlainOrderContinues() throws IOException {
     write("2.csv", "10.csv");

@@ -159,9 +159,7 @@ class InputTest {
     assertThat(check(List.of(folder), rules(null, UTF_8), "").records()).isEqualTo(20_001);
   }
 
-  /**
-   * GZIPInputStream takes what follows a whole member, and begins with anything else, for nothing.
-   */
+  /** GZIPInputStream silently ignores invalid bytes after a complete member. */
   @Test
   void gzipThatIsDamagedOrCutOffIsRefused() throws IOException {
     byte[] first = gzip(CSV);
@@ -213,7 +211,7 @@ class InputTest {
   }
 
   @Test
-  void jsonBehindTheArrayOrWithoutEndIsRefused() throws IOException {
+  void jsonAfterTheArrayOrWithoutEndIsRefused() throws IOException {
     write("a.json", ("[" + JSONL + "]" + JSONL).getBytes(UTF_8));
     write("b.json", ("[" + JSONL).getBytes(UTF_8));
 

@@ -69,7 +69,7 @@ class RecordReaderTest {
   }
 
   @Test
-  void readingGoesOnBehindAnUnevenRow() throws IOException {
+  void readingContinuesAfterAnUnevenRow() throws IOException {
     assertThat(read("l.csv", LedgerFiles.HEADER + "add\nadd,SO-1,t1,1,1,EUR,,,\n"))
         .satisfiesExactly(
             first -> assertThat(first).isInstanceOf(ParsedRecord.Invalid.class),
@@ -77,13 +77,13 @@ class RecordReaderTest {
   }
 
   @Test
-  void textBehindAQuoteIsToldWithItsLine() throws IOException {
+  void textAfterAQuoteIsReportedWithItsLine() throws IOException {
     assertThat(problems("l.csv", LedgerFiles.HEADER + "add,\"SO\"1,t1,1,1,EUR,,,\n"))
         .containsExactly("2: text after a closing quote; write a quote within a field twice");
   }
 
   @Test
-  void bytesThatAreNotUtf8AreToldWithTheirPlace() throws IOException {
+  void bytesThatAreNotUtf8AreReportedWithTheirPosition() throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     bytes.write((LedgerFiles.HEADER + "create,caf").getBytes(UTF_8));
     bytes.write(0xE9);
@@ -123,7 +123,7 @@ class RecordReaderTest {
   }
 
   @Test
-  void jsonThatIsNoObjectOfPlainValuesIsTold() throws IOException {
+  void jsonThatIsNoObjectOfPlainValuesIsReported() throws IOException {
     assertThat(
             problems(
                 "l.ndjson",

@@ -69,7 +69,7 @@ class LedgerRecordParserTest {
   }
 
   @Test
-  void recordWithoutOperationAndOrderIsToldBoth() {
+  void recordWithoutOperationAndOrderIsReportedBoth() {
     values.remove(Field.OP);
     values.remove(Field.ORDER_ID);
 

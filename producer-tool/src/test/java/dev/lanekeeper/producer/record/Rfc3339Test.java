@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** What is written by hand against what Java has for it. */
+/** Compares the custom time parser and formatter with those of the JDK. */
 class Rfc3339Test {
   private static final int TIMES = 30_000;
 
@@ -84,7 +84,7 @@ class Rfc3339Test {
     }
   }
 
-  /** With numbers that are mostly possible. */
+  /** Generates a time whose parts are usually in range. */
   private String spelling() {
     String offset =
         switch (random.nextInt(4)) {
@@ -107,7 +107,7 @@ class Rfc3339Test {
             offset);
   }
 
-  /** From 0 to a number, and seldom to one that is too much. */
+  /** Returns a random number that is occasionally out of range. */
   private int rarely(int most, int tooMuch) {
     return random.nextInt((random.nextInt(20) > 0 ? most : tooMuch) + 1);
   }

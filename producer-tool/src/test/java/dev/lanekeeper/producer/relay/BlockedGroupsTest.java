@@ -23,7 +23,7 @@ class BlockedGroupsTest {
   }
 
   @Test
-  void groupGoesOnOnceItsRowIsSent() {
+  void groupContinuesOnceItsRowIsSent() {
     groups.block(row(2), "its tag");
     groups.sent(row(2));
 

@@ -32,7 +32,7 @@ class OutboxTest {
   }
 
   @Test
-  void rowsThatCannotBeInTurnAreNotRead() {
+  void rowsThatAreNotReadyAreNotRead() {
     fixture.write("A", 120);
     fixture.write("B", 2);
     outbox.jdbi().useHandle(handle -> TestOutbox.writeNumbered(handle, "C", 2));
@@ -98,7 +98,7 @@ class OutboxTest {
   }
 
   @Test
-  void rowsSentLongAgoAreRemovedAndTheirGroupGoesOn() throws Exception {
+  void rowsSentLongAgoAreRemovedAndTheirGroupContinues() throws Exception {
     fixture.write("A", OutboxPurge.BATCH + 3);
     fixture.relay("r", 100).run();
     outbox.execute(

@@ -16,9 +16,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** An outbox with what sends its rows. Closed at the end of a test. */
+/** An outbox with its relays and sender. Closed at the end of a test. */
 final class RelayFixture implements AutoCloseable {
-  /** How long a relay of this has nothing to do before it ends. */
+  /** The idle time after which this fixture's relays exit. */
   static final Duration QUIET = Duration.ofMillis(100);
 
   private final TestOutbox outbox;

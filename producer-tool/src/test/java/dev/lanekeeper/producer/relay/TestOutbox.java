@@ -87,12 +87,14 @@ final class TestOutbox implements AutoCloseable {
     return database.jdbi();
   }
 
-  /** The application's own way in, and that of other processes: on H2 nobody gives it a turn. */
+  /**
+   * Returns a direct connection, as an application has. On H2 it bypasses transaction scheduling.
+   */
   Jdbi elsewhere() {
     return elsewhere;
   }
 
-  /** How a relay reaches it. */
+  /** Returns the database as a relay accesses it. */
   DatabaseSettings settings(int connections) {
     return new DatabaseSettings(
         url,

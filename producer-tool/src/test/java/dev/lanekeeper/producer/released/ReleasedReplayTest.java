@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What a released producer tool has begun or sent, and today's goes on with. */
+/** Checkpoints and messages of released versions remain valid. */
 class ReleasedReplayTest {
   private static final int RECORDS = 20_000;
   private static final int CONFIRMED = 811;
@@ -33,7 +33,7 @@ class ReleasedReplayTest {
   @TempDir Path folder = Path.of("");
 
   @Test
-  void killedReplayGoesOnAfterWhatWasConfirmed() throws IOException {
+  void killedReplayContinuesAfterWhatWasConfirmed() throws IOException {
     Path ledger = unzip("big.csv");
     Path checkpoint = copy("big.csv.ledger.checkpoint");
     CheckResult check = LedgerFiles.check(ledger);
@@ -58,7 +58,7 @@ class ReleasedReplayTest {
     assertThat(sender.sent()).hasSize(RECORDS - CONFIRMED);
   }
 
-  /** It is refused for its endpoints alone, before anything is connected. */
+  /** The checkpoint is refused only for its endpoints, before the tool connects. */
   @Test
   void replayFindsTheCheckpointByItself() throws IOException {
     Path ledger = unzip("big.csv");

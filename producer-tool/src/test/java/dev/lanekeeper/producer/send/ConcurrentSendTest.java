@@ -33,7 +33,7 @@ class ConcurrentSendTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 8, 64})
-  void ofEachOrderOneIsUnderWayAndOfAllNoMoreThanAllowed(int inFlight) throws IOException {
+  void ofEachOrderOneIsInFlightAndOfAllNoMoreThanAllowed(int inFlight) throws IOException {
     LateSender sender = new LateSender(new Random(inFlight), 0.1);
 
     SendResult result = send(ledger(30, 20), sender, inFlight);
@@ -99,7 +99,7 @@ class ConcurrentSendTest {
     return folder.resolve("l.csv");
   }
 
-  /** Answers in any order, in other threads; some answers are lost behind a message stored. */
+  /** Responds out of order from other threads, and loses some responses for stored messages. */
   private static final class LateSender implements MessageSender {
     private final Random random;
     private final double lost;

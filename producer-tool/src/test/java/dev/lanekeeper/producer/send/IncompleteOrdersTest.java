@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** How far an order has come. */
+/** The reported progress of incomplete orders. */
 class IncompleteOrdersTest {
   @TempDir private Path folder = Path.of("");
 

@@ -111,7 +111,7 @@ class TracedSendTest {
     assertThat(attribute(only(), "error.type")).isEqualTo("java.lang.IllegalStateException");
   }
 
-  /** Built anew each time, as by another run. */
+  /** Builds the message again on each call, as another run would. */
   private EventMessage message() throws IOException {
     String record = LedgerFiles.HEADER + "create,A,t1,,1,EUR,,,\n";
     return LedgerFiles.messages(LedgerFiles.write(folder, "ledger.csv", record)).get(0);

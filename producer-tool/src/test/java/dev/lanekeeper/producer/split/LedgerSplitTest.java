@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a ledger message is split into, and how that goes on while the broker is away. */
+/** Splitting ledger messages, also during a broker outage. */
 @Timeout(60)
 class LedgerSplitTest {
   private final Path folder;
@@ -70,7 +70,7 @@ class LedgerSplitTest {
   }
 
   @Test
-  void otherFormatsAreToldByTheContentType() throws Exception {
+  void otherFormatsAreReportedByTheContentType() throws Exception {
     assertThat(fixture.split(batch("application/x-ndjson", CREATE + "\n" + ADD + "\n")))
         .isEqualTo(new SplitOutcome.Confirmed(2, 1));
     assertThat(
@@ -95,7 +95,7 @@ class LedgerSplitTest {
   }
 
   @Test
-  void refusalBehindAnOutageKnowsOfWhatWasConfirmedBeforeIt() throws Exception {
+  void refusalAfterAnOutageKnowsOfWhatWasConfirmedBeforeIt() throws Exception {
     sender.confirms(1);
     sender.fails(5);
     sender.fails(1, new PayloadTooLargeException(41301, "r", "big"));
@@ -110,7 +110,7 @@ class LedgerSplitTest {
   }
 
   @Test
-  void brokerThatIsAwayIsWaitedForAndNothingConfirmedIsSentAgain() throws Exception {
+  void brokerThatIsDownIsWaitedForAndNothingConfirmedIsSentAgain() throws Exception {
     sender.confirms(1);
     for (int i = 0; i < 7; i++) {
       sender.fails(1);
@@ -143,7 +143,7 @@ class LedgerSplitTest {
   }
 
   @Test
-  void wishedEndAlsoEndsTheWaitForABrokerThatIsAway() throws Exception {
+  void wishedEndAlsoEndsTheWaitForABrokerThatIsDown() throws Exception {
     sender.beforeEach(fixture.stop()::stop);
     sender.fails(1);
 

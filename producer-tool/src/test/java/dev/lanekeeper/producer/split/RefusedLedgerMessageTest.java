@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is wrong with a ledger message, and where its body stays then. */
+/** Invalid ledger messages are refused, and their bodies are kept. */
 @Timeout(60)
 class RefusedLedgerMessageTest {
   private final Path folder;

@@ -19,14 +19,14 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
-/** What becomes of the right records of public cases whose others are wrong. */
-class PublicCasesContentTest {
+/** The messages of the valid records in unusual ledger files. */
+class EdgeCaseMessagesTest {
   @TempDir private Path folder = Path.of("");
 
   @DisplayName("C4: a note of several lines is sent byte for byte, whatever ends its lines")
   @Test
-  void c4NoteOfSeveralLinesIsSentByteForByte() throws IOException {
-    String rows = Files.readString(LedgerFiles.ofCase("C4.csv"));
+  void noteOfSeveralLinesIsSentByteForByte() throws IOException {
+    String rows = Files.readString(LedgerFiles.ofCase("csv/multiline-field.csv"));
     String right =
         rows.substring(0, rows.indexOf("add,C-4,t2"))
             + "add,C-4,t2,2,1,EUR,,\"a\rb\r\nc\n\r\",\r\n";
@@ -38,8 +38,9 @@ class PublicCasesContentTest {
 
   @DisplayName("C18: events with one id and other records are two messages, the same record is one")
   @Test
-  void c18EventsAreToldApartByTheirRecords() throws IOException {
-    JsonNode events = CanonicalJson.read(Files.readAllBytes(LedgerFiles.ofCase("C18.json")));
+  void eventsAreDistinguishedByTheirRecords() throws IOException {
+    JsonNode events =
+        CanonicalJson.read(Files.readAllBytes(LedgerFiles.ofCase("json/cloudevents.json")));
     ArrayNode right = JsonNodeFactory.instance.arrayNode();
     for (int i = 0; i < 3; i++) {
       right.add(events.get(i));
@@ -55,13 +56,15 @@ class PublicCasesContentTest {
   }
 
   @Test
-  void c1ByteOrderMarkDoesNotHideTheFirstColumn() {
-    assertThat(messages("C1.csv")).extracting(EventMessage::tag).containsExactly("create", "add");
+  void byteOrderMarkDoesNotHideTheFirstColumn() {
+    assertThat(messages("csv/utf8-bom.csv"))
+        .extracting(EventMessage::tag)
+        .containsExactly("create", "add");
   }
 
   @Test
-  void c10IdsAreTextByteForByte() {
-    List<EventMessage> messages = messages("C10.csv");
+  void idsAreTextByteForByte() {
+    List<EventMessage> messages = messages("ids/look-alike.csv");
 
     assertThat(messages).extracting(EventMessage::dedupKey).doesNotHaveDuplicates().hasSize(16);
     assertThat(messages)
@@ -72,8 +75,8 @@ class PublicCasesContentTest {
   }
 
   @Test
-  void c11EqualContentIsNoDuplicateAndATrueRepeatKeepsItsKey() {
-    List<EventMessage> messages = messages("C11.csv");
+  void equalContentIsNoDuplicateAndATrueRepeatKeepsItsKey() {
+    List<EventMessage> messages = messages("ids/equal-content.csv");
 
     assertThat(messages).hasSize(5);
     assertThat(messages.stream().map(EventMessage::dedupKey).distinct()).hasSize(4);
@@ -82,9 +85,9 @@ class PublicCasesContentTest {
   }
 
   @Test
-  void c15OnlyLineFeedsEndARecord() {
-    CheckResult check = LedgerFiles.check(LedgerFiles.ofCase("C15.jsonl"));
-    List<EventMessage> messages = messages("C15.jsonl");
+  void onlyLineFeedsEndARecord() {
+    CheckResult check = LedgerFiles.check(LedgerFiles.ofCase("json/line-separators.jsonl"));
+    List<EventMessage> messages = messages("json/line-separators.jsonl");
 
     assertThat(check.blankRows()).isEqualTo(2);
     assertThat(messages).hasSize(3);
@@ -94,8 +97,8 @@ class PublicCasesContentTest {
   }
 
   @Test
-  void a11SpacesAndPipesAreKeptAndNoteAndKeyAreFitForRocketMq() throws IOException {
-    List<String> lines = Files.readAllLines(LedgerFiles.ofCase("A11.csv"));
+  void spacesAndPipesAreKeptAndNoteAndKeyAreFitForRocketMq() throws IOException {
+    List<String> lines = Files.readAllLines(LedgerFiles.ofCase("ids/control-characters.csv"));
     Path file =
         LedgerFiles.write(
             folder,
@@ -120,8 +123,8 @@ class PublicCasesContentTest {
   }
 
   @Test
-  void b6OrdersThatDifferByCaseOrSpaceShareNoAmount() throws IOException {
-    List<String> lines = Files.readAllLines(LedgerFiles.ofCase("B6.csv"));
+  void ordersThatDifferByCaseOrSpaceShareNoAmount() throws IOException {
+    List<String> lines = Files.readAllLines(LedgerFiles.ofCase("ids/case-space-and-length.csv"));
     Path file = LedgerFiles.write(folder, "l.csv", String.join("\n", lines.subList(0, 4)) + "\n");
 
     assertThat(Balances.of(LedgerFiles.check(file).files()))

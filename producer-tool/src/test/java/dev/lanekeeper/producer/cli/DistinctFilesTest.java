@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code replay} writes nothing over what it reads, and no file twice. */
-class FilesApartTest {
+class DistinctFilesTest {
   private static final String CONTENT = LedgerFiles.HEADER + "create,A,t1,1,1,EUR,,,\n";
 
   @TempDir private Path folder = Path.of("");

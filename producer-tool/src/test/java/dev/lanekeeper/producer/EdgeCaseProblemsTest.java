@@ -11,13 +11,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Ledger files as public reports describe them, with what must come of each. */
-class PublicCasesTest {
+/** The problems that are reported for malformed and unusual ledger files. */
+class EdgeCaseProblemsTest {
   @TempDir private Path folder = Path.of("");
 
   @Test
-  void a11IdsWithControlCharactersOrBlanksOnlyAreRefusedAndAnEmptyNoteIsAbsent() {
-    assertThat(problems("A11.csv"))
+  void idsWithControlCharactersOrBlanksOnlyAreRefusedAndAnEmptyNoteIsAbsent() {
+    assertThat(problems("ids/control-characters.csv"))
         .containsExactly(
             "line 4: order_id \"SO\\u000914\": control character; leave it out",
             "line 5: order_id \"SO\\u000a15\": control character; leave it out",
@@ -25,72 +25,79 @@ class PublicCasesTest {
   }
 
   @Test
-  void b6IdsThatDifferByCaseOrSpaceAreDifferentAndLongOnesRefused() {
-    assertThat(problems("B6.csv"))
+  void idsThatDifferByCaseOrSpaceAreDifferentAndLongOnesRefused() {
+    assertThat(problems("ids/case-space-and-length.csv"))
         .hasSize(2)
         .allMatch(problem -> problem.endsWith("300 bytes in UTF-8; at most 63"))
         .satisfiesExactly(
             first -> assertThat(first).startsWith("line 5: order_id"),
             second -> assertThat(second).startsWith("line 6: order_id"));
-    assertThat(LedgerFiles.check(LedgerFiles.ofCase("B6.csv")).orders()).isEqualTo(3);
+    assertThat(LedgerFiles.check(LedgerFiles.ofCase("ids/case-space-and-length.csv")).orders())
+        .isEqualTo(3);
   }
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"C1.empty.csv", "C1.header-only.csv", "C1.bom-only.csv", "C1.blank.jsonl"})
-  void c1FileWithoutRecordsIsAnError(String name) {
+      strings = {
+        "empty/no-bytes.csv",
+        "empty/header-only.csv",
+        "empty/bom-only.csv",
+        "empty/blank.jsonl"
+      })
+  void fileWithoutRecordsIsAnError(String name) {
     assertThat(problems(name)).containsExactly("no records");
   }
 
   @Test
-  void c1Utf16WithAByteOrderMarkIsRead() {
-    assertThat(problems("C1.utf16le.csv")).isEmpty();
-    assertThat(LedgerFiles.check(LedgerFiles.ofCase("C1.utf16le.csv")).records()).isEqualTo(2);
+  void utf16WithAByteOrderMarkIsRead() {
+    assertThat(problems("csv/utf16le.csv")).isEmpty();
+    assertThat(LedgerFiles.check(LedgerFiles.ofCase("csv/utf16le.csv")).records()).isEqualTo(2);
   }
 
   @Test
-  void c2EmptyRowsAreCountedAndUnevenOnesRefused() {
-    assertThat(problems("C2.csv"))
+  void emptyRowsAreCountedAndUnevenOnesRefused() {
+    assertThat(problems("csv/uneven-rows.csv"))
         .containsExactly(
             "line 4 (record 2): 10 fields where the header has 9; quote a field that holds a comma",
             "line 5 (record 3): 5 fields where the header has 9; write a comma for each empty field");
-    assertThat(LedgerFiles.check(LedgerFiles.ofCase("C2.csv")).blankRows()).isEqualTo(2);
+    assertThat(LedgerFiles.check(LedgerFiles.ofCase("csv/uneven-rows.csv")).blankRows())
+        .isEqualTo(2);
   }
 
   @Test
-  void c2SemicolonsAreReadAndTheDecimalCommaIsDeclared() {
-    assertThat(problems("C2.semicolon.csv"))
+  void semicolonsAreReadAndTheDecimalCommaIsDeclared() {
+    assertThat(problems("csv/semicolons.csv"))
         .containsExactly(
             "line 3: amount \"10,50\": decimal comma; use --number-format comma, which fits all"
                 + " amounts of the file");
   }
 
   @Test
-  void c3RepeatedColumnOrKeyIsNamed() {
-    assertThat(problems("C3.csv"))
+  void repeatedColumnOrKeyIsNamed() {
+    assertThat(problems("csv/repeated-column.csv"))
         .containsExactly("line 1: column 'amount' appears twice; leave one out");
-    assertThat(problems("C3.jsonl"))
+    assertThat(problems("json/repeated-key.jsonl"))
         .containsExactly("line 1: key 'amount' appears twice; leave one out");
   }
 
   @Test
-  void c4LineBreaksWithinAFieldAreKeptAndCounted() {
-    assertThat(problems("C4.csv"))
+  void lineBreaksWithinAFieldAreKeptAndCounted() {
+    assertThat(problems("csv/multiline-field.csv"))
         .containsExactly(
             "line 5 (record 2): amount \"oops\": not a plain decimal; write it like 1234.56");
   }
 
   @Test
-  void c4UnclosedQuoteIsToldWhereItOpens() {
-    assertThat(problems("C4.unclosed.csv"))
+  void unclosedQuoteIsReportedWhereItOpens() {
+    assertThat(problems("csv/unclosed-quote.csv"))
         .singleElement()
         .asString()
         .startsWith("line 3: a quote opens here and never closes");
   }
 
   @Test
-  void c5NumberFormatIsDeclaredAndNeverGuessed() {
-    assertThat(problems("C5.csv"))
+  void numberFormatIsDeclaredAndNeverGuessed() {
+    assertThat(problems("values/number-formats.csv"))
         .containsExactly(
             "line 4: amount \"1.488,69\": not a plain decimal; write it like 1234.56",
             "line 5: amount \"1,488.69\": not a plain decimal; write it like 1234.56",
@@ -102,21 +109,21 @@ class PublicCasesTest {
   }
 
   @Test
-  void c7ExponentsAreRefusedInBothFormatsAndDigitsKept() {
-    assertThat(problems("C7.csv"))
+  void exponentsAreRefusedInBothFormatsAndDigitsKept() {
+    assertThat(problems("values/exponents.csv"))
         .containsExactly(
             "line 2: amount \"1E+5\": exponent that may hide rounded digits; write 100000 if that is exact",
             "line 3: amount 0.000366: EUR has 2 decimals; correct it where it comes from",
             "line 9: amount \"123456789012345678901234567890.12\": more than 29 digits before the dot; correct it where it comes from");
-    assertThat(problems("C7.jsonl"))
+    assertThat(problems("values/exponents.jsonl"))
         .containsExactly(
             "line 3: amount \"1E+5\": exponent that may hide rounded digits; write 100000 if that is exact",
             "line 8: amount \"123456789012345678901234567890.12\": more than 29 digits before the dot; correct it where it comes from");
   }
 
   @Test
-  void c9DecimalsFitTheCurrency() {
-    assertThat(problems("C9.csv"))
+  void decimalsFitTheCurrency() {
+    assertThat(problems("values/currency-decimals.csv"))
         .containsExactly(
             "line 2: amount 1234.99: JPY has no decimals; correct it where it comes from",
             "line 6: amount 1.2345: KWD has 3 decimals; correct it where it comes from",
@@ -126,21 +133,21 @@ class PublicCasesTest {
   }
 
   @Test
-  void c15WhatIsNotOneObjectALineIsRefused() {
-    assertThat(problems("C15.torn.jsonl"))
+  void whatIsNotOneObjectALineIsRefused() {
+    assertThat(problems("json/truncated.jsonl"))
         .singleElement()
         .asString()
         .startsWith("line 2: the object has no end");
-    assertThat(problems("C15.array.jsonl")).first().asString().startsWith("line 1: a JSON array");
-    assertThat(problems("C15.two-on-a-line.jsonl"))
+    assertThat(problems("json/array.jsonl")).first().asString().startsWith("line 1: a JSON array");
+    assertThat(problems("json/two-on-a-line.jsonl"))
         .singleElement()
         .asString()
         .startsWith("line 1: text after the object");
   }
 
   @Test
-  void c16TimesHaveAnOffsetAndAreCutToMicroseconds() {
-    assertThat(problems("C16.csv"))
+  void timesHaveAnOffsetAndAreCutToMicroseconds() {
+    assertThat(problems("values/times.csv"))
         .extracting(problem -> problem.substring(0, problem.indexOf(':')))
         .containsExactly(
             "line 4", "line 5", "line 6", "line 9", "line 10", "line 11", "line 13", "line 14",
@@ -148,8 +155,8 @@ class PublicCasesTest {
   }
 
   @Test
-  void c17SequenceIsAWholeNumberFromOneAndNullCountsAsAbsent() {
-    assertThat(problems("C17.jsonl"))
+  void sequenceIsAWholeNumberFromOneAndNullCountsAsAbsent() {
+    assertThat(problems("values/sequences.jsonl"))
         .containsExactly(
             "line 15: seq \"0\": not a whole number from 1; write 1, 2, 3 and so on",
             "line 17: seq \"1.5\": not a whole number from 1; write 1, 2, 3 and so on");
@@ -157,8 +164,8 @@ class PublicCasesTest {
 
   /** In the order of the lines within an order, orders in the order in which they appear. */
   @Test
-  void c17LifeOfAnOrderIsCheckedWhereTheFilesHoldAllOfIt() {
-    Path file = LedgerFiles.ofCase("C17.jsonl");
+  void orderLifecycleIsCheckedWhereTheFilesHoldAllOfIt() {
+    Path file = LedgerFiles.ofCase("values/sequences.jsonl");
     assertThat(LedgerFiles.problems(file, LedgerFiles.checkWholeOrders(file)))
         .containsExactly(
             "line 15: seq \"0\": not a whole number from 1; write 1, 2, 3 and so on",
@@ -172,15 +179,15 @@ class PublicCasesTest {
   }
 
   @Test
-  void a11BodyBeyondTheLimitIsRefusedByItsBytesAndTheNextRecordStands() throws IOException {
+  void bodyBeyondTheLimitIsRefusedByItsBytesAndTheNextRecordStands() throws IOException {
     String record =
         "{\"op\":\"create\",\"order_id\":\"%s\",\"txn_id\":\"t1\",\"seq\":1,"
             + "\"amount\":\"1.00\",\"currency\":\"EUR\",\"note\":\"%s\"}\n";
-    // As A11.gen.py writes it.
+
     Path file =
         LedgerFiles.write(
             folder,
-            "A11.big.jsonl",
+            "large.jsonl",
             record.formatted("SO-19", "z".repeat(4 * 1024 * 1024 + 1))
                 + record.formatted("SO-20", "ok"));
     CheckResult check = LedgerFiles.check(file);
@@ -195,8 +202,8 @@ class PublicCasesTest {
   }
 
   @Test
-  void c18WrongEventsOfABatchAreToldWithTheirNumber() {
-    assertThat(problems("C18.json"))
+  void wrongEventsOfABatchAreReportedWithTheirNumber() {
+    assertThat(problems("json/cloudevents.json"))
         .satisfiesExactly(
             p -> assertThat(p).startsWith("line 53 (record 4): not a valid CloudEvent: Invalid"),
             p ->
@@ -206,8 +213,10 @@ class PublicCasesTest {
             p -> assertThat(p).contains("(record 8): CloudEvent without specversion 1.0"),
             p -> assertThat(p).contains("(record 9): CloudEvent without id, or an empty one"),
             p -> assertThat(p).contains("(record 10): CloudEvent without data"));
-    assertThat(LedgerFiles.check(LedgerFiles.ofCase("C18.json")).records()).isEqualTo(4);
-    assertThat(LedgerFiles.check(LedgerFiles.ofCase("C18.json")).orders()).isEqualTo(2);
+    assertThat(LedgerFiles.check(LedgerFiles.ofCase("json/cloudevents.json")).records())
+        .isEqualTo(4);
+    assertThat(LedgerFiles.check(LedgerFiles.ofCase("json/cloudevents.json")).orders())
+        .isEqualTo(2);
   }
 
   private static List<String> problems(String name) {

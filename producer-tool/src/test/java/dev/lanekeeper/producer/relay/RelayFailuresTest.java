@@ -20,16 +20,16 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What a relay does when something is away, taken or wrong: the same on every database. */
+/** The relay during outages, takeovers and invalid rows, on every database. */
 @ParameterizedClass
 @EnumSource(Engine.class)
 @Timeout(120)
-class RelayTroubleTest {
+class RelayFailuresTest {
   @AutoClose private final RelayFixture fixture;
   private final TestOutbox outbox;
   private final RecordingSender sender;
 
-  RelayTroubleTest(Engine engine) {
+  RelayFailuresTest(Engine engine) {
     fixture = new RelayFixture(engine);
     outbox = fixture.outbox();
     sender = fixture.sender();
@@ -99,7 +99,7 @@ class RelayTroubleTest {
   }
 
   @Test
-  void brokerThatIsAwayIsWaitedFor() throws Exception {
+  void brokerThatIsDownIsWaitedFor() throws Exception {
     fixture.write("A", 2);
     sender.fails(6);
 
@@ -111,8 +111,8 @@ class RelayTroubleTest {
   }
 
   /**
-   * As the proxy answers once the NameServer has forgotten the topic with its last broker. The
-   * pause is longer than this relay may be idle.
+   * Simulates the proxy's response after the NameServer has dropped the topic's last broker. The
+   * backoff exceeds this relay's idle limit.
    */
   @Test
   void topicWhoseBrokerIsDownIsWaitedFor() throws Exception {
