@@ -8,7 +8,7 @@ import dev.lanekeeper.producer.check.CheckResult;
 import dev.lanekeeper.producer.cli.ToolRun;
 import dev.lanekeeper.producer.message.EventMessage;
 import dev.lanekeeper.producer.send.Confirmations;
-import dev.lanekeeper.producer.send.LedgerSend;
+import dev.lanekeeper.producer.send.LedgerSender;
 import dev.lanekeeper.producer.send.PendingMessage;
 import dev.lanekeeper.producer.send.Progress;
 import dev.lanekeeper.producer.send.SendPolicy;
@@ -67,7 +67,7 @@ class JoinedExportsTest {
           public void add(PendingMessage pending, Receipt.Stored stored) {}
         };
 
-    LedgerSend.of(
+    LedgerSender.send(
         check.files(),
         new RecordingSender(),
         SendPolicy.of(1),

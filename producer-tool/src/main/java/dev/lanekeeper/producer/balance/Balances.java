@@ -37,10 +37,10 @@ public final class Balances {
   }
 
   /** Adds a record. A second record with the same order and sequence is ignored. */
-  public void add(String place, LedgerRecord record, long sequence) {
+  public void add(String position, LedgerRecord record, long sequence) {
     orders
         .computeIfAbsent(record.orderId(), id -> new TreeMap<>())
-        .putIfAbsent(sequence, new Entry(place, record));
+        .putIfAbsent(sequence, new Entry(position, record));
   }
 
   /**
@@ -76,7 +76,7 @@ public final class Balances {
             String.format(
                 Locale.ROOT,
                 "%s: %s of order '%s' %s",
-                entry.place(),
+                entry.position(),
                 entry.record().operation().tag(),
                 entry.record().orderId(),
                 impossible.problem()),
@@ -90,5 +90,5 @@ public final class Balances {
     return order.balance();
   }
 
-  private record Entry(String place, LedgerRecord record) {}
+  private record Entry(String position, LedgerRecord record) {}
 }

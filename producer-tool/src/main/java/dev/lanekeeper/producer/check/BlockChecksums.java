@@ -13,13 +13,13 @@ import java.util.zip.CRC32C;
  * thread-safe.
  */
 final class BlockChecksums {
-  private int[] sums = new int[16];
+  private int[] checksums = new int[16];
   private int blocks;
   private long length;
 
   /** Wraps a stream to record its checksums. Must be used only once. */
-  InputStream remembering(InputStream in) {
-    return new BlockStream(in, new Remembering());
+  InputStream recording(InputStream in) {
+    return new BlockStream(in, new Recorder());
   }
 
   /**
@@ -27,77 +27,77 @@ final class BlockChecksums {
    *
    * @param changed supplies the exception for a block that differs
    */
-  InputStream comparing(InputStream in, Supplier<ProgramException> changed) {
-    return new BlockStream(in, new Comparing(changed));
+  InputStream verifying(InputStream in, Supplier<ProgramException> changed) {
+    return new BlockStream(in, new Verifier(changed));
   }
 
-  private static int sum(byte[] block, int size) {
+  private static int checksum(byte[] block, int size) {
     CRC32C sum = new CRC32C();
     sum.update(block, 0, size);
     return (int) sum.getValue();
   }
 
-  private final class Remembering implements BlockStream.Gate {
+  private final class Recorder implements BlockStream.Inspector {
     @Override
-    public int most() {
-      return BlockStream.BLOCK;
+    public int maxBlockSize() {
+      return BlockStream.BLOCK_SIZE;
     }
 
     @Override
-    public void pass(byte[] block, int size) {
+    public void inspect(byte[] block, int size) {
       if (size > 0) {
-        sums = blocks == sums.length ? Arrays.copyOf(sums, 2 * blocks) : sums;
-        sums[blocks++] = sum(block, size);
+        checksums = blocks == checksums.length ? Arrays.copyOf(checksums, 2 * blocks) : checksums;
+        checksums[blocks++] = checksum(block, size);
         length += size;
       }
     }
   }
 
-  private final class Comparing implements BlockStream.Gate {
+  private final class Verifier implements BlockStream.Inspector {
     private final Supplier<ProgramException> changed;
     private int next;
-    private long left = length;
+    private long remaining = length;
 
-    Comparing(Supplier<ProgramException> changed) {
+    Verifier(Supplier<ProgramException> changed) {
       this.changed = changed;
     }
 
     @Override
-    public int most() {
-      return (int) Math.min(BlockStream.BLOCK, left);
+    public int maxBlockSize() {
+      return (int) Math.min(BlockStream.BLOCK_SIZE, remaining);
     }
 
     @Override
-    public void pass(byte[] block, int size) {
-      if (size < most() || sum(block, size) != sums[next]) {
+    public void inspect(byte[] block, int size) {
+      if (size < maxBlockSize() || checksum(block, size) != checksums[next]) {
         throw changed.get();
       }
       next++;
-      left -= size;
+      remaining -= size;
     }
   }
 
   /** Reads whole blocks, and returns their bytes only after they have been inspected. */
   private static final class BlockStream extends InputStream {
-    static final int BLOCK = 64 * 1024;
+    static final int BLOCK_SIZE = 64 * 1024;
 
     private final InputStream in;
-    private final Gate gate;
-    private final byte[] block = new byte[BLOCK];
+    private final Inspector inspector;
+    private final byte[] block = new byte[BLOCK_SIZE];
     private int next;
     private int end;
 
-    BlockStream(InputStream in, Gate gate) {
+    BlockStream(InputStream in, Inspector inspector) {
       this.in = in;
-      this.gate = gate;
+      this.inspector = inspector;
     }
 
     /** Records or verifies each block. */
-    interface Gate {
+    interface Inspector {
       /** Returns the maximum size of the next block, or 0 to end the stream. */
-      int most();
+      int maxBlockSize();
 
-      void pass(byte[] block, int size);
+      void inspect(byte[] block, int size);
     }
 
     @Override
@@ -113,19 +113,19 @@ final class BlockChecksums {
       if (next == end && !fill()) {
         return -1;
       }
-      int given = Math.min(size, end - next);
-      System.arraycopy(block, next, buffer, start, given);
-      next += given;
-      return given;
+      int copied = Math.min(size, end - next);
+      System.arraycopy(block, next, buffer, start, copied);
+      next += copied;
+      return copied;
     }
 
     private boolean fill() throws IOException {
-      int most = gate.most();
-      if (most == 0) {
+      int maxSize = inspector.maxBlockSize();
+      if (maxSize == 0) {
         return false;
       }
-      int size = in.readNBytes(block, 0, most);
-      gate.pass(block, size);
+      int size = in.readNBytes(block, 0, maxSize);
+      inspector.inspect(block, size);
       next = 0;
       end = size;
       return size > 0;

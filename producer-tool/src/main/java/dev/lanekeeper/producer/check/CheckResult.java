@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param largestBody the largest message body; empty if there are no records
  * @param problems the first problems, each with its file and line
  * @param problemCount the total number of problems
- * @param wrong the orders with problems; empty if some problem belongs to no known order
+ * @param invalidOrders the orders with problems; empty if some problem belongs to no known order
  * @param notes the lines for the summary: unread files, unusual spellings and warnings
  * @param hasExportSpellings see {@link dev.lanekeeper.producer.record.Notes#addExportSpelling}
  */
@@ -35,7 +35,7 @@ public record CheckResult(
     Optional<LargestBody> largestBody,
     List<String> problems,
     long problemCount,
-    Optional<InvalidOrders> wrong,
+    Optional<InvalidOrders> invalidOrders,
     List<String> notes,
     List<UnreadFile> unreadFiles,
     boolean hasExportSpellings) {
@@ -51,7 +51,7 @@ public record CheckResult(
    * problems. Reads the files again.
    */
   public Optional<SkippedOrders> skippedOrders() {
-    return wrong.map(orders -> orders.skippedOrders(files));
+    return invalidOrders.map(orders -> orders.skippedOrders(files));
   }
 
   /**
@@ -61,7 +61,7 @@ public record CheckResult(
    */
   public CheckResult without(SkippedOrders records) {
     List<CheckedFile> rest = files.stream().map(file -> file.without(records)).toList();
-    Count count = new Count();
+    RecordCounter count = new RecordCounter();
     CheckedRecords.forEach(rest, count);
     return new CheckResult(
         rest,
@@ -72,24 +72,24 @@ public record CheckResult(
         Optional.ofNullable(count.largest),
         problems,
         problemCount,
-        wrong,
+        invalidOrders,
         notes,
         unreadFiles,
         hasExportSpellings);
   }
 
-  private static final class Count implements CheckedRecords.Receiver {
+  private static final class RecordCounter implements CheckedRecords.Receiver {
     private final Set<String> orders = new HashSet<>();
     private long records;
     private long skippedOrders;
     private @Nullable LargestBody largest;
 
     @Override
-    public boolean take(Position position, FileRecord record, long sequence) {
+    public boolean accept(Position position, FileRecord record, long sequence) {
       records++;
       orders.add(record.messageGroup());
-      LargestBody own = new LargestBody(position, RecordMessages.body(record, sequence).length);
-      largest = largest == null ? own : LargestBody.max(largest, own);
+      LargestBody body = new LargestBody(position, RecordMessages.body(record, sequence).length);
+      largest = largest == null ? body : LargestBody.max(largest, body);
       return true;
     }
 
@@ -106,8 +106,8 @@ public record CheckResult(
    * @param bodyBytes the broker's maximum body size
    * @throws ProgramException if a message is too large
    */
-  public void requireBodies(int bodyBytes) {
-    Optional<String> problem = tooLong(bodyBytes);
+  public void requireBodiesFit(int bodyBytes) {
+    Optional<String> problem = bodySizeProblem(bodyBytes);
     if (problem.isPresent()) {
       throw new ProgramException(ExitCode.DATA, problem.get());
     }
@@ -118,7 +118,7 @@ public record CheckResult(
    *
    * @param bodyBytes the broker's maximum body size
    */
-  public Optional<String> tooLong(int bodyBytes) {
+  public Optional<String> bodySizeProblem(int bodyBytes) {
     return largestBody
         .filter(largest -> largest.bytes() > bodyBytes)
         .map(

@@ -15,14 +15,14 @@ import java.io.InputStream;
  */
 public final class CheckedFile {
   private final LedgerFile file;
-  private final BlockChecksums sums;
+  private final BlockChecksums checksums;
   private final FileState state;
   private final SkippedOrders skippedOrders;
 
   private CheckedFile(
-      LedgerFile file, BlockChecksums sums, FileState state, SkippedOrders skippedOrders) {
+      LedgerFile file, BlockChecksums checksums, FileState state, SkippedOrders skippedOrders) {
     this.file = file;
-    this.sums = sums;
+    this.checksums = checksums;
     this.state = state;
     this.skippedOrders = skippedOrders;
   }
@@ -30,15 +30,15 @@ public final class CheckedFile {
   /**
    * Captures the state of a file that is about to be checked.
    *
-   * @param sums the checksums that the check will record
+   * @param checksums the checksums that the check will record
    */
-  static CheckedFile of(LedgerFile file, BlockChecksums sums) {
-    return new CheckedFile(file, sums, file.state(), SkippedOrders.NOTHING);
+  static CheckedFile of(LedgerFile file, BlockChecksums checksums) {
+    return new CheckedFile(file, checksums, file.state(), SkippedOrders.NONE);
   }
 
   /** Returns a copy that skips the given records. */
   CheckedFile without(SkippedOrders records) {
-    return new CheckedFile(file, sums, state, records);
+    return new CheckedFile(file, checksums, state, records);
   }
 
   public LedgerFile file() {
@@ -51,12 +51,12 @@ public final class CheckedFile {
 
   /** Opens a reader for the checked content. */
   RecordReader open() {
-    return file.open(in -> sums.comparing(in, this::changed), new Notes());
+    return file.open(in -> checksums.verifying(in, this::changed), new Notes());
   }
 
   /** Opens the checked bytes. The stream throws {@link ProgramException} if they have changed. */
   public InputStream bytes() throws IOException {
-    return sums.comparing(file.bytes(), this::changed);
+    return checksums.verifying(file.bytes(), this::changed);
   }
 
   /**

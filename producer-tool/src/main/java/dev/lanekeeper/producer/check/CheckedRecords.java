@@ -47,16 +47,16 @@ public final class CheckedRecords {
   }
 
   static boolean forEach(CheckedFile file, Sequencer sequencer, Receiver receiver) {
-    return file.file().readAll(file.open(), parsed -> take(file, parsed, sequencer, receiver));
+    return file.file().readAll(file.open(), parsed -> accept(file, parsed, sequencer, receiver));
   }
 
-  private static boolean take(
+  private static boolean accept(
       CheckedFile file, ParsedRecord parsed, Sequencer sequencer, Receiver receiver) {
     if (parsed instanceof ParsedRecord.Valid valid) {
       FileRecord record = valid.record();
       long sequence = sequencer.sequenceOf(record);
-      if (!file.skippedOrders().has(record.messageGroup(), sequence)) {
-        return receiver.take(valid.position(), record, sequence);
+      if (!file.skippedOrders().contains(record.messageGroup(), sequence)) {
+        return receiver.accept(valid.position(), record, sequence);
       }
       receiver.skip(record.messageGroup());
     } else if (parsed instanceof ParsedRecord.Invalid invalid) {
@@ -64,7 +64,7 @@ public final class CheckedRecords {
           invalid
               .identity()
               .map(RecordIdentity::messageGroup)
-              .filter(file.skippedOrders()::has)
+              .filter(file.skippedOrders()::contains)
               .orElseThrow(file::changed));
     } else if (parsed instanceof ParsedRecord.HeaderOrFooter) {
       receiver.skipHeaderOrFooter();
@@ -75,7 +75,7 @@ public final class CheckedRecords {
   /** Receives records in order. */
   public interface Receiver {
     /** Receives a record, and returns whether to continue. */
-    boolean take(Position position, FileRecord record, long sequence);
+    boolean accept(Position position, FileRecord record, long sequence);
 
     /** Called for each valid or invalid record that is skipped. */
     default void skip(String orderId) {}

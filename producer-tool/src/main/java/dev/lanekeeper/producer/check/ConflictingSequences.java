@@ -59,7 +59,7 @@ final class ConflictingSequences implements AutoCloseable {
         row -> {
           if (first == null || !row.hasKeyOf(first)) {
             first = row;
-          } else if (row.what() != first.what()) {
+          } else if (row.payload() != first.payload()) {
             report.add(
                 row,
                 "order '%s' has another record with seq %d and other content; change the number"

@@ -88,8 +88,8 @@ final class CrossRecordCheck implements AutoCloseable {
   }
 
   /** Reads the files again to register the orders that may repeat a sequence. */
-  void addRereadOrders(Map<String, OrderCheck> of) {
-    conflicts.read(files, of);
+  void addRereadOrders(Map<String, OrderCheck> orderChecks) {
+    conflicts.read(files, orderChecks);
   }
 
   /**
@@ -97,8 +97,9 @@ final class CrossRecordCheck implements AutoCloseable {
    *
    * @param lifecycles whether to check the lifecycles of orders and transactions
    */
-  void forEachProblem(Collection<OrderCheck> of, boolean lifecycles, Consumer<Problem> receiver) {
-    Report report = new Report(of, receiver);
+  void forEachProblem(
+      Collection<OrderCheck> orderChecks, boolean lifecycles, Consumer<Problem> receiver) {
+    Report report = new Report(orderChecks, receiver);
     conflicts.find(report);
     ids.find(report);
     if (lifecycles) {

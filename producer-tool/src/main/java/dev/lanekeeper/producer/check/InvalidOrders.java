@@ -15,7 +15,7 @@ import java.util.Map;
  *
  * @param orders the first error by order id
  */
-public record InvalidOrders(Map<String, Wrong> orders) {
+public record InvalidOrders(Map<String, FirstError> orders) {
   public InvalidOrders {
     orders = Map.copyOf(orders);
   }
@@ -28,22 +28,23 @@ public record InvalidOrders(Map<String, Wrong> orders) {
    * @param sequence the lowest sequence of any invalid record; {@code Long.MAX_VALUE} if none is
    *     readable
    */
-  public record Wrong(int file, Position position, long sequence) {
-    private static final Comparator<Wrong> BY_PLACE =
-        Comparator.comparingInt(Wrong::file)
-            .thenComparingLong(wrong -> wrong.position.line())
-            .thenComparingLong(wrong -> wrong.position.record().orElse(-1));
+  public record FirstError(int file, Position position, long sequence) {
+    private static final Comparator<FirstError> BY_POSITION =
+        Comparator.comparingInt(FirstError::file)
+            .thenComparingLong(error -> error.position.line())
+            .thenComparingLong(error -> error.position.record().orElse(-1));
 
     /** Combines two errors of one order into the earlier position and the lower sequence. */
-    Wrong and(Wrong other) {
-      Wrong first = BY_PLACE.compare(this, other) <= 0 ? this : other;
-      return new Wrong(first.file, first.position, Math.min(sequence, other.sequence));
+    FirstError merge(FirstError other) {
+      FirstError first = BY_POSITION.compare(this, other) <= 0 ? this : other;
+      return new FirstError(first.file, first.position, Math.min(sequence, other.sequence));
     }
 
     /** Returns whether this error follows a record both in the files and by sequence. */
-    private boolean precedes(int itsFile, Position itsPosition, long itsSequence) {
-      return itsSequence < sequence
-          && BY_PLACE.compare(new Wrong(itsFile, itsPosition, itsSequence), this) < 0;
+    private boolean follows(int recordFile, Position recordPosition, long recordSequence) {
+      return recordSequence < sequence
+          && BY_POSITION.compare(new FirstError(recordFile, recordPosition, recordSequence), this)
+              < 0;
     }
   }
 
@@ -53,7 +54,7 @@ public record InvalidOrders(Map<String, Wrong> orders) {
    */
   SkippedOrders skippedOrders(List<CheckedFile> files) {
     if (orders.isEmpty()) {
-      return SkippedOrders.NOTHING;
+      return SkippedOrders.NONE;
     }
     List<String> names = List.copyOf(orders.keySet());
     Map<String, Integer> numbers = new HashMap<>();
@@ -61,9 +62,9 @@ public record InvalidOrders(Map<String, Wrong> orders) {
     long[] next = new long[names.size()];
     Sequencer sequencer = Sequencer.of(files);
     Arrays.setAll(next, order -> sequencer.nextOf(names.get(order)));
-    try (SortedRows inFront = new SortedRows(2)) {
-      collect(files, numbers, inFront);
-      inFront.forEach(
+    try (SortedRows beforeError = new SortedRows(2)) {
+      collect(files, numbers, beforeError);
+      beforeError.forEach(
           row -> {
             if (row[1] == next[(int) row[0]]) {
               next[(int) row[0]]++;
@@ -75,20 +76,21 @@ public record InvalidOrders(Map<String, Wrong> orders) {
     return new SkippedOrders(from);
   }
 
-  private void collect(List<CheckedFile> files, Map<String, Integer> numbers, SortedRows inFront) {
-    Map<String, Long> nothing = new HashMap<>();
-    numbers.keySet().forEach(name -> nothing.put(name, Long.MAX_VALUE));
-    SkippedOrders onlyWhatIsNoRecord = new SkippedOrders(nothing);
+  private void collect(
+      List<CheckedFile> files, Map<String, Integer> numbers, SortedRows beforeError) {
+    Map<String, Long> noCutoffs = new HashMap<>();
+    numbers.keySet().forEach(name -> noCutoffs.put(name, Long.MAX_VALUE));
+    SkippedOrders onlyInvalidRecords = new SkippedOrders(noCutoffs);
     Sequencer sequencer = Sequencer.of(files);
     for (int i = 0; i < files.size(); i++) {
       int file = i;
       CheckedRecords.forEach(
-          files.get(i).without(onlyWhatIsNoRecord),
+          files.get(i).without(onlyInvalidRecords),
           sequencer,
           (position, record, sequence) -> {
-            Wrong wrong = orders.get(record.messageGroup());
-            if (wrong != null && wrong.precedes(file, position, sequence)) {
-              inFront.add(numbers.getOrDefault(record.messageGroup(), 0), sequence);
+            FirstError error = orders.get(record.messageGroup());
+            if (error != null && error.follows(file, position, sequence)) {
+              beforeError.add(numbers.getOrDefault(record.messageGroup(), 0), sequence);
             }
             return true;
           });

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * reported. Memory grows with the number of orders, not of records. Single-use and not thread-safe.
  */
 public final class LedgerCheck {
-  private static final int MOST_REPORTED = 20;
+  private static final int MAX_REPORTED_PROBLEMS = 20;
 
   private final ReadingRules rules;
   private final Sequencer sequencer;
@@ -36,7 +36,7 @@ public final class LedgerCheck {
   private final List<UnreadFile> unreadFiles = new ArrayList<>();
   private final Map<String, OrderCheck> orders = new HashMap<>();
   private final List<String> problems = new ArrayList<>();
-  private final Map<String, InvalidOrders.Wrong> wrong = new HashMap<>();
+  private final Map<String, InvalidOrders.FirstError> firstErrors = new HashMap<>();
   private final Consumer<String> listener;
   private final boolean wholeOrders;
   private boolean hasUnattributedProblem;
@@ -47,7 +47,7 @@ public final class LedgerCheck {
 
   private LedgerCheck(ReadingRules rules, boolean wholeOrders, Consumer<String> listener) {
     this.rules = rules;
-    this.sequencer = new Sequencer(rules.confirmed());
+    this.sequencer = new Sequencer(rules.earlierSequences());
     this.wholeOrders = wholeOrders;
     this.listener = listener;
   }
@@ -64,24 +64,24 @@ public final class LedgerCheck {
   /**
    * Checks the files in sending order.
    *
-   * @param given the files, which share their reading rules; entries of folders are skipped unless
-   *     they are readable ledgers or generic data
+   * @param inputFiles the files, which share their reading rules; entries of folders are skipped
+   *     unless they are readable ledgers or generic data
    * @param wholeOrders whether the files contain each order from its first record
    * @param listener receives every problem
    * @throws dev.lanekeeper.program.ProgramException if a file cannot be read
    */
   public static CheckResult of(
-      List<LedgerFile> given, boolean wholeOrders, Consumer<String> listener) {
+      List<LedgerFile> inputFiles, boolean wholeOrders, Consumer<String> listener) {
     ReadingRules rules =
-        given.stream().findFirst().map(LedgerFile::rules).orElse(ReadingRules.DEFAULT);
+        inputFiles.stream().findFirst().map(LedgerFile::rules).orElse(ReadingRules.DEFAULT);
     LedgerCheck check = new LedgerCheck(rules, wholeOrders, listener);
-    List<LedgerFile> files = check.ledgers(given);
+    List<LedgerFile> files = check.selectFiles(inputFiles);
     List<CheckedFile> checked = new ArrayList<>();
     try (CrossRecordCheck crossCheck = new CrossRecordCheck(files, wholeOrders)) {
       for (int i = 0; i < files.size(); i++) {
-        BlockChecksums sums = new BlockChecksums();
-        RecordReader reader = files.get(i).open(sums::remembering, check.notes);
-        checked.add(CheckedFile.of(files.get(i), sums));
+        BlockChecksums checksums = new BlockChecksums();
+        RecordReader reader = files.get(i).open(checksums::recording, check.notes);
+        checked.add(CheckedFile.of(files.get(i), checksums));
         check.read(i, files.get(i), reader, crossCheck);
       }
       if (check.orders.values().stream().anyMatch(OrderCheck::mayRepeat)) {
@@ -104,7 +104,7 @@ public final class LedgerCheck {
         check.problemCount,
         check.hasUnattributedProblem
             ? Optional.empty()
-            : Optional.of(new InvalidOrders(check.wrong)),
+            : Optional.of(new InvalidOrders(check.firstErrors)),
         Stream.concat(
                 check.unreadFiles.stream().map(UnreadFile::toString), check.notes.lines().stream())
             .toList(),
@@ -113,9 +113,9 @@ public final class LedgerCheck {
   }
 
   /** Returns the files to read, and records the other entries of folders as unread. */
-  private List<LedgerFile> ledgers(List<LedgerFile> given) {
+  private List<LedgerFile> selectFiles(List<LedgerFile> inputFiles) {
     List<LedgerFile> ledgers = new ArrayList<>();
-    for (LedgerFile file : given) {
+    for (LedgerFile file : inputFiles) {
       file.reasonToSkip()
           .ifPresentOrElse(
               reason -> unreadFiles.add(new UnreadFile(file.name(), reason)),
@@ -170,7 +170,7 @@ public final class LedgerCheck {
       invalid
           .identity()
           .ifPresentOrElse(
-              identity -> addWrong(identity, file, invalid.position()),
+              identity -> markInvalid(identity, file, invalid.position()),
               () -> hasUnattributedProblem = true);
     } else {
       blankRows++;
@@ -184,24 +184,24 @@ public final class LedgerCheck {
     records++;
     String group = record.messageGroup();
     long sequence = sequencer.sequenceOf(record);
-    LargestBody own = new LargestBody(position, RecordMessages.body(record, sequence).length);
-    largest = largest == null ? own : LargestBody.max(largest, own);
-    if (own.bytes() > MessageLimits.BODY_BYTES) {
-      addWrong(group, file, position, sequence);
+    LargestBody body = new LargestBody(position, RecordMessages.body(record, sequence).length);
+    largest = largest == null ? body : LargestBody.max(largest, body);
+    if (body.bytes() > MessageLimits.BODY_BYTES) {
+      markInvalid(group, file, position, sequence);
       report(
           String.format(
               Locale.ROOT,
               "%s: the message has %d bytes, and the maximum is %d; shorten the record",
               position,
-              own.bytes(),
+              body.bytes(),
               MessageLimits.BODY_BYTES));
     }
-    OrderCheck order = orders.computeIfAbsent(group, id -> begin(position, record));
-    Optional<String> problem = order.problem(record, sequence);
+    OrderCheck order = orders.computeIfAbsent(group, id -> startOrder(position, record));
+    Optional<String> problem = order.checkNext(record, sequence);
     if (problem.isPresent()) {
       report(position + ": " + problem.get());
       // If only some records have seq, their order is unknown, so all of them are skipped.
-      addWrong(group, file, position, order.isMixedBy(record) ? 0 : sequence);
+      markInvalid(group, file, position, order.hasDifferentNumbering(record) ? 0 : sequence);
       return;
     }
     RecordLocation location = new RecordLocation(file, position, order, sequence);
@@ -212,11 +212,12 @@ public final class LedgerCheck {
     }
   }
 
-  private OrderCheck begin(Position position, FileRecord record) {
+  private OrderCheck startOrder(Position position, FileRecord record) {
     String group = record.messageGroup();
-    long confirmed = record.sequence().isPresent() ? 0 : rules.confirmed().getOrDefault(group, 0L);
+    long confirmed =
+        record.sequence().isPresent() ? 0 : rules.earlierSequences().getOrDefault(group, 0L);
     if (record.sequence().isEmpty() && confirmed == 0) {
-      warnOfFirstNumber(position, record);
+      warnIfNumberingRestarts(position, record);
     }
     return new OrderCheck(group, orders.size(), record.sequence().isPresent(), confirmed);
   }
@@ -225,10 +226,10 @@ public final class LedgerCheck {
    * Warns if a group that may continue an earlier file is numbered from 1. The worker would take
    * the repeated numbers for duplicates.
    */
-  private void warnOfFirstNumber(Position position, FileRecord record) {
+  private void warnIfNumberingRestarts(Position position, FileRecord record) {
     boolean begins =
         record instanceof GenericRecord generic
-            ? !generic.numbered() || !rules.confirmed().isEmpty()
+            ? !generic.numbered() || !rules.earlierSequences().isEmpty()
             : LedgerRecord.of(record).operation() == LedgerOperation.CREATE;
     if (!begins) {
       notes.addWarning(
@@ -245,27 +246,29 @@ public final class LedgerCheck {
 
   private void report(CrossRecordCheck.Problem problem) {
     report(problem.position() + ": " + problem.text());
-    addWrong(problem.messageGroup(), problem.file(), problem.position(), problem.sequence());
+    markInvalid(problem.messageGroup(), problem.file(), problem.position(), problem.sequence());
   }
 
-  private void addWrong(RecordIdentity record, int file, Position position) {
+  private void markInvalid(RecordIdentity record, int file, Position position) {
     long counted = sequencer.nextOf(record.messageGroup());
-    addWrong(
+    markInvalid(
         record.messageGroup(),
         file,
         position,
         record.numbered() ? record.sequence().orElse(Long.MAX_VALUE) : counted);
   }
 
-  private void addWrong(String messageGroup, int file, Position position, long sequence) {
-    wrong.merge(
-        messageGroup, new InvalidOrders.Wrong(file, position, sequence), InvalidOrders.Wrong::and);
+  private void markInvalid(String messageGroup, int file, Position position, long sequence) {
+    firstErrors.merge(
+        messageGroup,
+        new InvalidOrders.FirstError(file, position, sequence),
+        InvalidOrders.FirstError::merge);
   }
 
   private void report(String problem) {
     problemCount++;
     listener.accept(problem);
-    if (problems.size() < MOST_REPORTED) {
+    if (problems.size() < MAX_REPORTED_PROBLEMS) {
       problems.add(problem);
     }
   }

@@ -13,7 +13,7 @@ final class OrderCheck {
   private final boolean numbered;
   private final long confirmed;
   private boolean created;
-  private long last;
+  private long lastSequence;
   private boolean mayRepeat;
 
   /**
@@ -42,7 +42,7 @@ final class OrderCheck {
   }
 
   /** Returns the sequence that the first record of this run should have. */
-  long first() {
+  long firstSequence() {
     return confirmed + 1;
   }
 
@@ -57,13 +57,13 @@ final class OrderCheck {
   }
 
   /** Returns whether exactly one of this record and the order's first has a sequence. */
-  boolean isMixedBy(FileRecord record) {
+  boolean hasDifferentNumbering(FileRecord record) {
     return record.sequence().isPresent() != numbered;
   }
 
   /** Checks the order's next record, and returns its problem if it has one. */
-  Optional<String> problem(FileRecord record, long sequence) {
-    if (isMixedBy(record)) {
+  Optional<String> checkNext(FileRecord record, long sequence) {
+    if (hasDifferentNumbering(record)) {
       return Optional.of(
           String.format(
               Locale.ROOT,
@@ -72,9 +72,9 @@ final class OrderCheck {
     }
     created |=
         record instanceof LedgerRecord ledger && ledger.operation() == LedgerOperation.CREATE;
-    long before = last;
-    last = sequence;
-    if (sequence > before) {
+    long previous = lastSequence;
+    lastSequence = sequence;
+    if (sequence > previous) {
       return Optional.empty();
     }
     if (record instanceof LedgerRecord) {
@@ -87,6 +87,6 @@ final class OrderCheck {
             "sequence %d of group '%s' comes after %d; sequence numbers must increase",
             sequence,
             id,
-            before));
+            previous));
   }
 }

@@ -11,22 +11,22 @@ import org.jspecify.annotations.Nullable;
  * delete or last record. Not thread-safe.
  */
 final class OrderLifecycle implements AutoCloseable {
-  private static final int LAST = 8;
-  private static final int CURRENCY = 16;
+  private static final int LAST_FLAG = 8;
+  private static final int CURRENCY_FACTOR = 16;
 
   private final SortedRecords rows = new SortedRecords();
-  private @Nullable Row before;
+  private @Nullable Row previousRow;
   private long currency;
-  private long end;
+  private long endSequence;
 
   void add(LedgerRecord record, RecordLocation location) {
-    long what = record.operation().ordinal() | (record.last() ? LAST : 0);
-    what += CURRENCY * record.money().map(OrderLifecycle::number).orElse(0L);
-    rows.add(location.order().number(), location.sequence(), what, location);
+    long payload = record.operation().ordinal() | (record.last() ? LAST_FLAG : 0);
+    payload += CURRENCY_FACTOR * record.money().map(OrderLifecycle::encodeCurrency).orElse(0L);
+    rows.add(location.order().number(), location.sequence(), payload, location);
   }
 
   /** Packs the three letters of a currency code into a number. */
-  private static long number(Money money) {
+  private static long encodeCurrency(Money money) {
     long number = 0;
     for (char letter : money.currency().toCharArray()) {
       number = number * 32 + (letter - 'A' + 1);
@@ -37,20 +37,20 @@ final class OrderLifecycle implements AutoCloseable {
   void find(CrossRecordCheck.Report report) {
     rows.forEach(
         row -> {
-          Row earlier = before;
+          Row earlier = previousRow;
           if (earlier == null || earlier.order() != row.order()) {
             checkFirst(row, report);
           } else if (row.sequence() != earlier.sequence()) {
             checkNext(row, earlier.sequence(), report);
           }
-          before = row;
+          previousRow = row;
         });
   }
 
   private void checkFirst(Row row, CrossRecordCheck.Report report) {
-    currency = row.what() / CURRENCY;
-    end = 0;
-    long first = report.order(row).first();
+    currency = row.payload() / CURRENCY_FACTOR;
+    endSequence = 0;
+    long first = report.order(row).firstSequence();
     if (row.sequence() > first) {
       reportGap(row, first, report);
     }
@@ -73,8 +73,8 @@ final class OrderLifecycle implements AutoCloseable {
     if (row.sequence() > previous + 1) {
       reportGap(row, previous + 1, report);
     }
-    if (end > 0) {
-      long last = end;
+    if (endSequence > 0) {
+      long last = endSequence;
       report.add(
           row,
           "%s comes after the end of order '%s', which is seq %d",
@@ -84,8 +84,8 @@ final class OrderLifecycle implements AutoCloseable {
     } else if (operation(row) == LedgerOperation.CREATE) {
       report.add(row, "creates order '%s' again", report.messageGroup(row));
     }
-    long own = row.what() / CURRENCY;
-    if (own != 0 && currency != 0 && own != currency) {
+    long rowCurrency = row.payload() / CURRENCY_FACTOR;
+    if (rowCurrency != 0 && currency != 0 && rowCurrency != currency) {
       report.add(
           row,
           "order '%s' began in another currency; correct the currency, or use another order for"
@@ -105,14 +105,14 @@ final class OrderLifecycle implements AutoCloseable {
   }
 
   private void rememberEnd(Row row) {
-    boolean isEnd = operation(row) == LedgerOperation.DELETE || (row.what() & LAST) != 0;
-    if (end == 0 && isEnd) {
-      end = row.sequence();
+    boolean isEnd = operation(row) == LedgerOperation.DELETE || (row.payload() & LAST_FLAG) != 0;
+    if (endSequence == 0 && isEnd) {
+      endSequence = row.sequence();
     }
   }
 
   private static LedgerOperation operation(Row row) {
-    return LedgerOperation.values()[(int) (row.what() & 3)];
+    return LedgerOperation.values()[(int) (row.payload() & 3)];
   }
 
   @Override

@@ -22,7 +22,10 @@ public final class Sequencer {
   /** Creates a sequencer that continues after the sequences in the files' shared reading rules. */
   static Sequencer of(List<CheckedFile> files) {
     return new Sequencer(
-        files.stream().findFirst().map(file -> file.file().rules().confirmed()).orElse(Map.of()));
+        files.stream()
+            .findFirst()
+            .map(file -> file.file().rules().earlierSequences())
+            .orElse(Map.of()));
   }
 
   /** Returns the sequence for the order's next unnumbered record. */

@@ -7,27 +7,27 @@ import java.util.OptionalLong;
  * The records of invalid orders that are not sent. All records from a sequence on are skipped,
  * regardless of their position, so the sent part has no gap. Immutable.
  *
- * @param from the first skipped sequence by order id
+ * @param firstSkipped the first skipped sequence by order id
  */
-public record SkippedOrders(Map<String, Long> from) {
-  static final SkippedOrders NOTHING = new SkippedOrders(Map.of());
+public record SkippedOrders(Map<String, Long> firstSkipped) {
+  static final SkippedOrders NONE = new SkippedOrders(Map.of());
 
   public SkippedOrders {
-    from = Map.copyOf(from);
+    firstSkipped = Map.copyOf(firstSkipped);
   }
 
-  boolean has(String orderId) {
-    return from.containsKey(orderId);
+  boolean contains(String orderId) {
+    return firstSkipped.containsKey(orderId);
   }
 
-  boolean has(String orderId, long sequence) {
-    Long first = from.get(orderId);
+  boolean contains(String orderId, long sequence) {
+    Long first = firstSkipped.get(orderId);
     return first != null && sequence >= first;
   }
 
   /** Returns an order's first skipped sequence, or empty if the order is sent completely. */
   public OptionalLong of(String orderId) {
-    Long first = from.get(orderId);
+    Long first = firstSkipped.get(orderId);
     return first == null ? OptionalLong.empty() : OptionalLong.of(first);
   }
 }

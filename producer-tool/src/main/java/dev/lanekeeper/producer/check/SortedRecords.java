@@ -18,13 +18,13 @@ final class SortedRecords implements AutoCloseable {
    * The summary of a record: a two-part key, a payload and the record's location.
    *
    * @param rank the order among rows with the same key
-   * @param what the value that the check compares
+   * @param payload the value that the check compares
    */
   record Row(
       long key,
       long secondKey,
       long rank,
-      long what,
+      long payload,
       int order,
       long sequence,
       int file,
@@ -47,30 +47,30 @@ final class SortedRecords implements AutoCloseable {
 
   /** Receives rows in sorted order. */
   interface Receiver {
-    void take(Row row);
+    void accept(Row row);
   }
 
   /** Adds a record. Rows with the same key keep their insertion order. */
-  void add(long key, long secondKey, long what, RecordLocation place) {
-    add(key, secondKey, rows.size(), what, place);
+  void add(long key, long secondKey, long payload, RecordLocation location) {
+    add(key, secondKey, rows.size(), payload, location);
   }
 
   /** Adds a record. Rows with the same key are sorted by rank. */
-  void add(long key, long secondKey, long rank, long what, RecordLocation place) {
+  void add(long key, long secondKey, long rank, long payload, RecordLocation location) {
     rows.add(
         key,
         secondKey,
         rank,
-        what,
-        place.order().number(),
-        place.sequence(),
-        place.file(),
-        place.position().line(),
-        place.position().record().orElse(-1));
+        payload,
+        location.order().number(),
+        location.sequence(),
+        location.file(),
+        location.position().line(),
+        location.position().record().orElse(-1));
   }
 
   void forEach(Receiver receiver) {
-    rows.forEach(row -> receiver.take(Row.of(row)));
+    rows.forEach(row -> receiver.accept(Row.of(row)));
   }
 
   @Override

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 final class TransactionLifecycle implements AutoCloseable {
   private final SortedRecords rows = new SortedRecords();
   private final TextDigest digest = new TextDigest();
-  private @Nullable Row before;
+  private @Nullable Row previousRow;
 
   void add(LedgerRecord record, RecordLocation location) {
     if (record.transactionId().isEmpty() || record.operation() == LedgerOperation.DELETE) {
@@ -23,7 +23,7 @@ final class TransactionLifecycle implements AutoCloseable {
   void find(CrossRecordCheck.Report report) {
     rows.forEach(
         row -> {
-          Row earlier = before;
+          Row earlier = previousRow;
           boolean first = earlier == null || !row.hasKeyOf(earlier);
           if (first && operation(row) == LedgerOperation.MODIFY && !report.isContinued(row)) {
             report.add(
@@ -37,7 +37,7 @@ final class TransactionLifecycle implements AutoCloseable {
                 report.messageGroup(row),
                 earlier.sequence());
           }
-          before = row;
+          previousRow = row;
         });
   }
 
@@ -46,7 +46,7 @@ final class TransactionLifecycle implements AutoCloseable {
   }
 
   private static LedgerOperation operation(Row row) {
-    return LedgerOperation.values()[(int) row.what()];
+    return LedgerOperation.values()[(int) row.payload()];
   }
 
   @Override

@@ -42,7 +42,7 @@ final class BalancesCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    CheckResult check = ledger.checked(spec.commandLine().getErr());
+    CheckResult check = ledger.check(spec.commandLine().getErr());
     LedgerArguments.printNotes(check, spec.commandLine().getErr());
     print(Balances.of(check.files()), spec.commandLine().getOut(), output.format());
     return ExitCode.OK.code();

@@ -1,7 +1,7 @@
 package dev.lanekeeper.producer.cli;
 
 import dev.lanekeeper.producer.check.CheckResult;
-import dev.lanekeeper.producer.send.BatchSend;
+import dev.lanekeeper.producer.send.BatchSender;
 import dev.lanekeeper.producer.send.RocketMqSender;
 import dev.lanekeeper.producer.send.SendResult;
 import dev.lanekeeper.producer.send.SendResult.Failure;
@@ -36,8 +36,8 @@ import picocli.CommandLine.Spec;
       "  java -jar producer-tool.jar batch --ledger january --records 1000 january.csv"
     })
 final class BatchCommand implements Callable<Integer> {
-  private static final int MOST_GROUP_BYTES = 63;
-  private static final int MOST_RECORDS = 10_000;
+  private static final int MAX_GROUP_BYTES = 63;
+  private static final int MAX_RECORDS = 10_000;
 
   @SuppressWarnings("UnusedVariable") // Read by Program through picocli.
   @Mixin
@@ -74,12 +74,12 @@ final class BatchCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    requireBounds();
-    CheckResult check = files.checked(spec.commandLine().getErr());
+    validateOptions();
+    CheckResult check = files.check(spec.commandLine().getErr());
     ClientStart start = ClientStart.ofProducer(broker, topic);
     SendResult result;
     try (RocketMqSender sender = RocketMqSender.start(broker, start)) {
-      result = BatchSend.of(check, sender, ledger, records, sender.largestBody());
+      result = BatchSender.send(check, sender, ledger, records, sender.largestBody());
     }
     BatchSummary.of(check, result.sent()).print(spec.commandLine().getOut(), output.format());
     Optional<Failure> failure = result.failure();
@@ -89,26 +89,26 @@ final class BatchCommand implements Callable<Integer> {
     return ExitCode.OK.code();
   }
 
-  private void requireBounds() {
+  private void validateOptions() {
     Problems names = new Problems();
     Names.requireTopic(names, "--ledger-topic", topic);
     names.throwIfAny();
-    if (records < 1 || records > MOST_RECORDS) {
+    if (records < 1 || records > MAX_RECORDS) {
       throw new ProgramException(
           ExitCode.USAGE,
           String.format(
-              Locale.ROOT, "--records %d: give a number from 1 to %d", records, MOST_RECORDS));
+              Locale.ROOT, "--records %d: give a number from 1 to %d", records, MAX_RECORDS));
     }
     int bytes = ledger.getBytes(StandardCharsets.UTF_8).length;
     if (ledger.isBlank()
-        || bytes > MOST_GROUP_BYTES
+        || bytes > MAX_GROUP_BYTES
         || ledger.chars().anyMatch(Character::isISOControl)) {
       throw new ProgramException(
           ExitCode.USAGE,
           String.format(
               Locale.ROOT,
               "--ledger: give 1 to %d bytes without control characters",
-              MOST_GROUP_BYTES));
+              MAX_GROUP_BYTES));
     }
   }
 

@@ -77,10 +77,10 @@ final class CheckOptions {
    * @throws ProgramException if the options are incomplete or contradict each other
    */
   Optional<FieldMapping> genericData() {
-    boolean nothing =
+    boolean noFieldOptions =
         Stream.of(groupField, idField, type, typeField, sequenceField).allMatch(Objects::isNull)
             && !noSequence;
-    if (nothing) {
+    if (noFieldOptions) {
       return Optional.empty();
     }
     if (groupField == null || idField == null || (type == null && typeField == null)) {

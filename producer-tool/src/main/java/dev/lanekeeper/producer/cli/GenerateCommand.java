@@ -38,7 +38,7 @@ import picocli.CommandLine.Spec;
       "      --out ledger.csv --balances"
     })
 final class GenerateCommand implements Callable<Integer> {
-  private static final int STEEPEST = 10;
+  private static final int MAX_SKEW = 10;
 
   @SuppressWarnings("UnusedVariable") // Read by Program through picocli.
   @Mixin
@@ -149,10 +149,10 @@ final class GenerateCommand implements Callable<Integer> {
     requireShare("--duplicates", duplicates);
     requireShare("--reorder", reorder);
     requireShare("--bad", bad);
-    if (!(skew >= 0 && skew <= STEEPEST)) {
+    if (!(skew >= 0 && skew <= MAX_SKEW)) {
       throw new ProgramException(
           ExitCode.USAGE,
-          String.format(Locale.ROOT, "--skew %s: give a number from 0 to %d", skew, STEEPEST));
+          String.format(Locale.ROOT, "--skew %s: give a number from 0 to %d", skew, MAX_SKEW));
     }
     if (orders < 1 || operations < orders) {
       throw new ProgramException(
@@ -188,7 +188,7 @@ final class GenerateCommand implements Callable<Integer> {
         skew,
         seed,
         record -> {
-          faultInjector.take(record);
+          faultInjector.accept(record);
           if (balances) {
             result.add("generated", record, record.sequence().orElseThrow());
           }

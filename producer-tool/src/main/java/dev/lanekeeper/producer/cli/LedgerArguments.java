@@ -35,7 +35,7 @@ final class LedgerArguments {
   @Mixin private ReadingOptions reading = new ReadingOptions();
 
   /** Returns the files and folders as given on the command line. */
-  List<Path> given() {
+  List<Path> paths() {
     return files;
   }
 
@@ -63,9 +63,9 @@ final class LedgerArguments {
    * @param err receives the first problems
    * @throws ProgramException if there is a problem
    */
-  CheckResult checked(PrintWriter err) {
+  CheckResult check(PrintWriter err) {
     CheckResult result = LedgerCheck.of(files());
-    return result.isClean() ? result : refused(result, Optional.empty(), err);
+    return result.isClean() ? result : skipOrRefuse(result, Optional.empty(), err);
   }
 
   /** Prints the notes from checking the files. */
@@ -77,27 +77,27 @@ final class LedgerArguments {
   /**
    * Checks all files, and skips invalid orders if {@code onError} allows it.
    *
-   * @param given the result of {@link #files(Optional)}
+   * @param inputFiles the result of {@link #files(Optional)}
    * @param err receives the first problems
    * @param listener receives the result, even if this method throws
    * @throws ProgramException if a problem remains
    */
-  CheckResult checked(
-      List<LedgerFile> given,
-      CheckOptions checking,
+  CheckResult check(
+      List<LedgerFile> inputFiles,
+      CheckOptions checkOptions,
       PrintWriter err,
       OnError onError,
       Consumer<CheckResult> listener) {
-    CheckResult result = LedgerCheck.of(given, checking.areWholeOrders(), problem -> {});
+    CheckResult result = LedgerCheck.of(inputFiles, checkOptions.areWholeOrders(), problem -> {});
     listener.accept(result);
     if (result.isClean()) {
       return result;
     }
-    return refused(
+    return skipOrRefuse(
         result, onError == OnError.SKIP_ORDER ? result.skippedOrders() : Optional.empty(), err);
   }
 
-  private static CheckResult refused(
+  private static CheckResult skipOrRefuse(
       CheckResult result, Optional<SkippedOrders> skippedOrders, PrintWriter err) {
     if (skippedOrders.isEmpty() && result.problemCount() == 1) {
       throw new ProgramException(ExitCode.DATA, result.problems().get(0));
@@ -110,7 +110,7 @@ final class LedgerArguments {
     if (skippedOrders.isEmpty()) {
       throw problems(result);
     }
-    new TreeMap<>(skippedOrders.get().from())
+    new TreeMap<>(skippedOrders.get().firstSkipped())
         .forEach(
             (order, from) ->
                 err.printf(Locale.ROOT, "order '%s' is left out from seq %d on%n", order, from));

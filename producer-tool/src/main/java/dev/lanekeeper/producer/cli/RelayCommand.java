@@ -1,7 +1,7 @@
 package dev.lanekeeper.producer.cli;
 
 import dev.lanekeeper.producer.relay.OutboxDatabase;
-import dev.lanekeeper.producer.relay.PageSend;
+import dev.lanekeeper.producer.relay.PageSender;
 import dev.lanekeeper.producer.relay.Relay;
 import dev.lanekeeper.producer.relay.RelayCounts;
 import dev.lanekeeper.producer.relay.RelaySettings;
@@ -77,7 +77,7 @@ final class RelayCommand implements Callable<Integer> {
         Relay relay =
             new Relay(
                 outbox,
-                new PageSend(sender, policy, sender.largestBody(), stop::isRequested),
+                new PageSender(sender, policy, sender.largestBody(), stop::isRequested),
                 start,
                 settings,
                 UUID.randomUUID().toString(),

@@ -59,8 +59,8 @@ final class ReplayCommand implements Callable<Integer>, Checked {
 
   @Mixin private BrokerOptions broker = new BrokerOptions();
   @Mixin private LedgerArguments ledger = new LedgerArguments();
-  @Mixin private CheckOptions checking = new CheckOptions();
-  @Mixin private SendOptions sending = new SendOptions();
+  @Mixin private CheckOptions checkOptions = new CheckOptions();
+  @Mixin private SendOptions sendOptions = new SendOptions();
 
   @Option(
       names = "--on-error",
@@ -80,14 +80,14 @@ final class ReplayCommand implements Callable<Integer>, Checked {
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  private @Nullable CheckResult checked;
-  private boolean summarised;
+  private @Nullable CheckResult checkResult;
+  private boolean summaryPrinted;
 
   @Override
   public void check(Problems problems, Map<String, String> environment) {
     problems
-        .collect(sending::policy)
-        .collect(checking::genericData)
+        .collect(sendOptions::policy)
+        .collect(checkOptions::genericData)
         .collect(() -> BrokerOptions.checkCredentials(environment));
   }
 
@@ -96,43 +96,44 @@ final class ReplayCommand implements Callable<Integer>, Checked {
     try {
       return replay();
     } catch (ProgramException failure) {
-      if (output.format() == OutputFormat.JSON && !summarised) {
+      if (output.format() == OutputFormat.JSON && !summaryPrinted) {
 
         spec.commandLine()
             .getOut()
-            .println(new UnsentSummary(dryRun, failure, Optional.ofNullable(checked)).json());
+            .println(new UnsentSummary(dryRun, failure, Optional.ofNullable(checkResult)).json());
       }
       throw failure;
     }
   }
 
   private int replay() {
-    SendPolicy policy = sending.policy();
+    SendPolicy policy = sendOptions.policy();
     if (onError == OnError.SKIP_ORDER && ledger.reading().isNewestFirst()) {
       throw new ProgramException(
           ExitCode.USAGE,
           "--on-error skip-order and --newest-first cannot be combined; leave one out");
     }
     CheckResult check =
-        ledger.checked(
-            sending.inOrderOfCheckpoint(ledger.files(checking.genericData())),
-            checking,
+        ledger.check(
+            sendOptions.inOrderOfCheckpoint(ledger.files(checkOptions.genericData())),
+            checkOptions,
             spec.commandLine().getErr(),
             onError,
-            result -> checked = result);
-    sending.requireFilesApart(ledger.given(), ledger.reading().earlierReceipts(), check);
+            result -> checkResult = result);
+    sendOptions.requireDistinctFiles(ledger.paths(), ledger.reading().earlierReceipts(), check);
     if (dryRun) {
-      sending.receipts().ifPresent(file -> writeReceipts(file, check));
+      sendOptions.receipts().ifPresent(file -> writeReceipts(file, check));
       print(ReplaySummary.ofDryRun(check));
       return (check.isClean() ? ExitCode.OK : ExitCode.DATA).code();
     }
-    ClientStart start = ClientStart.ofProducer(broker, sending.topic());
+    ClientStart start = ClientStart.ofProducer(broker, sendOptions.topic());
     SendSettings settings =
-        SendSettings.of(check.files(), checking.areWholeOrders(), onError.toString());
+        SendSettings.of(check.files(), checkOptions.areWholeOrders(), onError.toString());
     if (onError == OnError.SKIP_ORDER && check.hasExportSpellings()) {
       settings = settings.withExportSpellings();
     }
-    try (SendJournal journal = sending.journal(broker.endpoints().toString(), check, settings)) {
+    try (SendJournal journal =
+        sendOptions.journal(broker.endpoints().toString(), check, settings)) {
       ReplayRun run = new ReplayRun(check, policy, journal, new StopSignal(), System::nanoTime);
       ReplaySummary summary = send(run, start);
       print(summary);
@@ -148,15 +149,15 @@ final class ReplayCommand implements Callable<Integer>, Checked {
     PrintWriter out = spec.commandLine().getOut();
     summary.print(out, output.format());
     out.flush();
-    summarised = true;
+    summaryPrinted = true;
   }
 
   private ReplaySummary send(ReplayRun run, ClientStart start) {
     try (RocketMqSender sender = RocketMqSender.start(broker, start);
         Progress progress = TerminalProgress.of(run.check().records())) {
-      run.check().requireBodies(sender.largestBody());
+      run.check().requireBodiesFit(sender.largestBody());
       run.stop().install();
-      return run.send(sending.paced(sender, run.stop()), progress);
+      return run.send(sendOptions.paced(sender, run.stop()), progress);
     }
   }
 

@@ -4,7 +4,7 @@ import dev.lanekeeper.producer.check.CheckResult;
 import dev.lanekeeper.producer.journal.SendJournal;
 import dev.lanekeeper.producer.send.IncompleteOrders;
 import dev.lanekeeper.producer.send.IncompleteOrders.IncompleteOrder;
-import dev.lanekeeper.producer.send.LedgerSend;
+import dev.lanekeeper.producer.send.LedgerSender;
 import dev.lanekeeper.producer.send.MessageSender;
 import dev.lanekeeper.producer.send.Progress;
 import dev.lanekeeper.producer.send.SendPolicy;
@@ -38,7 +38,7 @@ record ReplayRun(
   ReplaySummary send(MessageSender sender, Progress progress) {
     long begin = nanoTime.getAsLong();
     SendResult result =
-        LedgerSend.of(check.files(), sender, policy, journal, progress, stop::isRequested);
+        LedgerSender.send(check.files(), sender, policy, journal, progress, stop::isRequested);
     Duration elapsed = Duration.ofNanos(nanoTime.getAsLong() - begin);
     ReplaySummary summary = ReplaySummary.of(check, result, elapsed, List.of());
     if (summary.isSent()) {
@@ -65,9 +65,9 @@ record ReplayRun(
       return Optional.empty();
     }
     SendResult result = summary.result();
-    if (result.broken().isPresent()) {
-      ProgramException cause = result.broken().get();
-      return Optional.of(stopped(result, cause, cause.getMessage()));
+    if (result.abortCause().isPresent()) {
+      ProgramException cause = result.abortCause().get();
+      return Optional.of(aborted(result, cause, cause.getMessage()));
     }
     if (summary.isSent()) {
       return Optional.of(skippedOrders(summary));
@@ -76,11 +76,11 @@ record ReplayRun(
         result
             .failure()
             .map(failure -> unconfirmed(result, failure, start))
-            .orElseGet(() -> ended(result)));
+            .orElseGet(() -> stoppedBySignal(result)));
   }
 
   /** Returns the advice to rerun the command, and explains whether it will resume. */
-  private String again() {
+  private String rerunAdvice() {
     boolean input = check.files().stream().anyMatch(file -> file.file().path().isEmpty());
     String command = "run the command again" + (input ? " with the same standard input" : "");
     if (journal.hasCheckpoint()) {
@@ -111,18 +111,19 @@ record ReplayRun(
                 record,
                 confirmed(result),
                 cause.getMessage(),
-                again()),
+                rerunAdvice()),
             cause);
   }
 
-  private ProgramException stopped(SendResult result, ProgramException cause, String message) {
+  private ProgramException aborted(SendResult result, ProgramException cause, String message) {
     // The error about a changed file already explains when to run the command again.
-    String then = cause.exitCode() == ExitCode.TEMPORARY ? "" : "; then " + again();
+    String advice = cause.exitCode() == ExitCode.TEMPORARY ? "" : "; then " + rerunAdvice();
     return result.confirmed() == 0
         ? cause
         : new ProgramException(
             ExitCode.TEMPORARY,
-            String.format(Locale.ROOT, "stopped after %s: %s%s", confirmed(result), message, then),
+            String.format(
+                Locale.ROOT, "stopped after %s: %s%s", confirmed(result), message, advice),
             cause);
   }
 
@@ -146,9 +147,10 @@ record ReplayRun(
     return CountText.of(result.confirmed(), "confirmed record");
   }
 
-  private ProgramException ended(SendResult result) {
+  private ProgramException stoppedBySignal(SendResult result) {
     return new ProgramException(
         ExitCode.TEMPORARY,
-        String.format(Locale.ROOT, "stopped by a signal after %s; %s", confirmed(result), again()));
+        String.format(
+            Locale.ROOT, "stopped by a signal after %s; %s", confirmed(result), rerunAdvice()));
   }
 }

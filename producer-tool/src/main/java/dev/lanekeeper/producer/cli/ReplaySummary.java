@@ -43,7 +43,7 @@ record ReplaySummary(
     List<UnreadFile> unreadFiles) {
 
   /** The maximum number of incomplete orders in the table. JSON lists all of them. */
-  private static final int SHOWN = 20;
+  private static final int MAX_LISTED_ORDERS = 20;
 
   static ReplaySummary ofDryRun(CheckResult check) {
     return new ReplaySummary(
@@ -90,7 +90,9 @@ record ReplaySummary(
 
   /** Returns whether all records are confirmed, apart from skipped ones. */
   boolean isSent() {
-    return !dryRun && result.confirmed() == records - skippedRecords && result.broken().isEmpty();
+    return !dryRun
+        && result.confirmed() == records - skippedRecords
+        && result.abortCause().isEmpty();
   }
 
   private String outcome() {
@@ -135,9 +137,10 @@ record ReplaySummary(
     notes.forEach(note -> row(out, "note", note));
     if (!incomplete.isEmpty()) {
       row(out, "incomplete", CountText.of(incomplete.size(), groupNoun));
-      incomplete.stream().limit(SHOWN).forEach(order -> printOrder(out, order));
-      if (incomplete.size() > SHOWN) {
-        out.printf(Locale.ROOT, "  … and %d more: --output json%n", incomplete.size() - SHOWN);
+      incomplete.stream().limit(MAX_LISTED_ORDERS).forEach(order -> printOrder(out, order));
+      if (incomplete.size() > MAX_LISTED_ORDERS) {
+        out.printf(
+            Locale.ROOT, "  … and %d more: --output json%n", incomplete.size() - MAX_LISTED_ORDERS);
       }
     }
   }
@@ -176,7 +179,7 @@ record ReplaySummary(
     json.put("left_out", skippedRecords);
     json.put("seconds", seconds());
     json.put("per_second", perSecond());
-    result.failure().ifPresent(stopped -> json.set("failure", json(stopped)));
+    result.failure().ifPresent(failure -> json.set("failure", json(failure)));
     ArrayNode list = json.putArray("incomplete_orders");
     incomplete.forEach(order -> list.add(json(order)));
     if (!notes.isEmpty()) {
@@ -186,13 +189,13 @@ record ReplaySummary(
     return json;
   }
 
-  private static ObjectNode json(Failure stopped) {
+  private static ObjectNode json(Failure failure) {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
-    json.put("file", stopped.position().file().toString());
-    json.put("line", stopped.position().line());
-    json.put("order_id", stopped.orderId());
-    json.put("seq", stopped.sequence());
-    json.put("reason", ClientFailure.of(stopped.cause()).name().toLowerCase(Locale.ROOT));
+    json.put("file", failure.position().file().toString());
+    json.put("line", failure.position().line());
+    json.put("order_id", failure.orderId());
+    json.put("seq", failure.sequence());
+    json.put("reason", ClientFailure.of(failure.cause()).name().toLowerCase(Locale.ROOT));
     return json;
   }
 

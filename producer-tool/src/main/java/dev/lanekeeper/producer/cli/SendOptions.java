@@ -28,9 +28,9 @@ import picocli.CommandLine.Option;
 
 /** A picocli mixin with the options for sending, checkpoints and receipts. */
 final class SendOptions {
-  private static final int MOST_IN_FLIGHT = 10_000;
-  private static final double LOWEST_RATE = 0.001;
-  private static final double HIGHEST_RATE = 1_000_000;
+  private static final int MAX_IN_FLIGHT = 10_000;
+  private static final double MIN_RATE = 0.001;
+  private static final double MAX_RATE = 1_000_000;
 
   @Option(
       names = "--topic",
@@ -92,7 +92,7 @@ final class SendOptions {
     Names.requireTopic(problems, "--topic", topic);
     problems
         .require(
-            rate == null || (rate >= LOWEST_RATE && rate <= HIGHEST_RATE),
+            rate == null || (rate >= MIN_RATE && rate <= MAX_RATE),
             "--rate has to be from 0.001 to 1000000 messages per second")
         .collect(() -> policy(inFlight))
         .throwIfAny();
@@ -105,11 +105,11 @@ final class SendOptions {
    * @throws ProgramException if {@code --in-flight} is out of range
    */
   static SendPolicy policy(int inFlight) {
-    if (inFlight < 1 || inFlight > MOST_IN_FLIGHT) {
+    if (inFlight < 1 || inFlight > MAX_IN_FLIGHT) {
       throw new ProgramException(
           ExitCode.USAGE,
           String.format(
-              Locale.ROOT, "--in-flight %d: give a number from 1 to %d", inFlight, MOST_IN_FLIGHT));
+              Locale.ROOT, "--in-flight %d: give a number from 1 to %d", inFlight, MAX_IN_FLIGHT));
     }
     return SendPolicy.of(inFlight);
   }
@@ -139,33 +139,39 @@ final class SendOptions {
   /**
    * Verifies that the output files differ from each other and from all input files.
    *
-   * @param given the files and folders on the command line
+   * @param inputPaths the files and folders on the command line
    * @param earlierReceipts the files of {@code --continue-from}
    * @throws ProgramException if a file would be overwritten
    */
-  void requireFilesApart(List<Path> given, List<Path> earlierReceipts, CheckResult check) {
+  void requireDistinctFiles(List<Path> inputPaths, List<Path> earlierReceipts, CheckResult check) {
     for (Path earlier : earlierReceipts) {
       receipts()
-          .ifPresent(own -> FilesApart.require(own, "--receipts", earlier, "--continue-from"));
+          .ifPresent(
+              receiptsFile ->
+                  FilesApart.require(receiptsFile, "--receipts", earlier, "--continue-from"));
     }
-    List<Path> confirmed = checkpoint(check).map(SendJournal::checkpointFiles).orElse(List.of());
-    confirmed.forEach(file -> requireUnread(file, "--checkpoint", given, check));
-    receipts().ifPresent(file -> requireUnread(file, "--receipts", given, check));
-    for (Path file : confirmed) {
-      receipts().ifPresent(own -> FilesApart.require(own, "--receipts", file, "the checkpoint"));
+    List<Path> checkpointFiles =
+        checkpoint(check).map(SendJournal::checkpointFiles).orElse(List.of());
+    checkpointFiles.forEach(file -> requireNotInput(file, "--checkpoint", inputPaths, check));
+    receipts().ifPresent(file -> requireNotInput(file, "--receipts", inputPaths, check));
+    for (Path file : checkpointFiles) {
+      receipts()
+          .ifPresent(
+              receiptsFile ->
+                  FilesApart.require(receiptsFile, "--receipts", file, "the checkpoint"));
     }
   }
 
-  private static void requireUnread(
-      Path written, String writtenAs, List<Path> given, CheckResult check) {
+  private static void requireNotInput(
+      Path written, String writtenAs, List<Path> inputPaths, CheckResult check) {
     for (CheckedFile ledger : check.files()) {
       ledger
           .file()
           .path()
           .ifPresent(read -> FilesApart.require(written, writtenAs, read, "a ledger file"));
     }
-    if (LedgerFile.isNamedAsOne(written)) { // The next run would read this file as input.
-      given.stream()
+    if (LedgerFile.hasSupportedExtension(written)) { // The next run would read this file as input.
+      inputPaths.stream()
           .filter(Files::isDirectory)
           .forEach(
               folder -> FilesApart.requireOutside(written, writtenAs, folder, "the ledger folder"));
@@ -180,20 +186,26 @@ final class SendOptions {
     if (noCheckpoint || !files.stream().allMatch(LedgerFile::isFoundInFolder)) {
       return files;
     }
-    Stream<Path> places =
+    Stream<Path> candidates =
         checkpoint == null
-            ? files.stream().flatMap(file -> file.path().stream()).map(this::beside)
+            ? files.stream().flatMap(file -> file.path().stream()).map(this::checkpointNextTo)
             : Stream.of(checkpoint);
-    List<String> begun =
-        places.filter(Files::isRegularFile).findFirst().map(SendJournal::files).orElse(List.of());
+    List<String> checkpointOrder =
+        candidates
+            .filter(Files::isRegularFile)
+            .findFirst()
+            .map(SendJournal::files)
+            .orElse(List.of());
     return files.stream()
         .sorted(
             Comparator.comparingInt(
-                file -> Math.floorMod(begun.indexOf(file.name().toString()), Integer.MAX_VALUE)))
+                file ->
+                    Math.floorMod(
+                        checkpointOrder.indexOf(file.name().toString()), Integer.MAX_VALUE)))
         .toList();
   }
 
-  private Path beside(Path first) {
+  private Path checkpointNextTo(Path first) {
     return FileNames.withSuffix(
         first, "." + topic.replaceAll("[^A-Za-z0-9_%-]", "_") + ".checkpoint");
   }
@@ -206,14 +218,14 @@ final class SendOptions {
     if (noCheckpoint) {
       return Optional.empty();
     }
-    return checkpoint == null ? besideFirst(check) : Optional.of(checkpoint);
+    return checkpoint == null ? defaultCheckpoint(check) : Optional.of(checkpoint);
   }
 
   /**
    * Returns the checkpoint path next to the first file. Standard input has none, because a later
    * run could not find it.
    */
-  private Optional<Path> besideFirst(CheckResult check) {
-    return check.files().get(0).file().path().map(this::beside);
+  private Optional<Path> defaultCheckpoint(CheckResult check) {
+    return check.files().get(0).file().path().map(this::checkpointNextTo);
   }
 }

@@ -15,8 +15,8 @@ import picocli.CommandLine.Option;
 
 /** A picocli mixin with the options of {@code split}. */
 final class SplitOptions {
-  private static final Duration LEAST_INVISIBLE = Duration.ofSeconds(10);
-  private static final Duration MOST_INVISIBLE = Duration.ofHours(12);
+  private static final Duration MIN_INVISIBLE_TIME = Duration.ofSeconds(10);
+  private static final Duration MAX_INVISIBLE_TIME = Duration.ofHours(12);
 
   @Option(
       names = "--ledger-topic",
@@ -108,8 +108,8 @@ final class SplitOptions {
    * @throws ProgramException if the broker would refuse the value
    */
   Duration invisibleTime() {
-    if (invisibleTime.compareTo(LEAST_INVISIBLE) < 0
-        || invisibleTime.compareTo(MOST_INVISIBLE) > 0) {
+    if (invisibleTime.compareTo(MIN_INVISIBLE_TIME) < 0
+        || invisibleTime.compareTo(MAX_INVISIBLE_TIME) > 0) {
       throw new ProgramException(ExitCode.USAGE, "--invisible-time has to be from 10s to 12h");
     }
     return invisibleTime;

@@ -32,7 +32,7 @@ final class ValidateCommand implements Callable<Integer> {
   private CommonOptions common = new CommonOptions();
 
   @Mixin private LedgerArguments ledger = new LedgerArguments();
-  @Mixin private CheckOptions checking = new CheckOptions();
+  @Mixin private CheckOptions checkOptions = new CheckOptions();
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -41,7 +41,7 @@ final class ValidateCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     CheckResult result =
         LedgerCheck.of(
-            ledger.files(checking.genericData()), checking.areWholeOrders(), out::println);
+            ledger.files(checkOptions.genericData()), checkOptions.areWholeOrders(), out::println);
     out.flush();
     if (!result.isClean()) {
       throw LedgerArguments.problems(result);

@@ -19,7 +19,7 @@ import java.util.Random;
  * the same faults, and faults do not affect the generated ledger. Single-use and not thread-safe.
  */
 public final class FaultInjector implements LedgerGenerator.Receiver {
-  private static final int LATEST_COPY = 100;
+  private static final int MAX_DUPLICATE_DISTANCE = 100;
 
   private final FaultRates faults;
   private final LedgerGenerator.Receiver receiver;
@@ -47,7 +47,7 @@ public final class FaultInjector implements LedgerGenerator.Receiver {
   }
 
   @Override
-  public void take(LedgerRecord record) throws IOException {
+  public void accept(LedgerRecord record) throws IOException {
     records++;
     boolean isBad = happens(faults.bad());
     boolean isCopied = happens(faults.duplicates());
@@ -55,19 +55,19 @@ public final class FaultInjector implements LedgerGenerator.Receiver {
     LedgerRecord earlier = delayed.remove(record.orderId());
     if (isBad) {
       bad++;
-      receiver.take(invalid(record));
+      receiver.accept(invalid(record));
     } else if (isDelayed && earlier == null) {
       delayed.put(record.orderId(), record);
     } else {
-      receiver.take(record);
+      receiver.accept(record);
       if (isCopied) {
         duplicates++;
-        copies.add(new Copy(records + 1 + random.nextInt(LATEST_COPY), records, record));
+        copies.add(new Copy(records + 1 + random.nextInt(MAX_DUPLICATE_DISTANCE), records, record));
       }
     }
     if (earlier != null) {
       reordered++;
-      receiver.take(earlier);
+      receiver.accept(earlier);
     }
     writeCopies(records);
   }
@@ -80,7 +80,7 @@ public final class FaultInjector implements LedgerGenerator.Receiver {
     Copy next = copies.peek();
     while (next != null && next.due() <= due) {
       copies.remove();
-      receiver.take(next.record());
+      receiver.accept(next.record());
       next = copies.peek();
     }
   }
@@ -90,7 +90,7 @@ public final class FaultInjector implements LedgerGenerator.Receiver {
     List<LedgerRecord> rest = new ArrayList<>(delayed.values());
     rest.sort((one, other) -> one.orderId().compareTo(other.orderId()));
     for (LedgerRecord record : rest) {
-      receiver.take(record);
+      receiver.accept(record);
     }
     writeCopies(Long.MAX_VALUE);
   }

@@ -13,7 +13,7 @@ import java.util.Random;
  * records on every machine, because the algorithm of {@link Random} is specified. Stateless.
  */
 public final class LedgerGenerator {
-  private static final OffsetDateTime BEGIN =
+  private static final OffsetDateTime START_TIME =
       OffsetDateTime.of(2026, 1, 1, 8, 0, 0, 0, ZoneOffset.UTC);
 
   private LedgerGenerator() {}
@@ -50,32 +50,32 @@ public final class LedgerGenerator {
       int orders, int operations, double skew, long seed, Receiver receiver) throws IOException {
     Random random = new Random(seed);
     int[] counts = Zipf.counts(orders, operations, skew, random);
-    WeightedSampler left = new WeightedSampler(counts);
+    WeightedSampler sampler = new WeightedSampler(counts);
     List<GeneratedOrder> all = new ArrayList<>(orders);
     for (int i = 0; i < orders; i++) {
       all.add(new GeneratedOrder(i + 1, counts[i], random));
     }
-    OffsetDateTime time = BEGIN;
+    OffsetDateTime time = START_TIME;
     for (int i = 0; i < operations; i++) {
-      time = after(time, random);
-      receiver.take(all.get(left.sample(random)).next(time, random));
+      time = nextTime(time, random);
+      receiver.accept(all.get(sampler.sample(random)).next(time, random));
     }
   }
 
-  private static OffsetDateTime after(OffsetDateTime time, Random random) {
+  private static OffsetDateTime nextTime(OffsetDateTime time, Random random) {
     return time.plusSeconds(random.nextInt(60)).plusNanos(random.nextInt(1000) * 1_000_000L);
   }
 
   private static void generateEvenly(int orders, int operations, long seed, Receiver receiver)
       throws IOException {
     Random random = new Random(seed);
-    List<GeneratedOrder> open = begin(orders, operations, random);
-    OffsetDateTime time = BEGIN;
+    List<GeneratedOrder> open = createOrders(orders, operations, random);
+    OffsetDateTime time = START_TIME;
     while (!open.isEmpty()) {
       int index = random.nextInt(open.size());
       GeneratedOrder order = open.get(index);
-      time = after(time, random);
-      receiver.take(order.next(time, random));
+      time = nextTime(time, random);
+      receiver.accept(order.next(time, random));
       if (order.isComplete()) {
         GeneratedOrder lastOne = open.remove(open.size() - 1);
         if (index < open.size()) {
@@ -85,7 +85,7 @@ public final class LedgerGenerator {
     }
   }
 
-  private static List<GeneratedOrder> begin(int orders, int operations, Random random) {
+  private static List<GeneratedOrder> createOrders(int orders, int operations, Random random) {
     int[] counts = new int[orders];
     for (int i = 0; i < operations; i++) {
       counts[i < orders ? i : random.nextInt(orders)]++;
@@ -99,6 +99,6 @@ public final class LedgerGenerator {
 
   /** Receives records in order. */
   public interface Receiver {
-    void take(LedgerRecord record) throws IOException;
+    void accept(LedgerRecord record) throws IOException;
   }
 }

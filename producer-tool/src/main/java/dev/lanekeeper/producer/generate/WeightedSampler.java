@@ -8,17 +8,17 @@ import java.util.Random;
  */
 final class WeightedSampler {
   private final int[] tree;
-  private final int highest;
-  private int left;
+  private final int highestBit;
+  private int remaining;
 
   /**
    * @param weights how often each index can be drawn
    */
   WeightedSampler(int[] weights) {
     tree = new int[weights.length + 1];
-    highest = Integer.highestOneBit(weights.length);
+    highestBit = Integer.highestOneBit(weights.length);
     for (int i = 0; i < weights.length; i++) {
-      left += weights[i];
+      remaining += weights[i];
       tree[i + 1] += weights[i];
       int parent = (i + 1) + lowestBit(i + 1);
       if (parent < tree.length) {
@@ -29,16 +29,16 @@ final class WeightedSampler {
 
   /** Draws an index and decrements its weight. */
   int sample(Random random) {
-    int rest = random.nextInt(left);
+    int rest = random.nextInt(remaining);
     int position = 0;
-    for (int step = highest; step > 0; step /= 2) {
+    for (int step = highestBit; step > 0; step /= 2) {
       int next = position + step;
       if (next < tree.length && tree[next] <= rest) {
         position = next;
         rest -= tree[next];
       }
     }
-    left--;
+    remaining--;
     for (int i = position + 1; i < tree.length; i += lowestBit(i)) {
       tree[i]--;
     }

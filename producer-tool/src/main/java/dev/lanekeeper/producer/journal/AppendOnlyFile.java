@@ -17,7 +17,7 @@ import java.nio.file.StandardOpenOption;
  * a power failure once {@link #sync} returns. Not thread-safe.
  */
 final class AppendOnlyFile implements AutoCloseable {
-  private static final int BUFFER = 1 << 16;
+  private static final int BUFFER_SIZE = 1 << 16;
 
   private final Path path;
   private final FileChannel channel;
@@ -57,12 +57,12 @@ final class AppendOnlyFile implements AutoCloseable {
   }
 
   /** Returns the number of complete lines, or 0 if the file does not exist. */
-  static long lines(Path path) {
+  static long countLines(Path path) {
     if (!Files.isRegularFile(path)) {
       return 0;
     }
     try (InputStream in = Files.newInputStream(path)) {
-      byte[] buffer = new byte[BUFFER];
+      byte[] buffer = new byte[BUFFER_SIZE];
       long lines = 0;
       for (int size = in.read(buffer); size >= 0; size = in.read(buffer)) {
         for (int i = 0; i < size; i++) {

@@ -21,7 +21,7 @@ final class Checkpoint implements AutoCloseable {
       Pattern.compile("\\{\"from\":(\\d{1,18}),\"to\":(\\d{1,18})}");
 
   /** The number of appended lines after which the file is rewritten with merged ranges. */
-  private static final int LINES = 1_000_000;
+  private static final int COMPACTION_THRESHOLD = 1_000_000;
 
   private final Path path;
   private final CheckpointHeader header;
@@ -55,7 +55,7 @@ final class Checkpoint implements AutoCloseable {
       return CheckpointHeader.read(path, line == null ? "" : line).files().stream()
           .map(FileDigest::file)
           .toList();
-    } catch (IOException | ProgramException none) {
+    } catch (IOException | ProgramException invalid) {
       return List.of();
     }
   }
@@ -124,7 +124,7 @@ final class Checkpoint implements AutoCloseable {
   /** Persists a range that the caller has already added to {@link #confirmed}. */
   void append(Range range) {
     file.append(line(range));
-    if (++lines >= LINES) {
+    if (++lines >= COMPACTION_THRESHOLD) {
       file.close();
       file = rewrite();
     }

@@ -86,8 +86,8 @@ record CheckpointHeader(
    *
    * @throws ProgramException if the destination, the files or the settings differ
    */
-  void requireMatch(Path checkpoint, CheckpointHeader begun) {
-    if (!begun.endpoints().equals(endpoints) || !begun.topic().equals(topic)) {
+  void requireMatch(Path checkpoint, CheckpointHeader stored) {
+    if (!stored.endpoints().equals(endpoints) || !stored.topic().equals(topic)) {
       throw new ProgramException(
           ExitCode.CONFIGURATION,
           String.format(
@@ -95,27 +95,27 @@ record CheckpointHeader(
               "%s: this checkpoint is for topic '%s' at %s; use that topic and endpoint, or send"
                   + " everything to '%s' at %s with another --checkpoint FILE",
               checkpoint,
-              begun.topic(),
-              begun.endpoints(),
+              stored.topic(),
+              stored.endpoints(),
               topic,
               endpoints));
     }
-    if (begun.files().size() != files.size()) {
+    if (stored.files().size() != files.size()) {
       throw changed(
-          checkpoint, "the number of files was %d, and is %d", begun.files().size(), files.size());
+          checkpoint, "the number of files was %d, and is %d", stored.files().size(), files.size());
     }
     for (int i = 0; i < files.size(); i++) {
-      if (!begun.files().get(i).sha256().equals(files.get(i).sha256())) {
+      if (!stored.files().get(i).sha256().equals(files.get(i).sha256())) {
         throw changed(
             checkpoint,
             "%s has changed since (SHA-256 was %s, is %s)",
             files.get(i).file(),
-            begun.files().get(i).sha256(),
+            stored.files().get(i).sha256(),
             files.get(i).sha256());
       }
     }
     settings
-        .differenceFrom(begun.settings())
+        .differenceFrom(stored.settings())
         .ifPresent(
             difference -> {
               throw new ProgramException(
@@ -129,12 +129,12 @@ record CheckpointHeader(
             });
   }
 
-  private static ProgramException changed(Path checkpoint, String what, Object... values) {
+  private static ProgramException changed(Path checkpoint, String format, Object... values) {
     return new ProgramException(
         ExitCode.DATA,
         checkpoint
             + ": a part of this ledger was sent before, and "
-            + String.format(Locale.ROOT, what, values)
+            + String.format(Locale.ROOT, format, values)
             + "; restore the earlier files, or delete the checkpoint to send everything again");
   }
 

@@ -9,33 +9,33 @@ import java.util.TreeSet;
  * thread-safe.
  */
 final class ConfirmedNumbers {
-  private final TreeSet<Long> beyond = new TreeSet<>();
-  private long prefix;
+  private final TreeSet<Long> afterGap = new TreeSet<>();
+  private long firstMissing;
   private long size;
 
   /** An inclusive range of record numbers. Immutable. */
   record Range(long from, long to) {}
 
   void add(Range range) {
-    for (long number = Math.max(range.from(), prefix); number <= range.to(); number++) {
-      if (number == prefix) {
-        prefix++;
+    for (long number = Math.max(range.from(), firstMissing); number <= range.to(); number++) {
+      if (number == firstMissing) {
+        firstMissing++;
         size++;
         extendPrefix();
-      } else if (beyond.add(number)) {
+      } else if (afterGap.add(number)) {
         size++;
       }
     }
   }
 
   private void extendPrefix() {
-    while (beyond.remove(prefix)) {
-      prefix++;
+    while (afterGap.remove(firstMissing)) {
+      firstMissing++;
     }
   }
 
   boolean contains(long number) {
-    return number < prefix || beyond.contains(number);
+    return number < firstMissing || afterGap.contains(number);
   }
 
   long size() {
@@ -45,10 +45,10 @@ final class ConfirmedNumbers {
   /** Returns the numbers as the smallest possible list of ranges. */
   List<Range> ranges() {
     List<Range> ranges = new ArrayList<>();
-    if (prefix > 0) {
-      ranges.add(new Range(0, prefix - 1));
+    if (firstMissing > 0) {
+      ranges.add(new Range(0, firstMissing - 1));
     }
-    for (long number : beyond) {
+    for (long number : afterGap) {
       int last = ranges.size() - 1;
       if (last >= 0 && ranges.get(last).to() == number - 1) {
         ranges.set(last, new Range(ranges.get(last).from(), number));

@@ -15,7 +15,7 @@ import java.util.HexFormat;
  * @param sha256 the hash of the raw bytes, in hexadecimal
  */
 record FileDigest(String file, String sha256) {
-  private static final int BUFFER = 1 << 16;
+  private static final int BUFFER_SIZE = 1 << 16;
 
   /**
    * Hashes the bytes that were checked.
@@ -25,7 +25,7 @@ record FileDigest(String file, String sha256) {
   static FileDigest of(CheckedFile checked) {
     MessageDigest digest = newDigest();
     try (InputStream in = new DigestInputStream(checked.bytes(), digest)) {
-      byte[] buffer = new byte[BUFFER];
+      byte[] buffer = new byte[BUFFER_SIZE];
       int read;
       do {
         read = in.read(buffer);

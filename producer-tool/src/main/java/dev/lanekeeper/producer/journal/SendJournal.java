@@ -20,7 +20,7 @@ import java.util.function.LongSupplier;
  * synced to disk every second. Not thread-safe.
  */
 public final class SendJournal implements Confirmations, AutoCloseable {
-  private static final long SYNC_NANOS = 1_000_000_000L;
+  private static final long SYNC_INTERVAL_NANOS = 1_000_000_000L;
 
   private final Optional<Checkpoint> checkpoint;
   private final Optional<AppendOnlyFile> receipts;
@@ -70,7 +70,7 @@ public final class SendJournal implements Confirmations, AutoCloseable {
 
   /** Requires the receipts of the interrupted run, because a partial file would look complete. */
   private static void requireEarlierReceipts(Path receipts, Checkpoint checkpoint) {
-    long before = AppendOnlyFile.lines(receipts);
+    long before = AppendOnlyFile.countLines(receipts);
     long confirmed = checkpoint.confirmed().size();
     if (before < confirmed) {
       checkpoint.close();
@@ -119,7 +119,7 @@ public final class SendJournal implements Confirmations, AutoCloseable {
     Range range = new Range(pending.number(), pending.number());
     confirmed.add(range);
     checkpoint.ifPresent(file -> file.append(range));
-    if (nanoTime.getAsLong() - syncedNanos > SYNC_NANOS) {
+    if (nanoTime.getAsLong() - syncedNanos > SYNC_INTERVAL_NANOS) {
       sync();
     }
   }

@@ -53,17 +53,17 @@ public record SendSettings(SortedMap<String, String> values) {
   private static void put(Map<String, String> values, ReadingRules rules) {
     values.put("--encoding", rules.encoding().name());
     values.put("--number-format", rules.values().numbers().toString());
-    ValueRules spelled = rules.values();
-    spelled.times().zone().ifPresent(zone -> values.put("--time-zone", zone.getId()));
-    spelled.times().dates().ifPresent(dates -> values.put("--date-format", dates.pattern()));
-    spelled.idSpaces().ifPresent(action -> values.put("--id-spaces", action.toString()));
-    spelled.backticks().ifPresent(action -> values.put("--backticks", action.toString()));
-    spelled.nulls().ifPresent(action -> values.put("--nulls", action.toString()));
+    ValueRules valueRules = rules.values();
+    valueRules.times().zone().ifPresent(zone -> values.put("--time-zone", zone.getId()));
+    valueRules.times().dates().ifPresent(dates -> values.put("--date-format", dates.pattern()));
+    valueRules.idSpaces().ifPresent(action -> values.put("--id-spaces", action.toString()));
+    valueRules.backticks().ifPresent(action -> values.put("--backticks", action.toString()));
+    valueRules.nulls().ifPresent(action -> values.put("--nulls", action.toString()));
     if (rules.newestFirst().orElse(false)) {
       values.put("--newest-first", "true");
     }
-    if (!rules.confirmed().isEmpty()) {
-      int receipts = new TreeMap<>(rules.confirmed()).hashCode();
+    if (!rules.earlierSequences().isEmpty()) {
+      int receipts = new TreeMap<>(rules.earlierSequences()).hashCode();
       values.put("--continue-from", "receipts " + Integer.toHexString(receipts));
     }
     rules
@@ -94,16 +94,18 @@ public record SendSettings(SortedMap<String, String> values) {
   }
 
   /** Describes the first setting in which an earlier run differs from this one. */
-  Optional<String> differenceFrom(SendSettings begun) {
+  Optional<String> differenceFrom(SendSettings earlier) {
     TreeSet<String> names = new TreeSet<>(values.keySet());
-    names.addAll(begun.values.keySet());
+    names.addAll(earlier.values.keySet());
     return names.stream()
-        .filter(name -> !begun.spelled(name).equals(spelled(name)))
+        .filter(name -> !earlier.describe(name).equals(describe(name)))
         .findFirst()
-        .map(name -> String.format(Locale.ROOT, "%s, not %s", begun.spelled(name), spelled(name)));
+        .map(
+            name ->
+                String.format(Locale.ROOT, "%s, not %s", earlier.describe(name), describe(name)));
   }
 
-  private String spelled(String name) {
+  private String describe(String name) {
     String value = values.get(name);
     return value == null ? "without " + name : "with " + name + " " + value;
   }

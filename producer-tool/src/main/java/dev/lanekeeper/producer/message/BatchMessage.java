@@ -16,32 +16,32 @@ import java.net.URLEncoder;
  */
 public final class BatchMessage {
   /** The size of the array's two brackets. */
-  public static final int AROUND = 2;
+  public static final int OVERHEAD_BYTES = 2;
 
   private static final String TYPE = "ledger.batch.v1";
   private static final String TAG = "batch";
 
   private final String ledger;
-  private final int limit;
+  private final int maxRecords;
   private final int bodyBytes;
   private final ByteArrayOutputStream body = new ByteArrayOutputStream();
   private int records;
 
   /**
    * @param ledger the ledger's name, which is the message group
-   * @param limit the maximum number of records
+   * @param maxRecords the maximum number of records
    * @param bodyBytes the maximum body size
    */
-  public BatchMessage(String ledger, int limit, int bodyBytes) {
+  public BatchMessage(String ledger, int maxRecords, int bodyBytes) {
     this.ledger = ledger;
-    this.limit = limit;
+    this.maxRecords = maxRecords;
     this.bodyBytes = bodyBytes;
   }
 
   /** Adds a record if it fits, and returns whether it was added. */
   public boolean add(LedgerRecord record, long sequence) {
     byte[] json = RecordMessages.body(record, sequence);
-    if (records == limit || body.size() + 1 + json.length + 1 > bodyBytes) {
+    if (records == maxRecords || body.size() + 1 + json.length + 1 > bodyBytes) {
       return false;
     }
     body.write(records == 0 ? '[' : ',');

@@ -82,8 +82,8 @@ public final class EventMessage {
   }
 
   /** Returns a copy with additional properties. Existing properties take precedence. */
-  public EventMessage with(Map<String, String> more) {
-    Map<String, String> all = new HashMap<>(more);
+  public EventMessage withProperties(Map<String, String> additional) {
+    Map<String, String> all = new HashMap<>(additional);
     all.putAll(properties);
     return new EventMessage(messageGroup, dedupKey, sequence, tag, key, all, body);
   }
@@ -91,8 +91,8 @@ public final class EventMessage {
   /**
    * Returns a copy with additional properties, or this message if they exceed RocketMQ's limits.
    */
-  public EventMessage withAsFits(Map<String, String> more) {
-    EventMessage larger = with(more);
+  public EventMessage withPropertiesIfAllowed(Map<String, String> additional) {
+    EventMessage larger = withProperties(additional);
     return MessageLimits.problem(larger, Integer.MAX_VALUE).isEmpty() ? larger : this;
   }
 
@@ -108,7 +108,7 @@ public final class EventMessage {
             prefixed.put(MessageAttributes.PREFIX + name, value);
           }
         });
-    return withAsFits(prefixed);
+    return withPropertiesIfAllowed(prefixed);
   }
 
   public String messageGroup() {

@@ -33,10 +33,10 @@ enum ByteOrderMark {
 
   /** Returns the mark at the beginning of the text, if any. */
   static Optional<ByteOrderMark> of(ByteBuffer text) {
-    return Arrays.stream(values()).filter(mark -> mark.begins(text)).findFirst();
+    return Arrays.stream(values()).filter(mark -> mark.isPrefixOf(text)).findFirst();
   }
 
-  private boolean begins(ByteBuffer text) {
+  private boolean isPrefixOf(ByteBuffer text) {
     if (text.remaining() < bytes.length) {
       return false;
     }

@@ -24,7 +24,7 @@ final class CloudEventJson {
   private CloudEventJson() {}
 
   /** Returns whether an object has CloudEvent attributes, which no ledger record has. */
-  static boolean isOne(JsonObject object) {
+  static boolean isCloudEvent(JsonObject object) {
     return object.has("specversion")
         || object.has("data")
         || object.has("data_base64")
@@ -57,7 +57,7 @@ final class CloudEventJson {
               : "CloudEvent without data; write the record there");
     }
     try {
-      return JsonObjectParser.parse(text(Base64.getDecoder().decode(encoded)));
+      return JsonObjectParser.parse(decodeUtf8(Base64.getDecoder().decode(encoded)));
     } catch (IllegalArgumentException notBase64) {
       throw new MalformedObjectException("CloudEvent whose data_base64 is not base64");
     }
@@ -69,7 +69,7 @@ final class CloudEventJson {
   }
 
   /** Decodes UTF-8 strictly, because a replacement character would change the data. */
-  private static String text(byte[] data) throws MalformedObjectException {
+  private static String decodeUtf8(byte[] data) throws MalformedObjectException {
     ByteBuffer bytes = ByteBuffer.wrap(data);
     try {
       return StandardCharsets.UTF_8.newDecoder().decode(bytes).toString();
@@ -95,20 +95,20 @@ final class CloudEventJson {
     try {
       CloudEventBuilder builder =
           CloudEventBuilder.v1()
-              .withId(required(event.text("id")))
-              .withSource(URI.create(required(event.text("source"))))
-              .withType(required(event.text("type")));
+              .withId(nullToEmpty(event.text("id")))
+              .withSource(URI.create(nullToEmpty(event.text("source"))))
+              .withType(nullToEmpty(event.text("type")));
       String time = event.text("time");
       if (time != null) {
         builder.withTime(Time.parseTime("time", time));
       }
       builder.build();
-    } catch (CloudEventRWException | IllegalArgumentException | IllegalStateException wrong) {
-      throw new MalformedObjectException("not a valid CloudEvent: " + wrong.getMessage());
+    } catch (CloudEventRWException | IllegalArgumentException | IllegalStateException invalid) {
+      throw new MalformedObjectException("not a valid CloudEvent: " + invalid.getMessage());
     }
   }
 
-  private static String required(@Nullable String value) {
+  private static String nullToEmpty(@Nullable String value) {
     return value == null ? "" : value;
   }
 

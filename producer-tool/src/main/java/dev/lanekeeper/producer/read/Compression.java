@@ -8,7 +8,7 @@ import java.io.PushbackInputStream;
 final class Compression {
   private Compression() {}
 
-  static InputStream decompressed(InputStream in) throws IOException {
+  static InputStream decompress(InputStream in) throws IOException {
     PushbackInputStream stream = new PushbackInputStream(in, 2);
     try {
       byte[] head = stream.readNBytes(2);

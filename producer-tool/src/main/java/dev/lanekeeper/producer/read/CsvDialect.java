@@ -14,24 +14,24 @@ import java.util.regex.Pattern;
  * The layout of a CSV file, detected from its column names. Later steps only see rows of values.
  * Immutable.
  *
- * @param above the number of lines above the header
+ * @param linesAbove the number of lines above the header
  * @param separator the field separator
  * @param spaced whether a space follows each separator, also in the header
  */
-record CsvDialect(int above, char separator, boolean spaced) {
+record CsvDialect(int linesAbove, char separator, boolean spaced) {
   /** The number of lines that are searched for the header. */
-  static final int LINES = 200;
+  static final int MAX_HEADER_LINE = 200;
 
   private static final char COMMA = ',';
   private static final List<Character> SEPARATORS = List.of(COMMA, ';', '\t', '|');
   private static final Pattern DECLARATION = Pattern.compile("\"?sep=([^\"\\w])\"?[,;\t| ]*");
 
   /** Detects the dialect from the first lines of a file. */
-  static CsvDialect of(HeadReader text, CsvRowParser parser) throws IOException {
+  static CsvDialect detect(PreviewReader text, CsvRowParser parser) throws IOException {
     List<Character> separators = SEPARATORS;
-    List<String> lines = text.lines(LINES);
-    CsvDialect nearest = new CsvDialect(0, COMMA, false);
-    long mostKnown = 0;
+    List<String> lines = text.previewLines(MAX_HEADER_LINE);
+    CsvDialect bestMatch = new CsvDialect(0, COMMA, false);
+    long bestScore = 0;
     for (int i = 0; i < lines.size(); i++) {
       Matcher declaration = DECLARATION.matcher(lines.get(i));
       if (i == 0 && declaration.matches()) {
@@ -43,14 +43,14 @@ record CsvDialect(int above, char separator, boolean spaced) {
         if (parser.isHeader(names)) {
           return dialect;
         }
-        long known = parser.known(names);
-        if (known > mostKnown) {
-          mostKnown = known;
-          nearest = dialect;
+        long score = parser.countKnownNames(names);
+        if (score > bestScore) {
+          bestScore = score;
+          bestMatch = dialect;
         }
       }
     }
-    return nearest; // The row parser reports which columns are missing.
+    return bestMatch; // The row parser reports which columns are missing.
   }
 
   private static List<String> split(String line, char separator) {
@@ -91,8 +91,8 @@ record CsvDialect(int above, char separator, boolean spaced) {
   /** Returns one note for each deviation from RFC 4180. */
   List<String> notes() {
     List<String> notes = new ArrayList<>();
-    if (above > 0) {
-      notes.add(CountText.of(above, "line") + " above the header skipped");
+    if (linesAbove > 0) {
+      notes.add(CountText.of(linesAbove, "line") + " above the header skipped");
     }
     if (separator != COMMA) {
       notes.add("read with a " + separatorName() + " as separator");

@@ -25,7 +25,7 @@ final class CsvRecordReader implements RecordReader {
   private final Path file;
   private final Notes notes;
   private final boolean genericData;
-  private final HeadReader text;
+  private final PreviewReader text;
   private final CsvRowParser parser;
   private final Queue<ParsedRecord> headerProblems = new ArrayDeque<>();
   private @Nullable Table table;
@@ -40,7 +40,7 @@ final class CsvRecordReader implements RecordReader {
     this.file = context.name();
     this.notes = context.notes();
     this.genericData = context.rules().genericData().isPresent();
-    this.text = new HeadReader(reader);
+    this.text = new PreviewReader(reader);
     this.parser = parser;
   }
 
@@ -62,7 +62,7 @@ final class CsvRecordReader implements RecordReader {
   }
 
   private void readHeader() throws IOException {
-    CsvDialect dialect = CsvDialect.of(text, parser);
+    CsvDialect dialect = CsvDialect.detect(text, parser);
     CsvRowReader rows = new CsvRowReader(text, dialect);
     CsvRow header = rows.next().orElse(null);
     if (header == null) {
@@ -71,7 +71,7 @@ final class CsvRecordReader implements RecordReader {
     }
     Position position = Position.ofLine(file, header.line());
     dialect.notes().forEach(note -> notes.addSpelling(position, note, () -> note));
-    List<String> problems = parser.begin(position, header.values());
+    List<String> problems = parser.readHeader(position, header.values());
     // The real header may be in the text that could not be decoded.
     Optional<MalformedTextException> undecoded =
         text.decodingFailure().filter(failure -> !parser.isHeader(header.values()));
@@ -133,7 +133,7 @@ final class CsvRecordReader implements RecordReader {
   /** Replaces the problems of an invalid row if the row was not meant as a record. */
   private List<String> explain(CsvRow row, List<String> problems) {
     if (FooterDetector.hasDigit(row)) {
-      return parser.isNameless(row) || FooterDetector.resemblesTotal(row)
+      return parser.lacksIdentity(row) || FooterDetector.resemblesTotal(row)
           ? List.of(TOTAL_PROBLEM)
           : problems;
     }

@@ -13,14 +13,14 @@ interface CsvRowParser {
   boolean isExactHeader(List<String> names);
 
   /** Returns how many of the column names are known. */
-  long known(List<String> names);
+  long countKnownNames(List<String> names);
 
   /** Reads the header, whose columns may be in any order, and returns its problems. */
-  List<String> begin(Position position, List<String> names);
+  List<String> readHeader(Position position, List<String> names);
 
   /** Parses a row that is not blank and has as many fields as the header. */
   ParsedRecord parse(Position position, CsvRow row);
 
   /** Returns whether all columns that identify a record are blank. */
-  boolean isNameless(CsvRow row);
+  boolean lacksIdentity(CsvRow row);
 }

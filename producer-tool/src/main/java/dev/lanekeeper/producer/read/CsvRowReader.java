@@ -23,17 +23,17 @@ final class CsvRowReader {
   private static final Pattern STARTING_LINE =
       Pattern.compile("(?:starting at|started in) line (\\d+)");
 
-  private final HeadReader text;
+  private final PreviewReader text;
   private final int linesAbove;
   private final SeparatorSpaces spaces = new SeparatorSpaces();
   private final Iterator<CsvRecord> records;
   private Optional<CsvRow> lookahead = Optional.empty();
 
   /** Creates a reader whose first row is the header. */
-  CsvRowReader(HeadReader text, CsvDialect dialect) throws IOException {
+  CsvRowReader(PreviewReader text, CsvDialect dialect) throws IOException {
     this.text = text;
-    this.linesAbove = dialect.above();
-    text.skip(linesAbove);
+    this.linesAbove = dialect.linesAbove();
+    text.skipLines(linesAbove);
     var handler =
         CsvRecordHandler.builder()
             .maxFields(MAX_COLUMNS)

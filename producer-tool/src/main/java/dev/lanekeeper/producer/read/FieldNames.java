@@ -20,16 +20,16 @@ import java.util.stream.Collectors;
  */
 final class FieldNames {
 
-  private static final int REMEMBERED = 1_000;
+  private static final int MAX_CACHED_NAMES = 1_000;
 
   /** A name with this part is never ignored, because ordering depends on the sequence. */
   private static final String SEQUENCE = "seq";
 
-  private static final String OTHER_DATA = "not a ledger: ";
+  private static final String OTHER_DATA_PREFIX = "not a ledger: ";
 
   private final String kind;
   private final Notes notes;
-  private final Map<String, Meaning> others = new HashMap<>();
+  private final Map<String, Resolution> cache = new HashMap<>();
 
   /**
    * The result of resolving a name. Immutable.
@@ -37,7 +37,7 @@ final class FieldNames {
    * @param field the field; empty if the name is unknown
    * @param problem the reason to refuse the name; empty if it is read or ignored
    */
-  record Meaning(Optional<Field> field, Optional<String> problem) {}
+  record Resolution(Optional<Field> field, Optional<String> problem) {}
 
   /**
    * @param kind the word for a name in messages: "column" or "key"
@@ -48,49 +48,50 @@ final class FieldNames {
   }
 
   /** Resolves a name that matches no field exactly. */
-  Meaning other(Position position, String name) {
-    Meaning meaning = others.get(name);
-    if (meaning == null) {
-      meaning = meaning(name);
-      if (others.size() < REMEMBERED) {
-        others.put(name, meaning);
+  Resolution resolveInexact(Position position, String name) {
+    Resolution resolution = cache.get(name);
+    if (resolution == null) {
+      resolution = resolve(name);
+      if (cache.size() < MAX_CACHED_NAMES) {
+        cache.put(name, resolution);
       }
     }
-    if (meaning.problem().isEmpty()) {
-      Optional<Field> field = meaning.field();
+    if (resolution.problem().isEmpty()) {
+      Optional<Field> field = resolution.field();
       notes.addSpelling(
           position,
-          others.containsKey(name) ? kind + " " + name : "further names",
+          cache.containsKey(name) ? kind + " " + name : "further names",
           () ->
               kind + " '" + name + "' " + field.map(f -> "read as " + f.label()).orElse("ignored"));
     }
-    return meaning;
+    return resolution;
   }
 
-  private Meaning meaning(String name) {
-    Optional<Field> field = Field.spelledAs(name);
-    Optional<String> meant =
-        field.isPresent() || WhiteSpace.isBlank(name) ? Optional.empty() : resembled(name);
-    return new Meaning(
+  private Resolution resolve(String name) {
+    Optional<Field> field = Field.ofLenient(name);
+    Optional<String> suggestion =
+        field.isPresent() || WhiteSpace.isBlank(name) ? Optional.empty() : similarField(name);
+    return new Resolution(
         field,
-        meant.map(known -> "unknown " + kind + " '" + name + "'; did you mean '" + known + "'?"));
+        suggestion.map(
+            known -> "unknown " + kind + " '" + name + "'; did you mean '" + known + "'?"));
   }
 
-  private static Optional<String> resembled(String name) {
-    String normalized = Field.normalized(name);
+  private static Optional<String> similarField(String name) {
+    String normalized = Field.normalize(name);
     return normalized.contains(SEQUENCE)
         ? Optional.of(Field.SEQ.label())
         : Suggestion.nearest(normalized, Field.labels());
   }
 
-  /** Returns whether a problem came from {@link #notALedger}. */
+  /** Returns whether a problem came from {@link #otherDataProblem}. */
   static boolean isAboutOtherData(String problem) {
-    return problem.startsWith(OTHER_DATA);
+    return problem.startsWith(OTHER_DATA_PREFIX);
   }
 
   /** Returns the number of distinct fields among the names. */
-  static long known(List<String> names) {
-    return names.stream().map(Field::spelledAs).flatMap(Optional::stream).distinct().count();
+  static long countKnown(List<String> names) {
+    return names.stream().map(Field::ofLenient).flatMap(Optional::stream).distinct().count();
   }
 
   /**
@@ -99,15 +100,15 @@ final class FieldNames {
    *
    * @param missing the phrase for an absent name, such as "it has no key"
    */
-  static Optional<String> notALedger(String missing, Collection<String> names) {
-    Set<String> normalized = names.stream().map(Field::normalized).collect(Collectors.toSet());
+  static Optional<String> otherDataProblem(String missing, Collection<String> names) {
+    Set<String> normalized = names.stream().map(Field::normalize).collect(Collectors.toSet());
     boolean hasOperations =
         normalized.stream()
             .anyMatch(name -> Suggestion.nearest(name, List.of(Field.OP.label())).isPresent());
     return hasOperations || normalized.stream().allMatch(name -> Field.of(name).isPresent())
         ? Optional.empty()
         : Optional.of(
-            OTHER_DATA
+            OTHER_DATA_PREFIX
                 + missing
                 + " '"
                 + Field.OP.label()

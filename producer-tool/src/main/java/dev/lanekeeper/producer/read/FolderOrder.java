@@ -15,10 +15,10 @@ final class FolderOrder implements Comparator<Path> {
     while (i < first.length() && j < second.length()) {
       int order;
       if (isDigit(first.charAt(i)) && isDigit(second.charAt(j))) {
-        int begin = withoutZeros(first, i);
-        int otherBegin = withoutZeros(second, j);
-        i = end(first, begin);
-        j = end(second, otherBegin);
+        int begin = skipZeros(first, i);
+        int otherBegin = skipZeros(second, j);
+        i = endOfDigits(first, begin);
+        j = endOfDigits(second, otherBegin);
         order = Integer.compare(i - begin, j - otherBegin);
         order =
             order == 0
@@ -35,7 +35,7 @@ final class FolderOrder implements Comparator<Path> {
     return rest == 0 ? first.compareTo(second) : rest;
   }
 
-  private static int withoutZeros(String text, int start) {
+  private static int skipZeros(String text, int start) {
     int begin = start;
     while (begin < text.length() && text.charAt(begin) == '0') {
       begin++;
@@ -43,7 +43,7 @@ final class FolderOrder implements Comparator<Path> {
     return begin;
   }
 
-  private static int end(String text, int start) {
+  private static int endOfDigits(String text, int start) {
     int end = start;
     while (end < text.length() && isDigit(text.charAt(end))) {
       end++;

@@ -11,7 +11,7 @@ import java.util.Optional;
 final class ForeignFormat {
   private static final String ZIP = "PK\u0003\u0004";
   private static final String OLE = "\u00d0\u00cf\u0011\u00e0";
-  static final String SAVE =
+  static final String SAVE_AS_CSV =
       "; open it in a spreadsheet and save it as CSV UTF-8 (comma delimited)";
 
   private ForeignFormat() {}
@@ -24,10 +24,10 @@ final class ForeignFormat {
   static Optional<String> problem(byte[] head, int length) {
     String text = new String(head, 0, Math.min(length, 4096), ISO_8859_1);
     if (text.startsWith(ZIP)) {
-      return Optional.of(zip(text));
+      return Optional.of(describeZip(text));
     }
     if (text.startsWith(OLE)) {
-      return Optional.of("an Excel workbook (.xls)" + SAVE);
+      return Optional.of("an Excel workbook (.xls)" + SAVE_AS_CSV);
     }
     if (text.startsWith("%PDF-")) {
       return Optional.of("a PDF; save the data as CSV where the PDF comes from");
@@ -38,20 +38,20 @@ final class ForeignFormat {
     }
     String tag = markup.toLowerCase(Locale.ROOT);
     if (tag.startsWith("<?xml")) {
-      return Optional.of("an XML file" + SAVE);
+      return Optional.of("an XML file" + SAVE_AS_CSV);
     }
     return tag.matches("(?s)<(!doctype|!--|html|head|body|table|meta)\\b.*")
             || tag.startsWith("<!--")
-        ? Optional.of("an HTML page" + SAVE)
+        ? Optional.of("an HTML page" + SAVE_AS_CSV)
         : Optional.empty();
   }
 
-  private static String zip(String text) {
+  private static String describeZip(String text) {
     if (text.contains("[Content_Types].xml") || text.contains("xl/")) {
-      return "an Excel workbook (.xlsx)" + SAVE;
+      return "an Excel workbook (.xlsx)" + SAVE_AS_CSV;
     }
     return text.contains("opendocument.spreadsheet")
-        ? "an OpenDocument spreadsheet (.ods)" + SAVE
+        ? "an OpenDocument spreadsheet (.ods)" + SAVE_AS_CSV
         : "a zip archive; unpack it";
   }
 }

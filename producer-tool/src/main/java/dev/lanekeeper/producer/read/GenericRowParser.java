@@ -29,8 +29,8 @@ final class GenericRowParser implements CsvRowParser {
   private final ValueRules rules;
   private final ExportMarkers markers;
   private List<String> columns = List.of();
-  private Set<String> named = Set.of();
-  private boolean exact;
+  private Set<String> mappedColumns = Set.of();
+  private boolean exactHeader;
 
   GenericRowParser(FieldMapping fields, ReadingContext context) {
     this.fields = fields;
@@ -41,9 +41,9 @@ final class GenericRowParser implements CsvRowParser {
 
   @Override
   public boolean isHeader(List<String> names) {
-    Set<String> normalized = names.stream().map(Field::normalized).collect(Collectors.toSet());
-    return fields.names(name -> normalized.contains(Field.normalized(name))).stream()
-        .allMatch(name -> normalized.contains(Field.normalized(name)));
+    Set<String> normalized = names.stream().map(Field::normalize).collect(Collectors.toSet());
+    return fields.names(name -> normalized.contains(Field.normalize(name))).stream()
+        .allMatch(name -> normalized.contains(Field.normalize(name)));
   }
 
   @Override
@@ -52,17 +52,17 @@ final class GenericRowParser implements CsvRowParser {
   }
 
   @Override
-  public long known(List<String> names) {
-    Set<String> normalized = names.stream().map(Field::normalized).collect(Collectors.toSet());
-    return fields.names(name -> normalized.contains(Field.normalized(name))).stream()
-        .filter(name -> normalized.contains(Field.normalized(name)))
+  public long countKnownNames(List<String> names) {
+    Set<String> normalized = names.stream().map(Field::normalize).collect(Collectors.toSet());
+    return fields.names(name -> normalized.contains(Field.normalize(name))).stream()
+        .filter(name -> normalized.contains(Field.normalize(name)))
         .count();
   }
 
   @Override
-  public List<String> begin(Position position, List<String> names) {
-    exact = isExactHeader(names);
-    columns = exact ? List.copyOf(names) : renamed(position, names);
+  public List<String> readHeader(Position position, List<String> names) {
+    exactHeader = isExactHeader(names);
+    columns = exactHeader ? List.copyOf(names) : normalizeColumns(position, names);
     List<String> problems = new ArrayList<>();
     Set<String> seen = new HashSet<>();
     for (String name : columns) {
@@ -74,7 +74,7 @@ final class GenericRowParser implements CsvRowParser {
         problems.add("column '" + name + "' appears twice; name one of them differently");
       }
     }
-    named = Set.copyOf(fields.names(seen::contains));
+    mappedColumns = Set.copyOf(fields.names(seen::contains));
     for (String name : fields.names(seen::contains)) {
       if (!seen.contains(name)) {
         problems.add("column '" + name + "' is missing" + Suggestion.didYouMean(name, columns));
@@ -84,15 +84,15 @@ final class GenericRowParser implements CsvRowParser {
   }
 
   /** Returns the column names, stripped and respelled to match the options that refer to them. */
-  private List<String> renamed(Position position, List<String> names) {
-    Set<String> normalized = names.stream().map(Field::normalized).collect(Collectors.toSet());
-    List<String> wanted = fields.names(name -> normalized.contains(Field.normalized(name)));
+  private List<String> normalizeColumns(Position position, List<String> names) {
+    Set<String> normalized = names.stream().map(Field::normalize).collect(Collectors.toSet());
+    List<String> wanted = fields.names(name -> normalized.contains(Field.normalize(name)));
     return names.stream()
         .map(
             name -> {
               String column =
                   wanted.stream()
-                      .filter(option -> Field.normalized(option).equals(Field.normalized(name)))
+                      .filter(option -> Field.normalize(option).equals(Field.normalize(name)))
                       .findFirst()
                       .orElseGet(() -> WhiteSpace.strip(name));
               if (!column.equals(name)) {
@@ -114,21 +114,21 @@ final class GenericRowParser implements CsvRowParser {
       boolean isSequence = name.equals(fields.sequence().orElse(null));
       String text =
           markers.removeBacktick(position, row.get(i), isSequence ? Cleanup.REMOVE : Cleanup.KEEP);
-      if (named.contains(name)) {
+      if (mappedColumns.contains(name)) {
         markers.warnIfKept(position, name, text);
-        text = unpacked(position, name, text);
+        text = unwrapFormula(position, name, text);
       }
       if (markers.isMissing(position, text, Cleanup.KEEP)) {
         record.putNull(name);
-      } else if (exact || !name.isEmpty() || !text.isEmpty()) {
+      } else if (exactHeader || !name.isEmpty() || !text.isEmpty()) {
         record.put(name, text);
       }
     }
     return fields.parse(position, record, CanonicalJson.write(record), rules, notes);
   }
 
-  private String unpacked(Position position, String name, String text) {
-    String value = ExcelText.value(text);
+  private String unwrapFormula(Position position, String name, String text) {
+    String value = ExcelText.unwrap(text);
     if (!value.equals(text)) {
       notes.addSpelling(position, name, () -> "field '" + name + "' " + text + " read as " + value);
     }
@@ -136,9 +136,9 @@ final class GenericRowParser implements CsvRowParser {
   }
 
   @Override
-  public boolean isNameless(CsvRow row) {
+  public boolean lacksIdentity(CsvRow row) {
     for (int i = 0; i < columns.size(); i++) {
-      if (named.contains(columns.get(i)) && !WhiteSpace.isBlank(row.get(i))) {
+      if (mappedColumns.contains(columns.get(i)) && !WhiteSpace.isBlank(row.get(i))) {
         return false;
       }
     }

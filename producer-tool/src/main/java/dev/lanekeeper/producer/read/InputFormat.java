@@ -33,10 +33,10 @@ public enum InputFormat {
               .rules()
               .genericData()
               .<LineParser>map(fields -> new GenericLineParser(fields, context))
-              .orElseGet(() -> ledgerLines(new JsonRecord(context))));
+              .orElseGet(() -> ledgerLines(new LedgerObjectParser(context))));
     }
 
-    private LineParser ledgerLines(JsonRecord records) {
+    private LineParser ledgerLines(LedgerObjectParser records) {
       return (position, line) -> records.parse(position, JsonObjectParser.parse(line));
     }
   },
@@ -63,7 +63,7 @@ public enum InputFormat {
     }
 
     private RecordReader ledgerObjects(ReadingContext context, Reader reader) {
-      JsonRecord records = new JsonRecord(context);
+      LedgerObjectParser records = new LedgerObjectParser(context);
       return new JsonRecordReader(
           context.name(),
           new JsonTextBuffer(reader),

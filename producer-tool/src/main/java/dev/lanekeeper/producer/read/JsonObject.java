@@ -12,14 +12,14 @@ import org.jspecify.annotations.Nullable;
  * @param nested the values that are objects; an array is represented by an empty object
  */
 record JsonObject(
-    Map<String, Boolean> names, Map<String, RawValue> plain, Map<String, JsonObject> nested) {
+    Map<String, Boolean> names, Map<String, RawValue> scalars, Map<String, JsonObject> nested) {
 
   boolean has(String name) {
     return names.containsKey(name);
   }
 
   @Nullable String text(String name) {
-    RawValue value = plain.get(name);
+    RawValue value = scalars.get(name);
     return value == null ? null : value.text();
   }
 

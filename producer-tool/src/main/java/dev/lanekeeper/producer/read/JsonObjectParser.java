@@ -42,7 +42,7 @@ final class JsonObjectParser {
                 parser.currentTokenLocation().getColumnNr()));
       }
       return object;
-    } catch (UnexpectedEndOfInputException torn) {
+    } catch (UnexpectedEndOfInputException truncated) {
       throw new MalformedObjectException(
           "the object has no end; is the file cut off, or the object on several lines?");
     } catch (JacksonException malformed) {
@@ -82,13 +82,13 @@ final class JsonObjectParser {
     switch (token) {
       case VALUE_STRING -> {
         if (!parser.getString().isEmpty()) {
-          object.plain().put(name, new RawValue(parser.getString(), RawValue.Kind.TEXT));
+          object.scalars().put(name, new RawValue(parser.getString(), RawValue.Kind.TEXT));
         }
       }
       case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT ->
-          object.plain().put(name, new RawValue(parser.getString(), RawValue.Kind.NUMBER));
+          object.scalars().put(name, new RawValue(parser.getString(), RawValue.Kind.NUMBER));
       case VALUE_TRUE, VALUE_FALSE ->
-          object.plain().put(name, new RawValue(parser.getString(), RawValue.Kind.BOOLEAN));
+          object.scalars().put(name, new RawValue(parser.getString(), RawValue.Kind.BOOLEAN));
       case START_OBJECT -> object.nested().put(name, read(parser, problems));
       case START_ARRAY -> {
         parser.skipChildren();

@@ -29,7 +29,7 @@ final class JsonRecordReader implements RecordReader {
   private final ObjectParser objects;
   private final JsonTextBuffer text;
   private final JsonParser parser;
-  private boolean begun;
+  private boolean started;
   private boolean single;
   private boolean ended;
   private long count;
@@ -48,8 +48,8 @@ final class JsonRecordReader implements RecordReader {
     }
     try {
       JsonToken token = parser.nextToken();
-      if (!begun) {
-        begun = true;
+      if (!started) {
+        started = true;
         if (token == null) {
           ended = true;
           return Optional.empty();
@@ -60,7 +60,7 @@ final class JsonRecordReader implements RecordReader {
         return atEnd(token);
       }
       return token == JsonToken.END_ARRAY ? atEnd(token) : Optional.of(record(token));
-    } catch (UnexpectedEndOfInputException torn) {
+    } catch (UnexpectedEndOfInputException truncated) {
       return malformed("the JSON has no end; is the file cut off?");
     } catch (JacksonIOException failure) {
       if (failure.getCause() instanceof MalformedTextException malformed) {
@@ -76,7 +76,7 @@ final class JsonRecordReader implements RecordReader {
   private ParsedRecord record(JsonToken token) {
     count++;
     text.startRecord(parser);
-    Position position = here();
+    Position position = currentPosition();
     if (token != JsonToken.START_OBJECT) {
       parser.skipChildren();
       return new ParsedRecord.Invalid(position, "not a JSON object; write the record as an object");
@@ -91,8 +91,8 @@ final class JsonRecordReader implements RecordReader {
 
   private Optional<ParsedRecord> atEnd(JsonToken token) {
     ended = true;
-    JsonToken behind = token == JsonToken.END_ARRAY ? parser.nextToken() : token;
-    return behind == null
+    JsonToken trailing = token == JsonToken.END_ARRAY ? parser.nextToken() : token;
+    return trailing == null
         ? Optional.empty()
         : malformed("text after the JSON; name a file with one object per line .jsonl");
   }
@@ -103,7 +103,7 @@ final class JsonRecordReader implements RecordReader {
     return Optional.of(new ParsedRecord.Invalid(Position.ofLine(file, line), problem));
   }
 
-  private Position here() {
+  private Position currentPosition() {
     return new Position(file, parser.currentTokenLocation().getLineNr(), OptionalLong.of(count));
   }
 

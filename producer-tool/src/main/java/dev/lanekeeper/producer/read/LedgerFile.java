@@ -25,13 +25,13 @@ public final class LedgerFile {
   private final Source source;
   private final Path name;
   private final ReadingRules rules;
-  private final boolean found;
+  private final boolean foundInFolder;
 
-  private LedgerFile(Source source, Path name, ReadingRules rules, boolean found) {
+  private LedgerFile(Source source, Path name, ReadingRules rules, boolean foundInFolder) {
     this.source = source;
     this.name = name;
     this.rules = rules;
-    this.found = found;
+    this.foundInFolder = foundInFolder;
   }
 
   /** Creates a file that was found in a folder, and may therefore not be a ledger. */
@@ -96,7 +96,7 @@ public final class LedgerFile {
   }
 
   /** Returns whether a file name has the extension of a supported format. */
-  public static boolean isNamedAsOne(Path file) {
+  public static boolean hasSupportedExtension(Path file) {
     return InputFormat.ofName(file).isPresent();
   }
 
@@ -113,26 +113,28 @@ public final class LedgerFile {
   /**
    * Opens a reader at the first record.
    *
-   * @param through wraps the raw stream before decompression
+   * @param streamWrapper wraps the raw stream before decompression
    * @param notes collects unusual spellings
    * @throws ProgramException if the file is missing, is not a regular file, or has an unknown
    *     format
    */
-  public RecordReader open(UnaryOperator<InputStream> through, Notes notes) {
-    return open(through, notes, this::numberFormats);
+  public RecordReader open(UnaryOperator<InputStream> streamWrapper, Notes notes) {
+    return open(streamWrapper, notes, this::numberFormats);
   }
 
   private RecordReader open(
-      UnaryOperator<InputStream> through, Notes notes, Supplier<List<NumberFormat>> others) {
+      UnaryOperator<InputStream> streamWrapper,
+      Notes notes,
+      Supplier<List<NumberFormat>> otherFormats) {
     if (path().filter(LedgerFile::cannotBeReadTwice).isPresent()) {
       throw new ProgramException(ExitCode.IO, name + ": not a regular file; save it as one first");
     }
     InputFormat format = format();
     try {
-      InputStream plain = Compression.decompressed(through.apply(bytes()));
-      return ordered(
+      InputStream plain = Compression.decompress(streamWrapper.apply(bytes()));
+      return applyOrder(
           format.read(
-              new ReadingContext(name, rules, new Remembered<>(others), notes),
+              new ReadingContext(name, rules, new MemoizingSupplier<>(otherFormats), notes),
               StrictReader.of(plain, rules.encoding())));
     } catch (NoSuchFileException missing) {
       throw new ProgramException(ExitCode.IO, name + ": there is no such file", missing);
@@ -141,20 +143,20 @@ public final class LedgerFile {
     }
   }
 
-  private RecordReader ordered(RecordReader reader) {
+  private RecordReader applyOrder(RecordReader reader) {
     return rules.newestFirst().orElse(false) ? new ReversedReader(reader) : reader;
   }
 
   /** Returns whether the user named the file's folder instead of the file. */
   public boolean isFoundInFolder() {
-    return found;
+    return foundInFolder;
   }
 
   /**
    * Returns why an entry of a folder is not read; empty if it is read, or was named by the user.
    */
   public Optional<String> reasonToSkip() {
-    if (!found) {
+    if (!foundInFolder) {
       return Optional.empty();
     }
     return FolderEntries.isSupported(name)
@@ -184,12 +186,14 @@ public final class LedgerFile {
         Arrays.stream(NumberFormat.values())
             .filter(format -> format != rules.values().numbers())
             .filter(
-                format -> new LedgerFile(source, name, rules.with(format), found).hasRightAmounts())
+                format ->
+                    new LedgerFile(source, name, rules.with(format), foundInFolder)
+                        .hasValidAmounts())
             .toList();
-    return fitting.stream().filter(format -> !format.isNeedlessIn(fitting)).toList();
+    return fitting.stream().filter(format -> !format.isRedundantIn(fitting)).toList();
   }
 
-  private boolean hasRightAmounts() {
+  private boolean hasValidAmounts() {
     return readAll(
         open(UnaryOperator.identity(), new Notes(), List::of),
         parsed ->

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Parses the CSV rows of one file as ledger records. Not thread-safe. */
 final class LedgerRowParser implements CsvRowParser {
-  private static final List<Field> NAMES = List.of(Field.OP, Field.ORDER_ID);
+  private static final List<Field> IDENTIFYING_FIELDS = List.of(Field.OP, Field.ORDER_ID);
 
   private final LedgerRecordParser records;
   private final FieldNames fieldNames;
@@ -31,25 +31,26 @@ final class LedgerRowParser implements CsvRowParser {
   @Override
   public boolean isHeader(List<String> names) {
     return names.stream()
-        .map(Field::spelledAs)
+        .map(Field::ofLenient)
         .flatMap(Optional::stream)
         .toList()
-        .containsAll(NAMES);
+        .containsAll(IDENTIFYING_FIELDS);
   }
 
   @Override
   public boolean isExactHeader(List<String> names) {
-    return NAMES.stream().map(Field::label).allMatch(names::contains);
+    return IDENTIFYING_FIELDS.stream().map(Field::label).allMatch(names::contains);
   }
 
   @Override
-  public long known(List<String> names) {
-    return FieldNames.known(names);
+  public long countKnownNames(List<String> names) {
+    return FieldNames.countKnown(names);
   }
 
   @Override
-  public List<String> begin(Position position, List<String> names) {
-    Optional<String> otherData = FieldNames.notALedger("the first lines have no column", names);
+  public List<String> readHeader(Position position, List<String> names) {
+    Optional<String> otherData =
+        FieldNames.otherDataProblem("the first lines have no column", names);
     if (otherData.isPresent()) {
       return List.of(otherData.get());
     }
@@ -60,7 +61,7 @@ final class LedgerRowParser implements CsvRowParser {
       String name = names.get(i);
       Optional<Field> field = Field.of(name);
       if (field.isEmpty()) {
-        FieldNames.Meaning meaning = fieldNames.other(position, name);
+        FieldNames.Resolution meaning = fieldNames.resolveInexact(position, name);
         meaning.problem().ifPresent(problems::add);
         field = meaning.field();
       }
@@ -91,10 +92,10 @@ final class LedgerRowParser implements CsvRowParser {
   }
 
   @Override
-  public boolean isNameless(CsvRow row) {
+  public boolean lacksIdentity(CsvRow row) {
     for (int i = 0; i < columns.length; i++) {
       Field field = columns[i];
-      if (field != null && NAMES.contains(field) && !WhiteSpace.isBlank(row.get(i))) {
+      if (field != null && IDENTIFYING_FIELDS.contains(field) && !WhiteSpace.isBlank(row.get(i))) {
         return false;
       }
     }

@@ -12,15 +12,15 @@ import java.util.Optional;
  */
 final class LineReader implements Closeable {
   private final Reader reader;
-  private final int longest;
+  private final int maxLength;
   private final char[] buffer = new char[16 * 1024];
   private int position;
   private int limit;
   private long number;
 
-  LineReader(Reader reader, int longest) {
+  LineReader(Reader reader, int maxLength) {
     this.reader = reader;
-    this.longest = longest;
+    this.maxLength = maxLength;
   }
 
   /**
@@ -41,13 +41,13 @@ final class LineReader implements Closeable {
       }
       line.append(buffer, position, end - position);
       position = end;
-      if (line.length() > longest) {
+      if (line.length() > maxLength) {
         throw new MalformedTextException(
             number,
             String.format(
                 Locale.ROOT,
                 "the line has more than %d characters; write one record per line",
-                longest));
+                maxLength));
       }
       if (position < limit) {
         position++;

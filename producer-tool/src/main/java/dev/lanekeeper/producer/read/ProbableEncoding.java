@@ -8,7 +8,7 @@ import java.nio.ByteBuffer;
  */
 final class ProbableEncoding {
   /** A Chinese text of this many characters has some outside the byte range of Hangul. */
-  private static final int ENOUGH = 8;
+  private static final int MIN_KOREAN_SAMPLE = 8;
 
   private ProbableEncoding() {}
 
@@ -19,14 +19,14 @@ final class ProbableEncoding {
    * @param text the bytes from the first one that is not UTF-8
    */
   static String of(ByteBuffer text) {
-    int single = 0;
-    int uneven = 0;
+    int singleByteRuns = 0;
+    int oddRuns = 0;
     int runs = 0;
     int kana = 0;
     int pairs = 0;
     int beyondHangul = 0;
-    int small = 0;
-    int all = 0;
+    int lowerCaseBytes = 0;
+    int totalBytes = 0;
     int i = text.position();
     while (i < text.limit()) {
       int start = i;
@@ -36,27 +36,27 @@ final class ProbableEncoding {
         kana += isLead && (lead == 0x82 || lead == 0x83) ? 1 : 0;
         pairs += isLead ? 1 : 0;
         beyondHangul += isLead && lead > 0xC8 ? 1 : 0;
-        small += lead >= 0xE0 ? 1 : 0;
-        all++;
+        lowerCaseBytes += lead >= 0xE0 ? 1 : 0;
+        totalBytes++;
         i++;
       }
       int length = i - start;
       runs += length > 0 ? 1 : 0;
-      single += length == 1 ? 1 : 0;
-      uneven += length % 2;
+      singleByteRuns += length == 1 ? 1 : 0;
+      oddRuns += length % 2;
       i++;
     }
     if (kana > 0 && 2 * kana >= runs) {
       return "Shift_JIS";
     }
-    if (2 * single >= runs) {
+    if (2 * singleByteRuns >= runs) {
       return "windows-1252";
     }
     // A few runs are odd in GBK too, where the second byte of a rare character is ASCII.
-    if (4 * uneven > runs || 2 * small > all) {
+    if (4 * oddRuns > runs || 2 * lowerCaseBytes > totalBytes) {
       // The bytes of lower-case Cyrillic letters are rare in Chinese.
       return "windows-1251";
     }
-    return beyondHangul > 0 || pairs < ENOUGH ? "GBK" : "EUC-KR";
+    return beyondHangul > 0 || pairs < MIN_KOREAN_SAMPLE ? "GBK" : "EUC-KR";
   }
 }

@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param newestFirst whether to read files backwards; empty to refuse files that begin with the
  *     newest record
  * @param strict whether unusual spellings are refused
- * @param confirmed the last sequence of each message group in earlier runs
+ * @param earlierSequences the last sequence of each message group in earlier runs
  */
 public record ReadingRules(
     Charset encoding,
@@ -27,12 +27,12 @@ public record ReadingRules(
     Optional<FieldMapping> genericData,
     Optional<Boolean> newestFirst,
     boolean strict,
-    Map<String, Long> confirmed) {
+    Map<String, Long> earlierSequences) {
   public static final ReadingRules DEFAULT =
       new ReadingRules(StandardCharsets.UTF_8, Optional.empty(), NumberFormat.DOT);
 
   public ReadingRules {
-    confirmed = Map.copyOf(confirmed);
+    earlierSequences = Map.copyOf(earlierSequences);
   }
 
   /** Creates the default rules for ledgers. */
@@ -52,6 +52,6 @@ public record ReadingRules(
   /** Returns a copy with another number format. */
   ReadingRules with(NumberFormat numbers) {
     return new ReadingRules(
-        encoding, format, values.with(numbers), genericData, newestFirst, strict, confirmed);
+        encoding, format, values.with(numbers), genericData, newestFirst, strict, earlierSequences);
   }
 }

@@ -5,22 +5,22 @@ import de.siegmar.fastcsv.reader.FieldModifier;
 /** Removes the space after each separator, and detects rows that lack some. Not thread-safe. */
 final class SeparatorSpaces implements FieldModifier {
   private long line;
-  private boolean with;
-  private boolean without;
+  private boolean sawSpace;
+  private boolean sawMissingSpace;
 
   @Override
   public String modify(long startingLine, int field, boolean quoted, String text) {
     if (startingLine != line) {
       line = startingLine;
-      with = false;
-      without = false;
+      sawSpace = false;
+      sawMissingSpace = false;
     }
     if (field == 0 || quoted || text.isEmpty()) {
       return text;
     }
     boolean spaced = text.charAt(0) == ' ';
-    with |= spaced;
-    without |= !spaced;
+    sawSpace |= spaced;
+    sawMissingSpace |= !spaced;
     return spaced ? text.substring(1) : text;
   }
 
@@ -29,6 +29,6 @@ final class SeparatorSpaces implements FieldModifier {
    * id.
    */
   boolean isUneven() {
-    return with && without;
+    return sawSpace && sawMissingSpace;
   }
 }

@@ -44,7 +44,7 @@ final class Spool implements Source {
 
   @Override
   public InputStream open() {
-    return new FromBeginning();
+    return new PositionalStream();
   }
 
   @Override
@@ -53,7 +53,7 @@ final class Spool implements Source {
   }
 
   /** A stream with its own position, so that several can be open at once. */
-  private final class FromBeginning extends InputStream {
+  private final class PositionalStream extends InputStream {
     private long position;
 
     @Override

@@ -12,7 +12,7 @@ import java.util.zip.ZipException;
  * ignores invalid bytes after a complete member, this stream refuses them. Not thread-safe.
  */
 final class StrictGzipStream extends InputStream {
-  private static final int BUFFER = 64 * 1024;
+  private static final int BUFFER_SIZE = 64 * 1024;
   private static final int DEFLATE = 8;
   private static final int HEADER_CRC = 2;
   private static final int EXTRA = 4;
@@ -22,11 +22,11 @@ final class StrictGzipStream extends InputStream {
 
   private final InputStream in;
   private final Inflater inflater = new Inflater(true);
-  private final CRC32 sum = new CRC32();
-  private final byte[] packed = new byte[BUFFER];
+  private final CRC32 checksum = new CRC32();
+  private final byte[] compressed = new byte[BUFFER_SIZE];
   private int next;
   private int end;
-  private long taken;
+  private long bufferOffset;
   private boolean inMember;
 
   StrictGzipStream(InputStream in) {
@@ -44,20 +44,20 @@ final class StrictGzipStream extends InputStream {
     if (length == 0) {
       return 0;
     }
-    while (inMember || begin()) {
-      int unpacked = inflate(buffer, start, length);
-      if (unpacked > 0) {
-        sum.update(buffer, start, unpacked);
-        return unpacked;
+    while (inMember || readHeader()) {
+      int inflated = inflate(buffer, start, length);
+      if (inflated > 0) {
+        checksum.update(buffer, start, inflated);
+        return inflated;
       }
       if (inflater.finished()) {
-        finish();
+        readTrailer();
       } else if (inflater.needsDictionary()) {
         throw new ZipException("it needs a dictionary");
       } else {
         next = end;
         require(fill());
-        inflater.setInput(packed, next, end - next);
+        inflater.setInput(compressed, next, end - next);
       }
     }
     return -1;
@@ -72,67 +72,67 @@ final class StrictGzipStream extends InputStream {
   }
 
   /** Reads the header of the next member. Returns false at the end of the file. */
-  private boolean begin() throws IOException {
+  private boolean readHeader() throws IOException {
     if (next == end && !fill()) {
       return false;
     }
-    long at = taken + next + 1;
-    boolean right = take() == 0x1F;
-    right = right && take() == 0x8B;
-    right = right && take() == DEFLATE;
-    int flags = right ? take() : RESERVED;
+    long memberOffset = bufferOffset + next + 1;
+    boolean valid = readByte() == 0x1F;
+    valid = valid && readByte() == 0x8B;
+    valid = valid && readByte() == DEFLATE;
+    int flags = valid ? readByte() : RESERVED;
     if ((flags & RESERVED) != 0) {
-      throw new ZipException("no gzip member begins at byte " + at);
+      throw new ZipException("no gzip member begins at byte " + memberOffset);
     }
-    pass(6); // Time, extra flags and operating system.
+    skipBytes(6); // Time, extra flags and operating system.
     if ((flags & EXTRA) != 0) {
-      pass(takeNumber(2));
+      skipBytes(readLittleEndian(2));
     }
     skipText((flags & NAME) != 0);
     skipText((flags & COMMENT) != 0);
-    pass((flags & HEADER_CRC) != 0 ? 2 : 0);
+    skipBytes((flags & HEADER_CRC) != 0 ? 2 : 0);
     inflater.reset();
-    inflater.setInput(packed, next, end - next);
-    sum.reset();
+    inflater.setInput(compressed, next, end - next);
+    checksum.reset();
     inMember = true;
     return true;
   }
 
-  private void finish() throws IOException {
+  private void readTrailer() throws IOException {
     next = end - inflater.getRemaining();
-    if (takeNumber(4) != sum.getValue()) {
+    if (readLittleEndian(4) != checksum.getValue()) {
       throw new ZipException("its checksum is wrong");
     }
-    if (takeNumber(4) != (inflater.getBytesWritten() & 0xFFFF_FFFFL)) {
+    if (readLittleEndian(4) != (inflater.getBytesWritten() & 0xFFFF_FFFFL)) {
       throw new ZipException("its length is wrong");
     }
     inMember = false;
   }
 
-  private void pass(long bytes) throws IOException {
+  private void skipBytes(long bytes) throws IOException {
     for (long i = 0; i < bytes; i++) {
-      take();
+      readByte();
     }
   }
 
   private void skipText(boolean present) throws IOException {
     boolean more = present;
     while (more) {
-      more = take() != 0;
+      more = readByte() != 0;
     }
   }
 
-  private long takeNumber(int bytes) throws IOException {
+  private long readLittleEndian(int bytes) throws IOException {
     long number = 0;
     for (int i = 0; i < bytes; i++) {
-      number |= (long) take() << (8 * i);
+      number |= (long) readByte() << (8 * i);
     }
     return number;
   }
 
-  private int take() throws IOException {
+  private int readByte() throws IOException {
     require(next < end || fill());
-    return packed[next++] & 0xFF;
+    return compressed[next++] & 0xFF;
   }
 
   private static void require(boolean more) throws ZipException {
@@ -142,9 +142,9 @@ final class StrictGzipStream extends InputStream {
   }
 
   private boolean fill() throws IOException {
-    taken += end;
+    bufferOffset += end;
     next = 0;
-    end = Math.max(0, in.read(packed, 0, packed.length));
+    end = Math.max(0, in.read(compressed, 0, compressed.length));
     return end > 0;
   }
 

@@ -19,7 +19,7 @@ import java.util.Optional;
  * order mark overrides the default of UTF-8 and is skipped. Not thread-safe.
  */
 final class StrictReader extends Reader {
-  private static final int BUFFER = 64 * 1024;
+  private static final int BUFFER_SIZE = 64 * 1024;
 
   private final InputStream in;
   private final Charset encoding;
@@ -49,9 +49,9 @@ final class StrictReader extends Reader {
    * @param declared the encoding of text without a byte order mark
    */
   static StrictReader of(InputStream in, Charset declared) throws IOException {
-    ByteBuffer bytes = ByteBuffer.allocate(BUFFER);
+    ByteBuffer bytes = ByteBuffer.allocate(BUFFER_SIZE);
     try {
-      bytes.limit(in.readNBytes(bytes.array(), 0, BUFFER));
+      bytes.limit(in.readNBytes(bytes.array(), 0, BUFFER_SIZE));
     } catch (IOException | RuntimeException failure) {
       in.close();
       throw failure;
@@ -65,12 +65,16 @@ final class StrictReader extends Reader {
             in, mark.map(ByteOrderMark::encoding).orElse(declared), bytes.position(length), length);
     reader.refusal =
         ForeignFormat.problem(bytes.array(), bytes.limit())
-            .or(() -> mark.isEmpty() && declared.equals(UTF_8) ? utf16(bytes) : Optional.empty());
+            .or(
+                () ->
+                    mark.isEmpty() && declared.equals(UTF_8)
+                        ? detectUtf16(bytes)
+                        : Optional.empty());
     return reader;
   }
 
   /** Detects UTF-16 without a byte order mark, which would pass as UTF-8 with many zero bytes. */
-  private static Optional<String> utf16(ByteBuffer bytes) {
+  private static Optional<String> detectUtf16(ByteBuffer bytes) {
     if (bytes.limit() < 4 || (bytes.get(0) == 0) == (bytes.get(1) == 0)) {
       return Optional.empty();
     }
@@ -99,7 +103,7 @@ final class StrictReader extends Reader {
       int before = bytes.position();
       CoderResult result = decoder.decode(bytes, characters, ended);
       offset += bytes.position() - before;
-      count(buffer, start, characters.position() - begin);
+      countLines(buffer, start, characters.position() - begin);
       if (result.isError()) {
         if (characters.position() > begin) {
           break; // Return the valid text first. The next call reports the error.
@@ -139,7 +143,7 @@ final class StrictReader extends Reader {
     bytes.flip();
   }
 
-  private void count(char[] buffer, int start, int length) {
+  private void countLines(char[] buffer, int start, int length) {
     for (int i = start; i < start + length; i++) {
       if (buffer[i] == '\n') {
         line++;

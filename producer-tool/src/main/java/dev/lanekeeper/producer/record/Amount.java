@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
  * currency are present.
  */
 final class Amount {
-  private static final int INTEGER_DIGITS = 29;
-  private static final int DECIMALS = 9;
+  private static final int MAX_INTEGER_DIGITS = 29;
+  private static final int MAX_DECIMALS = 9;
 
   /** Bounds trailing zeros, which take quadratic time to parse and strip. */
   private static final int MAX_LENGTH = 1_000;
@@ -29,14 +29,14 @@ final class Amount {
 
   private Amount() {}
 
-  /** Parses an amount in the declared format; see {@link #parseOther} for other spellings. */
-  static BigDecimal parse(String spelled, NumberFormat format) throws FieldException {
-    checkLength(spelled);
-    Optional<String> plain = format.plain(spelled);
+  /** Parses an amount in the declared format; see {@link #parseLenient} for other spellings. */
+  static BigDecimal parse(String original, NumberFormat format) throws FieldException {
+    checkLength(original);
+    Optional<String> plain = format.toPlain(original);
     if (plain.isEmpty()) {
-      throw problem(spelled, "not a plain decimal");
+      throw problem(original, "not a plain decimal");
     }
-    return bounded(plain.get());
+    return parseWithinLimits(plain.get());
   }
 
   /**
@@ -45,36 +45,36 @@ final class Amount {
    * @param decimals the currency's number of decimals; empty if unknown
    * @param fitting supplies the number formats that fit all amounts of the file
    */
-  static BigDecimal parseOther(
-      String spelled,
+  static BigDecimal parseLenient(
+      String original,
       NumberFormat format,
       OptionalInt decimals,
       Supplier<List<NumberFormat>> fitting)
       throws FieldException {
-    String text = WhiteSpace.strip(ExcelText.value(spelled));
+    String text = WhiteSpace.strip(ExcelText.unwrap(original));
     checkLength(text);
-    Optional<String> plain = format.plain(text);
+    Optional<String> plain = format.toPlain(text);
     if (plain.isPresent()) {
-      return bounded(plain.get());
+      return parseWithinLimits(plain.get());
     }
     Matcher exponent = EXPONENT.matcher(text);
     Optional<String> digits =
-        exponent.matches() ? format.plain(exponent.group("digits")) : Optional.empty();
+        exponent.matches() ? format.toPlain(exponent.group("digits")) : Optional.empty();
     if (digits.isEmpty()) {
-      throw problem(spelled, advice(text, format, fitting.get()));
+      throw problem(original, advice(text, format, fitting.get()));
     }
     BigDecimal value = new BigDecimal(digits.get() + "E" + exponent.group("exponent"));
-    if (Math.abs((long) value.scale()) > INTEGER_DIGITS) {
-      throw problem(spelled, "exponent; write it as a plain decimal");
+    if (Math.abs((long) value.scale()) > MAX_INTEGER_DIGITS) {
+      throw problem(original, "exponent; write it as a plain decimal");
     }
     if (decimals.isEmpty() || value.scale() < decimals.getAsInt()) {
       throw problem(
-          spelled,
+          original,
           "exponent that may hide rounded digits; write "
               + value.toPlainString()
               + " if that is exact");
     }
-    return bounded(value.toPlainString());
+    return parseWithinLimits(value.toPlainString());
   }
 
   private static void checkLength(String text) throws FieldException {
@@ -83,22 +83,22 @@ final class Amount {
     }
   }
 
-  private static BigDecimal bounded(String text) throws FieldException {
+  private static BigDecimal parseWithinLimits(String text) throws FieldException {
     int dot = text.indexOf('.');
     int sign = text.startsWith("-") ? 1 : 0;
-    if ((dot < 0 ? text.length() : dot) - sign > INTEGER_DIGITS) {
+    if ((dot < 0 ? text.length() : dot) - sign > MAX_INTEGER_DIGITS) {
       throw problem(
           text,
           String.format(
               Locale.ROOT,
               "more than %d digits before the dot; correct it where it comes from",
-              INTEGER_DIGITS));
+              MAX_INTEGER_DIGITS));
     }
-    if (dot >= 0 && lengthWithoutZeros(text) - dot - 1 > DECIMALS) {
+    if (dot >= 0 && lengthWithoutZeros(text) - dot - 1 > MAX_DECIMALS) {
       throw problem(
           text,
           String.format(
-              Locale.ROOT, "more than %d decimals; correct it where it comes from", DECIMALS));
+              Locale.ROOT, "more than %d decimals; correct it where it comes from", MAX_DECIMALS));
     }
     return new BigDecimal(text);
   }
@@ -146,6 +146,6 @@ final class Amount {
   }
 
   private static FieldException problem(String text, String problem) {
-    return new FieldException("amount " + Quoted.of(text) + ": " + problem);
+    return new FieldException("amount " + ValueQuoter.quote(text) + ": " + problem);
   }
 }

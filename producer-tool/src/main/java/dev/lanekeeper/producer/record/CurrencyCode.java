@@ -23,7 +23,7 @@ final class CurrencyCode {
       return text;
     }
     throw new FieldException(
-        "currency " + Quoted.of(text) + ": not a code of ISO 4217; write one like EUR");
+        "currency " + ValueQuoter.quote(text) + ": not a code of ISO 4217; write one like EUR");
   }
 
   /** Returns a currency's number of decimals, or empty if it is unknown or has no minor unit. */

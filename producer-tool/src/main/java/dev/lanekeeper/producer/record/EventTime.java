@@ -12,7 +12,7 @@ public final class EventTime {
 
   /** Parses strict RFC 3339; see {@link TimeRules} for other spellings. */
   static OffsetDateTime parse(String text) throws FieldException {
-    if (!Rfc3339.isSpelling(text)) {
+    if (!Rfc3339.hasValidSyntax(text)) {
       throw problem(text, "not RFC 3339; write it like 2024-02-05T09:30:00Z");
     }
     try {
@@ -28,6 +28,6 @@ public final class EventTime {
   }
 
   static FieldException problem(String text, String problem) {
-    return new FieldException("occurred_at " + Quoted.of(text) + ": " + problem);
+    return new FieldException("occurred_at " + ValueQuoter.quote(text) + ": " + problem);
   }
 }

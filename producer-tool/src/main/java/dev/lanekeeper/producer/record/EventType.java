@@ -5,25 +5,25 @@ package dev.lanekeeper.producer.record;
  * because no handler would know such a type.
  */
 final class EventType {
-  private static final int MOST_BYTES = 120;
+  private static final int MAX_BYTES = 120;
 
   private EventType() {}
 
   static String parse(String field, String text) throws FieldException {
-    String type = Identifier.parse(field, text, MOST_BYTES);
+    String type = Identifier.parse(field, text, MAX_BYTES);
     if (!type.strip().equals(type)) {
       throw new FieldException(
           field
               + " "
-              + Quoted.of(type)
+              + ValueQuoter.quote(type)
               + ": white space around it; write "
-              + Quoted.of(type.strip()));
+              + ValueQuoter.quote(type.strip()));
     }
     if (type.indexOf('|') >= 0) {
       throw new FieldException(
           field
               + " "
-              + Quoted.of(type)
+              + ValueQuoter.quote(type)
               + ": with |, which separates tags; write another character");
     }
     return type;

@@ -6,14 +6,14 @@ public final class ExcelText {
 
   private ExcelText() {}
 
-  static boolean isOne(String text) {
+  static boolean isFormula(String text) {
     return text.startsWith(START)
         && text.length() > START.length() + 1
         && text.indexOf('"', START.length()) == text.length() - 1;
   }
 
   /** Returns the text inside such a formula, or any other text unchanged. */
-  public static String value(String text) {
-    return isOne(text) ? text.substring(START.length(), text.length() - 1) : text;
+  public static String unwrap(String text) {
+    return isFormula(text) ? text.substring(START.length(), text.length() - 1) : text;
   }
 }

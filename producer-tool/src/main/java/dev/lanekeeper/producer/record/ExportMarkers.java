@@ -51,7 +51,11 @@ public final class ExportMarkers {
           position,
           "kept backtick",
           () ->
-              field + " " + Quoted.of(text) + " is sent with its backtick" + advice("--backticks"));
+              field
+                  + " "
+                  + ValueQuoter.quote(text)
+                  + " is sent with its backtick"
+                  + advice("--backticks"));
     } else if (isNull(text) && rules.nulls().isEmpty()) {
       notes.addSpelling(
           position,
@@ -59,7 +63,7 @@ public final class ExportMarkers {
           () ->
               field
                   + " "
-                  + Quoted.of(text)
+                  + ValueQuoter.quote(text)
                   + " looks like a missing value, but is sent as text"
                   + advice("--nulls"));
     }

@@ -74,7 +74,7 @@ final class ExportSpellings {
       notes.addExportSpelling(
           position,
           field.label(),
-          () -> field.label() + " " + Quoted.of(text) + " read as " + respelled);
+          () -> field.label() + " " + ValueQuoter.quote(text) + " read as " + respelled);
     }
     return respelled;
   }

@@ -23,11 +23,11 @@ public enum Field {
       Arrays.stream(values()).collect(Collectors.toUnmodifiableMap(Field::label, f -> f));
 
   private final String label;
-  private final boolean column;
+  private final boolean requiredColumn;
 
-  Field(String label, boolean column) {
+  Field(String label, boolean requiredColumn) {
     this.label = label;
-    this.column = column;
+    this.requiredColumn = requiredColumn;
   }
 
   /** Returns the column name in CSV, which is also the key in JSON. */
@@ -37,7 +37,7 @@ public enum Field {
 
   /** Returns whether a CSV file must have the column. */
   public boolean isRequiredColumn() {
-    return column;
+    return requiredColumn;
   }
 
   public static Optional<Field> of(String label) {
@@ -45,12 +45,12 @@ public enum Field {
   }
 
   /** Returns the field for a name such as {@code Order ID}, ignoring case and spacing. */
-  public static Optional<Field> spelledAs(String name) {
-    return of(normalized(name));
+  public static Optional<Field> ofLenient(String name) {
+    return of(normalize(name));
   }
 
   /** Returns a name in lower case, with one underscore between words. */
-  public static String normalized(String name) {
+  public static String normalize(String name) {
     return WhiteSpace.strip(name).toLowerCase(Locale.ROOT).replaceAll("[\\s\u00a0_-]+", "_");
   }
 

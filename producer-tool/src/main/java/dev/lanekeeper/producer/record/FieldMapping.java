@@ -64,7 +64,7 @@ public record FieldMapping(
     GenericFieldReader fields = new GenericFieldReader(position, record, rules, notes);
     String messageGroup = group.parseGroup(fields);
     String identity = id.parseId(fields);
-    OptionalLong place = place(fields);
+    OptionalLong sequenceNumber = parseSequence(fields);
     String itsType = type(fields);
     if (messageGroup == null
         || identity == null
@@ -74,15 +74,16 @@ public record FieldMapping(
     }
     return new ParsedRecord.Valid(
         position,
-        new GenericRecord(messageGroup, source(), identity, place, numbered, itsType, body));
+        new GenericRecord(
+            messageGroup, source(), identity, sequenceNumber, numbered, itsType, body));
   }
 
-  private OptionalLong place(GenericFieldReader fields) {
+  private OptionalLong parseSequence(GenericFieldReader fields) {
     if (sequence.isEmpty()) {
       return OptionalLong.empty();
     }
-    Long place = fields.sequence(sequence.get());
-    return place == null ? OptionalLong.empty() : OptionalLong.of(place);
+    Long sequenceNumber = fields.sequence(sequence.get());
+    return sequenceNumber == null ? OptionalLong.empty() : OptionalLong.of(sequenceNumber);
   }
 
   private @Nullable String type(GenericFieldReader fields) {

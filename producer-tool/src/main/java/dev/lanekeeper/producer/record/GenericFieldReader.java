@@ -61,7 +61,7 @@ final class GenericFieldReader {
             notes.addExportSpelling(
                 position,
                 label(name),
-                () -> label(name) + " " + Quoted.of(text) + " read as " + digits);
+                () -> label(name) + " " + ValueQuoter.quote(text) + " read as " + digits);
           }
           return sequence;
         });
@@ -105,7 +105,7 @@ final class GenericFieldReader {
     if (!WhiteSpace.surrounds(text)) {
       return text;
     }
-    String subject = label(name) + " " + Quoted.of(text);
+    String subject = label(name) + " " + ValueQuoter.quote(text);
     if (rules.removesIdSpaces()) {
       notes.addExportSpelling(
           position,

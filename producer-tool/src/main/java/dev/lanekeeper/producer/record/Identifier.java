@@ -11,8 +11,8 @@ import java.util.Locale;
 final class Identifier {
   private Identifier() {}
 
-  static String parse(String field, String text, int maximalBytes) throws FieldException {
-    if (isPlain(text) && text.length() <= maximalBytes) {
+  static String parse(String field, String text, int maxBytes) throws FieldException {
+    if (isVisibleAscii(text) && text.length() <= maxBytes) {
       return text;
     }
     if (text.codePoints().allMatch(Identifier::isSpace)) {
@@ -27,21 +27,21 @@ final class Identifier {
               ? "control character around the id; add --id-spaces remove"
               : "control character; leave it out");
     }
-    if (Quoted.hasHalfPair(text)) {
+    if (ValueQuoter.hasUnpairedSurrogate(text)) {
       throw problem(field, text, "half a surrogate pair, which is no character");
     }
     int bytes = text.getBytes(UTF_8).length;
-    if (bytes > maximalBytes) {
+    if (bytes > maxBytes) {
       throw problem(
           field,
           text,
-          String.format(Locale.ROOT, "%d bytes in UTF-8; at most %d", bytes, maximalBytes));
+          String.format(Locale.ROOT, "%d bytes in UTF-8; at most %d", bytes, maxBytes));
     }
     return text;
   }
 
   /** Returns whether a text is visible ASCII, which needs no further character checks. */
-  private static boolean isPlain(String text) {
+  private static boolean isVisibleAscii(String text) {
     for (int i = 0; i < text.length(); i++) {
       if (text.charAt(i) <= ' ' || text.charAt(i) > '~') {
         return false;
@@ -50,11 +50,11 @@ final class Identifier {
     return !text.isEmpty();
   }
 
-  private static boolean isSpace(int point) {
-    return Character.isWhitespace(point) || Character.isSpaceChar(point);
+  private static boolean isSpace(int codePoint) {
+    return Character.isWhitespace(codePoint) || Character.isSpaceChar(codePoint);
   }
 
   private static FieldException problem(String field, String text, String problem) {
-    return new FieldException(field + " " + Quoted.of(text) + ": " + problem);
+    return new FieldException(field + " " + ValueQuoter.quote(text) + ": " + problem);
   }
 }

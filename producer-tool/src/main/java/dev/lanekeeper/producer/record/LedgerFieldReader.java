@@ -34,7 +34,7 @@ final class LedgerFieldReader {
 
   /** Returns the parsed value, or null after adding a problem. */
   <T> @Nullable T required(
-      Field field, @Nullable Kind kind, FieldRule<T> rule, OtherSpelling<T> other) {
+      Field field, @Nullable Kind kind, FieldRule<T> rule, FallbackRule<T> fallback) {
     if (!values.containsKey(field)) {
       boolean always = field == Field.OP || field == Field.ORDER_ID;
       problems.add(
@@ -43,7 +43,7 @@ final class LedgerFieldReader {
                   ? ": missing; every record has it"
                   : ": missing; only a delete goes without"));
     }
-    return optional(field, kind, rule, other);
+    return optional(field, kind, rule, fallback);
   }
 
   /**
@@ -51,10 +51,10 @@ final class LedgerFieldReader {
    *
    * @param kind the expected JSON type; null for a string or number
    * @param rule parses the documented spelling
-   * @param other parses the spellings that the rule refuses
+   * @param fallback parses the spellings that the rule refuses
    */
   <T> @Nullable T optional(
-      Field field, @Nullable Kind kind, FieldRule<T> rule, OtherSpelling<T> other) {
+      Field field, @Nullable Kind kind, FieldRule<T> rule, FallbackRule<T> fallback) {
     RawValue value = values.get(field);
     if (value == null) {
       return null;
@@ -71,7 +71,7 @@ final class LedgerFieldReader {
               "%s: a JSON %s; write %s",
               field.label(),
               value.kind().name().toLowerCase(Locale.ROOT).replace("text", "string"),
-              kind == Kind.TEXT ? Quoted.of(value.text()) : advice(kind)));
+              kind == Kind.TEXT ? ValueQuoter.quote(value.text()) : advice(kind)));
       return null;
     }
     try {
@@ -81,13 +81,14 @@ final class LedgerFieldReader {
       }
       return read;
     } catch (FieldException refused) {
-      return checked(() -> otherwise(field, value.text(), other, refused));
+      return collectProblem(() -> parseFallback(field, value.text(), fallback, refused));
     }
   }
 
-  private <T> T otherwise(Field field, String text, OtherSpelling<T> other, FieldException refused)
+  private <T> T parseFallback(
+      Field field, String text, FallbackRule<T> fallback, FieldException refused)
       throws FieldException {
-    T value = other.parse(text);
+    T value = fallback.parse(text);
     if (value == null) {
       throw refused;
     }
@@ -102,17 +103,21 @@ final class LedgerFieldReader {
         field.label(),
         () ->
             String.format(
-                Locale.ROOT, "%s %s read as %s", field.label(), Quoted.of(text), shown(value)));
+                Locale.ROOT,
+                "%s %s read as %s",
+                field.label(),
+                ValueQuoter.quote(text),
+                display(value)));
   }
 
-  private static Object shown(Object value) {
+  private static Object display(Object value) {
     if (value instanceof LedgerOperation operation) {
       return operation.tag();
     }
     return value instanceof OffsetDateTime time ? EventTime.format(time) : value;
   }
 
-  <T> @Nullable T checked(Checked<T> step) {
+  <T> @Nullable T collectProblem(ParseStep<T> step) {
     try {
       return step.get();
     } catch (FieldException refused) {
@@ -126,13 +131,13 @@ final class LedgerFieldReader {
   }
 
   /** Parses an unusual but unambiguous spelling. */
-  interface OtherSpelling<T> {
+  interface FallbackRule<T> {
     /** Returns the value, or null to report the problem that the strict rule found. */
     @Nullable T parse(String text) throws FieldException;
   }
 
   /** A parsing step that can fail. */
-  interface Checked<T> {
+  interface ParseStep<T> {
     T get() throws FieldException;
   }
 }

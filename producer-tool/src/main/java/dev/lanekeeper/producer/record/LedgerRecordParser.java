@@ -1,7 +1,7 @@
 package dev.lanekeeper.producer.record;
 
 import dev.lanekeeper.api.ledger.LedgerOperation;
-import dev.lanekeeper.producer.record.LedgerFieldReader.OtherSpelling;
+import dev.lanekeeper.producer.record.LedgerFieldReader.FallbackRule;
 import dev.lanekeeper.producer.record.RawValue.Kind;
 import dev.lanekeeper.program.settings.Suggestion;
 import java.math.BigDecimal;
@@ -23,12 +23,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LedgerRecordParser {
   /** The order id is the message group, which RocketMQ limits to 63 bytes. */
-  static final int ORDER_ID_BYTES = 63;
+  static final int MAX_ORDER_ID_BYTES = 63;
 
-  static final int TXN_ID_BYTES = 255;
+  static final int MAX_TXN_ID_BYTES = 255;
 
   /** Sends a formula or a padded id to the fallback rule, which adds a note. */
-  private static final FieldException FORMULA = new FieldException("a formula");
+  private static final FieldException USE_FALLBACK = new FieldException("a formula");
 
   private final ValueRules rules;
   private final Supplier<List<NumberFormat>> numberFormats;
@@ -64,30 +64,35 @@ public final class LedgerRecordParser {
             LedgerRecordParser::operation,
             text -> LedgerOperation.ofTag(lower(text)).orElse(null));
     boolean optional = operation == LedgerOperation.DELETE;
-    String orderId = identifier(fields, Field.ORDER_ID, true, ORDER_ID_BYTES);
-    String transactionId = identifier(fields, Field.TXN_ID, !optional, TXN_ID_BYTES);
+    String orderId = identifier(fields, Field.ORDER_ID, true, MAX_ORDER_ID_BYTES);
+    String transactionId = identifier(fields, Field.TXN_ID, !optional, MAX_TXN_ID_BYTES);
     FieldRule<Long> sequences = text -> SequenceNumber.parse(Field.SEQ.label(), text);
     Long sequence =
         fields.optional(
             Field.SEQ,
             Kind.NUMBER,
             sequences,
-            text -> sequences.parse(WhiteSpace.strip(ExcelText.value(text))));
+            text -> sequences.parse(WhiteSpace.strip(ExcelText.unwrap(text))));
     Money money = money(fields, values, optional && !values.containsKey(Field.AMOUNT));
     OffsetDateTime occurredAt =
         fields.optional(Field.OCCURRED_AT, Kind.TEXT, EventTime::parse, rules.times()::parse);
     String note = fields.optional(Field.NOTE, Kind.TEXT, LedgerRecordParser::note, text -> null);
     Boolean last =
         fields.optional(
-            Field.LAST, Kind.BOOLEAN, LedgerRecordParser::last, LedgerRecordParser::word);
-    boolean clear =
-        !fields.isPadded() || rules.idSpaces().isPresent() || hasClearIds(fields, values);
+            Field.LAST,
+            Kind.BOOLEAN,
+            LedgerRecordParser::last,
+            LedgerRecordParser::parseBooleanWord);
+    boolean unambiguous =
+        !fields.isPadded() || rules.idSpaces().isPresent() || checkIdsUnpadded(fields, values);
     if (operation == null || orderId == null || !fields.problems().isEmpty()) {
       return new ParsedRecord.Invalid(
           position,
           fields.problems(),
-          Optional.ofNullable(clear ? orderId : null)
-              .map(id -> new RecordIdentity(id, values.containsKey(Field.SEQ), of(sequence))));
+          Optional.ofNullable(unambiguous ? orderId : null)
+              .map(
+                  id ->
+                      new RecordIdentity(id, values.containsKey(Field.SEQ), toOptional(sequence))));
     }
     return new ParsedRecord.Valid(
         position,
@@ -95,14 +100,14 @@ public final class LedgerRecordParser {
             operation,
             orderId,
             Optional.ofNullable(transactionId),
-            of(sequence),
+            toOptional(sequence),
             Optional.ofNullable(money),
             Optional.ofNullable(occurredAt),
             Optional.ofNullable(note),
             last != null && last));
   }
 
-  private static OptionalLong of(@Nullable Long sequence) {
+  private static OptionalLong toOptional(@Nullable Long sequence) {
     return sequence == null ? OptionalLong.empty() : OptionalLong.of(sequence);
   }
 
@@ -111,31 +116,31 @@ public final class LedgerRecordParser {
     boolean strips = rules.removesIdSpaces();
     FieldRule<String> rule =
         text -> {
-          if (ExcelText.isOne(text) || (strips && WhiteSpace.surrounds(text))) {
-            throw FORMULA;
+          if (ExcelText.isFormula(text) || (strips && WhiteSpace.surrounds(text))) {
+            throw USE_FALLBACK;
           }
           return Identifier.parse(field.label(), text, bytes);
         };
-    OtherSpelling<String> other =
+    FallbackRule<String> fallback =
         text -> {
-          String value = ExcelText.value(strips ? WhiteSpace.strip(text) : text);
+          String value = ExcelText.unwrap(strips ? WhiteSpace.strip(text) : text);
           return Identifier.parse(field.label(), value, bytes);
         };
     return required
-        ? fields.required(field, Kind.TEXT, rule, other)
-        : fields.optional(field, Kind.TEXT, rule, other);
+        ? fields.required(field, Kind.TEXT, rule, fallback)
+        : fields.optional(field, Kind.TEXT, rule, fallback);
   }
 
   /**
    * Returns whether the ids of a padded row are free of spaces, and adds a problem otherwise. Such
    * spaces could be either padding or part of the id.
    */
-  private static boolean hasClearIds(LedgerFieldReader fields, Map<Field, RawValue> values) {
-    boolean clear = true;
+  private static boolean checkIdsUnpadded(LedgerFieldReader fields, Map<Field, RawValue> values) {
+    boolean unambiguous = true;
     for (Field field : List.of(Field.ORDER_ID, Field.TXN_ID)) {
       RawValue id = values.get(field);
       if (id != null && WhiteSpace.surrounds(id.text())) {
-        clear = false;
+        unambiguous = false;
         fields
             .problems()
             .add(
@@ -143,18 +148,18 @@ public final class LedgerRecordParser {
                     Locale.ROOT,
                     "%s %s: with its spaces or %s, since other values here have spaces too; add --id-spaces keep or remove",
                     field.label(),
-                    Quoted.of(id.text()),
-                    Quoted.of(WhiteSpace.strip(id.text()))));
+                    ValueQuoter.quote(id.text()),
+                    ValueQuoter.quote(WhiteSpace.strip(id.text()))));
       }
     }
-    return clear;
+    return unambiguous;
   }
 
   private @Nullable Money money(
       LedgerFieldReader fields, Map<Field, RawValue> values, boolean optional) {
-    OtherSpelling<String> currencies =
+    FallbackRule<String> currencies =
         text -> {
-          String upper = WhiteSpace.strip(ExcelText.value(text)).toUpperCase(Locale.ROOT);
+          String upper = WhiteSpace.strip(ExcelText.unwrap(text)).toUpperCase(Locale.ROOT);
           return CurrencyCode.isKnown(upper) ? upper : null;
         };
     if (optional) {
@@ -162,19 +167,19 @@ public final class LedgerRecordParser {
       return null;
     }
     // An amount may be a JSON number, or a string that protects it from rounding.
-    RawValue spelled = values.get(Field.AMOUNT);
+    RawValue rawAmount = values.get(Field.AMOUNT);
     NumberFormat numbers =
-        spelled != null && spelled.kind() == Kind.NUMBER ? NumberFormat.DOT : rules.numbers();
+        rawAmount != null && rawAmount.kind() == Kind.NUMBER ? NumberFormat.DOT : rules.numbers();
     BigDecimal amount =
         fields.required(
             Field.AMOUNT,
             null,
             text -> Amount.parse(text, numbers),
-            text -> Amount.parseOther(text, numbers, decimals(values), numberFormats));
+            text -> Amount.parseLenient(text, numbers, decimals(values), numberFormats));
     String currency = fields.required(Field.CURRENCY, Kind.TEXT, CurrencyCode::parse, currencies);
     return amount == null || currency == null
         ? null
-        : fields.checked(() -> CurrencyCode.money(amount, currency));
+        : fields.collectProblem(() -> CurrencyCode.money(amount, currency));
   }
 
   private static OptionalInt decimals(Map<Field, RawValue> values) {
@@ -193,7 +198,7 @@ public final class LedgerRecordParser {
           String.format(
               Locale.ROOT,
               "op %s: unknown; write one of %s%s",
-              Quoted.of(text),
+              ValueQuoter.quote(text),
               String.join(", ", new ArrayList<>(tags)),
               Suggestion.didYouMean(text, tags)));
     }
@@ -201,9 +206,9 @@ public final class LedgerRecordParser {
   }
 
   private static String note(String text) throws FieldException {
-    if (text.indexOf('\0') >= 0 || Quoted.hasHalfPair(text)) {
+    if (text.indexOf('\0') >= 0 || ValueQuoter.hasUnpairedSurrogate(text)) {
       throw new FieldException(
-          "note " + Quoted.of(text) + ": holds NUL or half a surrogate pair; leave it out");
+          "note " + ValueQuoter.quote(text) + ": holds NUL or half a surrogate pair; leave it out");
     }
     return text;
   }
@@ -214,12 +219,14 @@ public final class LedgerRecordParser {
       case "false" -> false;
       default ->
           throw new FieldException(
-              "last " + Quoted.of(text) + ": write true on an order's last record, or nothing");
+              "last "
+                  + ValueQuoter.quote(text)
+                  + ": write true on an order's last record, or nothing");
     };
   }
 
   /** Parses "yes", "no" and the localized booleans of spreadsheets. */
-  private static @Nullable Boolean word(String text) {
+  private static @Nullable Boolean parseBooleanWord(String text) {
     return switch (lower(text)) {
       case "true", "yes", "wahr", "vrai", "verdadero", "vero", "verdadeiro", "waar" -> true;
       case "false", "no", "falsch", "faux", "falso", "onwaar" -> false;
@@ -228,6 +235,6 @@ public final class LedgerRecordParser {
   }
 
   private static String lower(String text) {
-    return WhiteSpace.strip(ExcelText.value(text)).toLowerCase(Locale.ROOT);
+    return WhiteSpace.strip(ExcelText.unwrap(text)).toLowerCase(Locale.ROOT);
   }
 }

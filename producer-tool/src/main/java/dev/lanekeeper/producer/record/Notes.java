@@ -11,7 +11,7 @@ import java.util.function.Supplier;
  * first position and its count. Not thread-safe.
  */
 public final class Notes {
-  private final Map<String, Note> found = new LinkedHashMap<>();
+  private final Map<String, Note> notesByKind = new LinkedHashMap<>();
   private boolean hasExportSpellings;
 
   private static final class Note {
@@ -63,16 +63,16 @@ public final class Notes {
   }
 
   private void add(Position position, String kind, Supplier<String> text, boolean spelling) {
-    found.computeIfAbsent(kind, first -> new Note(position, text.get(), spelling)).count++;
+    notesByKind.computeIfAbsent(kind, first -> new Note(position, text.get(), spelling)).count++;
   }
 
   /** Returns all notes, each with its file and line. */
   public List<String> lines() {
-    return found.values().stream().map(Note::line).toList();
+    return notesByKind.values().stream().map(Note::line).toList();
   }
 
   /** Returns only the notes about unusual spellings. */
   public List<String> spellings() {
-    return found.values().stream().filter(note -> note.spelling).map(Note::line).toList();
+    return notesByKind.values().stream().filter(note -> note.spelling).map(Note::line).toList();
   }
 }

@@ -29,7 +29,7 @@ public enum NumberFormat {
   }
 
   /** Returns whether this is a grouped format whose ungrouped variant also fits. */
-  public boolean isNeedlessIn(List<NumberFormat> fitting) {
+  public boolean isRedundantIn(List<NumberFormat> fitting) {
     return switch (this) {
       case DOT, COMMA -> false;
       case DOT_GROUPED -> fitting.contains(DOT);
@@ -38,7 +38,7 @@ public enum NumberFormat {
   }
 
   /** Returns an amount with a dot and without grouping, or empty if it has another format. */
-  Optional<String> plain(String text) {
+  Optional<String> toPlain(String text) {
     if (this == DOT && Digits.isDecimal(text)) {
       return Optional.of(text); // The common case needs no regular expression.
     }

@@ -9,38 +9,39 @@ import java.time.ZoneOffset;
  * which took a third of the time of checking a ledger. Stateless.
  */
 final class Rfc3339 {
-  private static final String SECONDS = "0000-00-00T00:00:00";
-  private static final String OFFSET = "+00:00";
-  private static final int TENTH = 100_000_000;
-  private static final int MICROSECOND = 1_000;
+  private static final String DATE_TIME_TEMPLATE = "0000-00-00T00:00:00";
+  private static final String OFFSET_TEMPLATE = "+00:00";
+  private static final int NANOS_PER_TENTH = 100_000_000;
+  private static final int NANOS_PER_MICRO = 1_000;
 
   private Rfc3339() {}
 
   /**
    * Returns whether a text has the syntax of a time, without checking the ranges of its numbers.
    */
-  static boolean isSpelling(String text) {
-    if (!hasShape(text, 0, SECONDS)) {
+  static boolean hasValidSyntax(String text) {
+    if (!matchesTemplate(text, 0, DATE_TIME_TEMPLATE)) {
       return false;
     }
-    int dot = SECONDS.length();
+    int dot = DATE_TIME_TEMPLATE.length();
     boolean fraction = text.startsWith(".", dot);
     int end = fraction ? Digits.end(text, dot + 1) : dot;
     return (!fraction || end > dot + 1)
-        && (hasShape(text, end, "Z") && end + 1 == text.length()
-            || hasShape(text, end, OFFSET) && end + OFFSET.length() == text.length());
+        && (matchesTemplate(text, end, "Z") && end + 1 == text.length()
+            || matchesTemplate(text, end, OFFSET_TEMPLATE)
+                && end + OFFSET_TEMPLATE.length() == text.length());
   }
 
   /**
    * Returns whether a text matches a template at an index. In the template, 0 matches any digit, +
    * matches either sign, and letters match either case.
    */
-  private static boolean hasShape(String text, int start, String shape) {
-    if (text.length() - start < shape.length()) {
+  private static boolean matchesTemplate(String text, int start, String template) {
+    if (text.length() - start < template.length()) {
       return false;
     }
-    for (int i = 0; i < shape.length(); i++) {
-      char wanted = shape.charAt(i);
+    for (int i = 0; i < template.length(); i++) {
+      char wanted = template.charAt(i);
       char found = text.charAt(start + i);
       boolean fits =
           switch (wanted) {
@@ -57,7 +58,7 @@ final class Rfc3339 {
   }
 
   /**
-   * Parses a text that {@link #isSpelling} accepts, truncated to microseconds.
+   * Parses a text that {@link #hasValidSyntax} accepts, truncated to microseconds.
    *
    * @throws DateTimeException if the date, time or offset does not exist
    */
@@ -75,10 +76,10 @@ final class Rfc3339 {
 
   private static int nanos(String text) {
     int nanos = 0;
-    int dot = SECONDS.length();
+    int dot = DATE_TIME_TEMPLATE.length();
     if (text.charAt(dot) == '.') {
-      int unit = TENTH;
-      for (int i = dot + 1; unit >= MICROSECOND && Digits.isDigit(text.charAt(i)); i++) {
+      int unit = NANOS_PER_TENTH;
+      for (int i = dot + 1; unit >= NANOS_PER_MICRO && Digits.isDigit(text.charAt(i)); i++) {
         nanos += unit * (text.charAt(i) - '0');
         unit /= 10;
       }
@@ -91,7 +92,7 @@ final class Rfc3339 {
     if (!Digits.isDigit(text.charAt(end - 1))) {
       return ZoneOffset.UTC;
     }
-    int sign = text.charAt(end - OFFSET.length()) == '-' ? -1 : 1;
+    int sign = text.charAt(end - OFFSET_TEMPLATE.length()) == '-' ? -1 : 1;
     return ZoneOffset.ofHoursMinutes(
         sign * number(text, end - 5, end - 3), sign * number(text, end - 2, end));
   }
@@ -110,7 +111,7 @@ final class Rfc3339 {
     if (rest > 0) {
       text.append('.');
     }
-    for (int unit = TENTH; rest > 0; unit /= 10) {
+    for (int unit = NANOS_PER_TENTH; rest > 0; unit /= 10) {
       text.append((char) ('0' + rest / unit));
       rest %= unit;
     }

@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 
 /** Parses sequence numbers, which are whole numbers from 1. */
 final class SequenceNumber {
-  private static final int DIGITS = 18;
+  private static final int MAX_DIGITS = 18;
 
   /** Excludes three zeros, because {@code 1.000} may mean one thousand. */
   private static final Pattern ZERO_FRACTION = Pattern.compile("(\\d+)[.,](?!000$)0+");
@@ -22,9 +22,12 @@ final class SequenceNumber {
   }
 
   static long parse(String field, String text) throws FieldException {
-    if (!Digits.isWhole(text) || text.length() > DIGITS || text.equals("0")) {
+    if (!Digits.isWhole(text) || text.length() > MAX_DIGITS || text.equals("0")) {
       throw new FieldException(
-          field + " " + Quoted.of(text) + ": not a whole number from 1; write 1, 2, 3 and so on");
+          field
+              + " "
+              + ValueQuoter.quote(text)
+              + ": not a whole number from 1; write 1, 2, 3 and so on");
     }
     return Long.parseLong(text);
   }

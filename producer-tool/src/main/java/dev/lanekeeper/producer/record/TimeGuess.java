@@ -58,7 +58,7 @@ public record TimeGuess(@Nullable Instant dayFirst, @Nullable Instant monthFirst
     }
     String text =
         WhiteSpace.strip(
-            ExcelText.value(ExportMarkers.hasBacktick(value) ? value.substring(1) : value));
+            ExcelText.unwrap(ExportMarkers.hasBacktick(value) ? value.substring(1) : value));
     try {
       return parseNumber(text)
           .map(time -> new TimeGuess(time, time, text.contains("T") || text.contains(":")))

@@ -40,26 +40,26 @@ public record TimeRules(Optional<ZoneId> zone, Optional<DateFormat> dates) {
       Pattern.compile("(\\d\\d?)([-/.])(\\d\\d?)\\2(\\d{4}|\\d\\d)");
 
   /** Parses a time. For an ambiguous one, the exception names the option that resolves it. */
-  OffsetDateTime parse(String spelled) throws FieldException {
-    Matcher time = TIME.matcher(WhiteSpace.strip(spelled));
+  OffsetDateTime parse(String original) throws FieldException {
+    Matcher time = TIME.matcher(WhiteSpace.strip(original));
     if (!time.matches()) {
-      throw EventTime.problem(spelled, "not RFC 3339; write it like 2024-02-05T09:30:00Z");
+      throw EventTime.problem(original, "not RFC 3339; write it like 2024-02-05T09:30:00Z");
     }
     try {
-      LocalDate date = date(spelled, time.group("date"));
+      LocalDate date = date(original, time.group("date"));
       LocalTime clock = clock(time);
       String offset = time.group("offset");
       if (offset == null) {
-        return local(spelled, date, clock, isLeap(time));
+        return resolveInZone(original, date, clock, isLeap(time));
       }
       OffsetDateTime read = OffsetDateTime.of(date, clock, offset(offset));
       return isLeap(time) ? requireLeap(read) : read;
     } catch (DateTimeException noSuchTime) {
-      throw EventTime.problem(spelled, "there is no such date or time");
+      throw EventTime.problem(original, "there is no such date or time");
     }
   }
 
-  private LocalDate date(String spelled, String date) throws FieldException {
+  private LocalDate date(String original, String date) throws FieldException {
     Matcher yearFirst = YEAR_FIRST.matcher(date);
     if (yearFirst.matches()) {
       return LocalDate.of(
@@ -70,19 +70,19 @@ public record TimeRules(Optional<ZoneId> zone, Optional<DateFormat> dates) {
         return dates.get().parse(date);
       } catch (DateTimeException other) {
         throw EventTime.problem(
-            spelled, "not in the format of --date-format " + dates.get().pattern());
+            original, "not in the format of --date-format " + dates.get().pattern());
       }
     }
     Matcher yearLast = YEAR_LAST.matcher(date);
     throw EventTime.problem(
-        spelled,
+        original,
         yearLast.matches()
-            ? formats(yearLast)
+            ? suggestFormats(yearLast)
             : "not RFC 3339; write it like 2024-02-05T09:30:00Z, or add --date-format");
   }
 
   /** Suggests the date formats that fit a date with the year last. */
-  private String formats(Matcher date) {
+  private String suggestFormats(Matcher date) {
     String rest = date.group(2) + (date.group(4).length() == 4 ? "yyyy" : "yy");
     String dayFirst = "dd" + date.group(2) + "MM" + rest;
     String monthFirst = "MM" + date.group(2) + "dd" + rest;
@@ -109,12 +109,12 @@ public record TimeRules(Optional<ZoneId> zone, Optional<DateFormat> dates) {
       return LocalTime.MIDNIGHT;
     }
     int hour = number(time.group("hour"));
-    String half = time.group("half");
-    if (half != null) {
+    String amOrPm = time.group("half");
+    if (amOrPm != null) {
       if (hour < 1 || hour > 12) {
         throw new DateTimeException("not an hour of the 12-hour clock");
       }
-      hour = hour % 12 + ("P".equalsIgnoreCase(half) ? 12 : 0);
+      hour = hour % 12 + ("P".equalsIgnoreCase(amOrPm) ? 12 : 0);
     }
     String fraction = time.group("fraction");
     String micros = ((fraction == null ? "" : fraction) + "000000").substring(0, 6);
@@ -138,11 +138,11 @@ public record TimeRules(Optional<ZoneId> zone, Optional<DateFormat> dates) {
     return time;
   }
 
-  private OffsetDateTime local(String spelled, LocalDate date, LocalTime clock, boolean leap)
-      throws FieldException {
+  private OffsetDateTime resolveInZone(
+      String original, LocalDate date, LocalTime clock, boolean leap) throws FieldException {
     if (zone.isEmpty()) {
       throw EventTime.problem(
-          spelled, "no offset; add --time-zone, such as --time-zone Europe/Berlin, or write one");
+          original, "no offset; add --time-zone, such as --time-zone Europe/Berlin, or write one");
     }
     LocalDateTime time = date.atTime(clock);
     List<ZoneOffset> offsets = zone.get().getRules().getValidOffsets(time);
@@ -151,7 +151,7 @@ public record TimeRules(Optional<ZoneId> zone, Optional<DateFormat> dates) {
       return leap ? requireLeap(read) : read;
     }
     throw EventTime.problem(
-        spelled,
+        original,
         offsets.isEmpty()
             ? "this time does not exist in " + zone.get() + ", where clocks go forward"
             : String.format(

@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  */
 final class BlockedGroups {
   private static final Logger log = LoggerFactory.getLogger("dev.lanekeeper.events");
-  private static final Duration RETRY_AFTER = Duration.ofSeconds(30);
+  private static final Duration RETRY_INTERVAL = Duration.ofSeconds(30);
 
   private final LongSupplier nanoTime;
   private final Map<String, BlockedRow> groups = new HashMap<>();
@@ -24,12 +24,13 @@ final class BlockedGroups {
     this.nanoTime = nanoTime;
   }
 
-  private record BlockedRow(long sequence, long until) {}
+  private record BlockedRow(long sequence, long retryAtNanos) {}
 
   /** Blocks the group of a row that cannot be sent. */
   void block(OutboxRow row, String problem) {
-    long until = nanoTime.getAsLong() + RETRY_AFTER.toNanos();
-    BlockedRow before = groups.put(row.messageGroup(), new BlockedRow(row.sequence(), until));
+    long retryAtNanos = nanoTime.getAsLong() + RETRY_INTERVAL.toNanos();
+    BlockedRow before =
+        groups.put(row.messageGroup(), new BlockedRow(row.sequence(), retryAtNanos));
     if (before == null || before.sequence() != row.sequence()) {
       log.error(
           "{} cannot be sent: {}. Its group is blocked, and other groups continue. Correct the"
@@ -40,7 +41,7 @@ final class BlockedGroups {
   }
 
   /** Unblocks the group of a row that was sent. */
-  void sent(OutboxRow row) {
+  void unblock(OutboxRow row) {
     if (groups.remove(row.messageGroup()) != null) {
       log.info("{} was sent; its group continues", row);
     }
@@ -50,14 +51,16 @@ final class BlockedGroups {
   List<String> excluded() {
     long now = nanoTime.getAsLong();
     return groups.entrySet().stream()
-        .filter(one -> now - one.getValue().until() < 0)
+        .filter(entry -> now - entry.getValue().retryAtNanos() < 0)
         .map(Map.Entry::getKey)
         .toList();
   }
 
   /** Unblocks the groups whose row another process has sent or deleted. */
   void retain(BiPredicate<String, Long> isUnsent) {
-    groups.entrySet().removeIf(one -> !isUnsent.test(one.getKey(), one.getValue().sequence()));
+    groups
+        .entrySet()
+        .removeIf(entry -> !isUnsent.test(entry.getKey(), entry.getValue().sequence()));
   }
 
   int count() {

@@ -8,7 +8,7 @@ import java.util.function.LongSupplier;
 final class IdleTimer {
   private final Optional<Duration> limit;
   private final LongSupplier nanoTime;
-  private long begin;
+  private long startNanos;
 
   /**
    * @param limit the idle time after which the timer expires; empty for never
@@ -17,15 +17,15 @@ final class IdleTimer {
   IdleTimer(Optional<Duration> limit, LongSupplier nanoTime) {
     this.limit = limit;
     this.nanoTime = nanoTime;
-    this.begin = nanoTime.getAsLong();
+    this.startNanos = nanoTime.getAsLong();
   }
 
   /** Restarts the timer, after sending or after a period in which the outbox could not be read. */
   void restart() {
-    begin = nanoTime.getAsLong();
+    startNanos = nanoTime.getAsLong();
   }
 
-  boolean isOver() {
-    return limit.isPresent() && nanoTime.getAsLong() - begin > limit.get().toNanos();
+  boolean hasExpired() {
+    return limit.isPresent() && nanoTime.getAsLong() - startNanos > limit.get().toNanos();
   }
 }

@@ -14,7 +14,7 @@ final class Leadership {
   private final OutboxDatabase database;
   private final RelaySettings settings;
   private final RelayLease lease;
-  private final IdleTimer idle;
+  private final IdleTimer idleTimer;
   private OptionalLong epoch = OptionalLong.empty();
   private boolean loggedStandby;
   private long takeovers;
@@ -22,16 +22,16 @@ final class Leadership {
   /**
    * @param holder the unique id of this process
    */
-  Leadership(OutboxDatabase database, RelaySettings settings, String holder, IdleTimer idle) {
+  Leadership(OutboxDatabase database, RelaySettings settings, String holder, IdleTimer idleTimer) {
     this.database = database;
     this.settings = settings;
     this.lease = new RelayLease(settings.topic(), holder, settings.lease());
-    this.idle = idle;
+    this.idleTimer = idleTimer;
   }
 
   /** Acquires or renews the lease, and returns whether this relay holds it. */
-  boolean take() throws UnreachableException {
-    RelayLease.Result claim = database.reach(lease::take);
+  boolean acquire() throws UnreachableException {
+    RelayLease.Result claim = database.execute(lease::acquire);
     if (claim instanceof RelayLease.Held held) {
       becomeActive(held.epoch());
       return true;
@@ -40,31 +40,31 @@ final class Leadership {
       standBy();
     } else {
       // The outbox is not read while the lease is locked, so this is not idle time.
-      idle.restart();
+      idleTimer.restart();
     }
     return false;
   }
 
-  private void becomeActive(long taken) {
-    if (epoch.isEmpty() || epoch.getAsLong() != taken) {
-      log.info("relaying topic {}, epoch {}", settings.topic(), taken);
+  private void becomeActive(long newEpoch) {
+    if (epoch.isEmpty() || epoch.getAsLong() != newEpoch) {
+      log.info("relaying topic {}, epoch {}", settings.topic(), newEpoch);
       takeovers++;
-      idle.restart();
+      idleTimer.restart();
       loggedStandby = false;
     }
-    epoch = OptionalLong.of(taken);
+    epoch = OptionalLong.of(newEpoch);
   }
 
   private void standBy() {
     if (epoch.isPresent()) {
-      lost();
+      onLeaseLost();
     } else if (!loggedStandby) {
       log.info("another relay of topic {} is active; waiting", settings.topic());
       loggedStandby = true;
     }
   }
 
-  private void lost() {
+  private void onLeaseLost() {
     log.warn(
         "another relay of topic {} has taken over, because this one did not renew its lease for"
             + " longer than --lease ({}). Both may have sent the same messages",
@@ -75,7 +75,7 @@ final class Leadership {
   }
 
   /** Returns whether this relay held the lease at its last attempt. */
-  boolean isOurs() {
+  boolean isActive() {
     return epoch.isPresent();
   }
 
@@ -88,13 +88,13 @@ final class Leadership {
   void release() {
     if (epoch.isPresent()) {
       try {
-        database.<Void, RuntimeException>with(
+        database.<Void, RuntimeException>withHandle(
             handle -> {
               lease.release(handle, epoch.getAsLong());
               return null;
             });
-      } catch (JdbiException | ProgramException left) {
-        log.debug("the lease could not be released; it ends by itself", left);
+      } catch (JdbiException | ProgramException failure) {
+        log.debug("the lease could not be released; it ends by itself", failure);
       }
     }
   }

@@ -23,7 +23,7 @@ public final class OutboxDatabase implements AutoCloseable {
       """;
 
   private final DatabaseSettings settings;
-  private @Nullable Database open;
+  private @Nullable Database openDatabase;
 
   public OutboxDatabase(DatabaseSettings settings) {
     this.settings = settings;
@@ -39,7 +39,7 @@ public final class OutboxDatabase implements AutoCloseable {
       throw noOutbox(null);
     }
     try {
-      with(handle -> handle.createQuery(PROBE).mapTo(Long.class).one());
+      withHandle(handle -> handle.createQuery(PROBE).mapTo(Long.class).one());
     } catch (JdbiException failure) {
       throw noOutbox(failure);
     }
@@ -69,15 +69,15 @@ public final class OutboxDatabase implements AutoCloseable {
    * @throws ProgramException if the database is unreachable
    * @throws JdbiException if a statement fails
    */
-  public <T, X extends Exception> T with(HandleCallback<T, X> callback) throws X {
-    Database database = open == null ? Database.openShared(settings) : open;
-    open = database;
+  public <T, X extends Exception> T withHandle(HandleCallback<T, X> callback) throws X {
+    Database database = openDatabase == null ? Database.openShared(settings) : openDatabase;
+    openDatabase = database;
     return database.jdbi().withHandle(callback);
   }
 
   /** A database operation. */
   interface Work<T> {
-    T on(Handle handle);
+    T run(Handle handle);
   }
 
   /**
@@ -86,9 +86,9 @@ public final class OutboxDatabase implements AutoCloseable {
    * @throws UnreachableException if the database cannot be opened
    * @throws JdbiException if a statement fails
    */
-  <T> T reach(Work<T> work) throws UnreachableException {
+  <T> T execute(Work<T> work) throws UnreachableException {
     try {
-      return with(work::on);
+      return withHandle(work::run);
     } catch (ProgramException failure) {
       throw new UnreachableException(failure);
     }
@@ -101,9 +101,9 @@ public final class OutboxDatabase implements AutoCloseable {
 
   @Override
   public void close() {
-    if (open != null) {
-      open.close();
-      open = null;
+    if (openDatabase != null) {
+      openDatabase.close();
+      openDatabase = null;
     }
   }
 }

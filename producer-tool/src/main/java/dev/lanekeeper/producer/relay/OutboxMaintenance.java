@@ -13,15 +13,15 @@ import org.slf4j.LoggerFactory;
  */
 final class OutboxMaintenance {
   private static final Logger log = LoggerFactory.getLogger(Relay.class);
-  private static final Duration COUNT_EVERY = Duration.ofSeconds(30);
-  private static final Duration PURGE_EVERY = Duration.ofMinutes(1);
-  private static final Duration PURGE_AGAIN_AFTER = Duration.ofMillis(100);
+  private static final Duration COUNT_INTERVAL = Duration.ofSeconds(30);
+  private static final Duration PURGE_INTERVAL = Duration.ofMinutes(1);
+  private static final Duration PURGE_BACKLOG_INTERVAL = Duration.ofMillis(100);
 
   private final OutboxDatabase database;
   private final OutboxRows rows;
   private final BlockedGroups blocked;
   private final SequenceGaps gaps;
-  private final Optional<OutboxPurge> old;
+  private final Optional<OutboxPurge> outboxPurge;
   private final LongSupplier nanoTime;
   private long nextPurge;
   private long nextCount;
@@ -36,7 +36,7 @@ final class OutboxMaintenance {
     this.rows = rows;
     this.blocked = blocked;
     this.gaps = new SequenceGaps(settings.topic());
-    this.old = settings.retention().map(age -> new OutboxPurge(settings.topic(), age));
+    this.outboxPurge = settings.retention().map(age -> new OutboxPurge(settings.topic(), age));
     this.nanoTime = nanoTime;
     this.nextPurge = nanoTime.getAsLong();
     this.nextCount = nextPurge;
@@ -51,11 +51,11 @@ final class OutboxMaintenance {
   }
 
   private void purge() throws UnreachableException {
-    if (old.isEmpty() || nanoTime.getAsLong() - nextPurge < 0) {
+    if (outboxPurge.isEmpty() || nanoTime.getAsLong() - nextPurge < 0) {
       return;
     }
-    int removed = database.reach(old.get()::purge);
-    Duration pause = removed == OutboxPurge.BATCH ? PURGE_AGAIN_AFTER : PURGE_EVERY;
+    int removed = database.execute(outboxPurge.get()::purge);
+    Duration pause = removed == OutboxPurge.BATCH_SIZE ? PURGE_BACKLOG_INTERVAL : PURGE_INTERVAL;
     nextPurge = nanoTime.getAsLong() + pause.toNanos();
   }
 
@@ -70,17 +70,17 @@ final class OutboxMaintenance {
 
   /** Refreshes the blocked groups and the sequence gaps. */
   private void countWaiting() throws UnreachableException {
-    database.reach(
+    database.execute(
         handle -> {
           blocked.retain((group, sequence) -> rows.isUnsent(handle, group, sequence));
           gaps.count(handle);
           return true;
         });
-    nextCount = nanoTime.getAsLong() + COUNT_EVERY.toNanos();
+    nextCount = nanoTime.getAsLong() + COUNT_INTERVAL.toNanos();
   }
 
   /** Returns the sequence gaps from the latest count. */
-  SequenceGaps.Found waiting() {
-    return gaps.found();
+  SequenceGaps.GapCount waiting() {
+    return gaps.latestCount();
   }
 }

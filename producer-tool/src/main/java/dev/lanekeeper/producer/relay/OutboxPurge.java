@@ -16,7 +16,7 @@ import org.jdbi.v3.core.statement.PreparedBatch;
 final class OutboxPurge {
 
   /** The maximum number of rows per batch. The value has not been tuned by measurement. */
-  static final int BATCH = 500;
+  static final int BATCH_SIZE = 500;
 
   private static final String NOW =
       """
@@ -58,12 +58,12 @@ final class OutboxPurge {
         transaction -> {
           Instant now = transaction.createQuery(NOW).mapTo(Instant.class).one();
           Timestamp before = Timestamp.from(now.minus(retention));
-          List<Key> old = find(transaction, before);
-          if (old.isEmpty()) {
+          List<Key> expired = find(transaction, before);
+          if (expired.isEmpty()) {
             return 0;
           }
           PreparedBatch batch = transaction.prepareBatch(DELETE);
-          old.forEach(
+          expired.forEach(
               key ->
                   batch
                       .bind("topic", topic)
@@ -80,7 +80,7 @@ final class OutboxPurge {
         .createQuery(FIND)
         .bind("topic", topic)
         .bind("before", before)
-        .bind("batch", BATCH)
+        .bind("batch", BATCH_SIZE)
         .map((row, context) -> new Key(row.getString("message_group"), row.getLong("sequence")))
         .list();
   }

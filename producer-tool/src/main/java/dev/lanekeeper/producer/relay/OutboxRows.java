@@ -58,9 +58,9 @@ final class OutboxRows {
       """;
 
   /** The JDBC fetch size is small because bodies may be large. */
-  private static final int FETCH = 16;
+  private static final int FETCH_SIZE = 16;
 
-  private static final long MOST_BYTES = 32L * 1024 * 1024;
+  private static final long MAX_PAGE_BYTES = 32L * 1024 * 1024;
 
   /** Keeps the SQL list from being empty. No real group has an empty name. */
   private static final String NO_GROUP = "";
@@ -87,7 +87,7 @@ final class OutboxRows {
           long bytes = 0;
           try (ResultIterator<OutboxRow> found =
               query(transaction, after, page, excluded).iterator()) {
-            while (found.hasNext() && bytes < MOST_BYTES) {
+            while (found.hasNext() && bytes < MAX_PAGE_BYTES) {
               OutboxRow row = found.next();
               rows.add(row);
               bytes += row.body().length;
@@ -102,23 +102,23 @@ final class OutboxRows {
    * order. A row whose predecessor is uncommitted or missing waits, as do its successors
    * (ops/adr/0006).
    */
-  static List<OutboxRow> inTurn(List<OutboxRow> page) {
+  static List<OutboxRow> readyRows(List<OutboxRow> page) {
     Map<String, List<OutboxRow>> groups = new LinkedHashMap<>();
     for (OutboxRow row : page) {
       groups.computeIfAbsent(row.messageGroup(), name -> new ArrayList<>()).add(row);
     }
-    List<OutboxRow> inTurn = new ArrayList<>();
+    List<OutboxRow> readyRows = new ArrayList<>();
     for (List<OutboxRow> group : groups.values()) {
       group.sort(Comparator.comparingLong(OutboxRow::sequence));
       long next = group.get(0).lastSent() + 1;
       for (OutboxRow row : group) {
         if (row.sequence() == next) {
-          inTurn.add(row);
+          readyRows.add(row);
           next++;
         }
       }
     }
-    return inTurn;
+    return readyRows;
   }
 
   /** Returns whether a row exists and is unsent. */
@@ -137,7 +137,7 @@ final class OutboxRows {
       Handle transaction, long after, int page, Collection<String> excluded) {
     return transaction
         .createQuery(UNSENT)
-        .setFetchSize(FETCH)
+        .setFetchSize(FETCH_SIZE)
         .bind("topic", topic)
         .bind("after", after)
         .bind("page", page)

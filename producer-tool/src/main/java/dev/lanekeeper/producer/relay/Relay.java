@@ -10,8 +10,6 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jdbi.v3.core.JdbiException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The relay loop: reads a page of the outbox, sends the ready rows, and marks the confirmed ones.
@@ -19,16 +17,15 @@ import org.slf4j.LoggerFactory;
  * same dedup keys. No transaction is open while it sends or waits. Not thread-safe.
  */
 public final class Relay {
-  private static final Logger log = LoggerFactory.getLogger(Relay.class);
 
   private final OutboxDatabase database;
-  private final PageSend send;
+  private final PageSender pageSender;
   private final ClientStart start;
   private final RelaySettings settings;
   private final StopSignal stop;
-  private final Backoff sending;
-  private final Backoff reading;
-  private final IdleTimer idle;
+  private final Backoff brokerBackoff;
+  private final Backoff databaseBackoff;
+  private final IdleTimer idleTimer;
   private final Leadership leadership;
   private final OutboxRows rows;
   private final SentMarks marks;
@@ -43,18 +40,19 @@ public final class Relay {
    */
   public Relay(
       OutboxDatabase database,
-      PageSend send,
+      PageSender pageSender,
       ClientStart start,
       RelaySettings settings,
       String holder,
       StopSignal stop,
       LongSupplier nanoTime) {
-    this(database, send, start, settings, holder, stop, new BlockedGroups(nanoTime), nanoTime);
+    this(
+        database, pageSender, start, settings, holder, stop, new BlockedGroups(nanoTime), nanoTime);
   }
 
   Relay(
       OutboxDatabase database,
-      PageSend send,
+      PageSender pageSender,
       ClientStart start,
       RelaySettings settings,
       String holder,
@@ -62,14 +60,14 @@ public final class Relay {
       BlockedGroups blocked,
       LongSupplier nanoTime) {
     this.database = database;
-    this.send = send;
+    this.pageSender = pageSender;
     this.start = start;
     this.settings = settings;
     this.stop = stop;
-    this.sending = new Backoff("sending to topic " + settings.topic(), stop, nanoTime);
-    this.reading = new Backoff("reading and marking the outbox", stop, nanoTime);
-    this.idle = new IdleTimer(settings.untilIdle(), nanoTime);
-    this.leadership = new Leadership(database, settings, holder, idle);
+    this.brokerBackoff = new Backoff("sending to topic " + settings.topic(), stop, nanoTime);
+    this.databaseBackoff = new Backoff("reading and marking the outbox", stop, nanoTime);
+    this.idleTimer = new IdleTimer(settings.untilIdle(), nanoTime);
+    this.leadership = new Leadership(database, settings, holder, idleTimer);
     this.rows = new OutboxRows(settings.topic());
     this.marks = new SentMarks(settings.topic());
     this.blocked = blocked;
@@ -77,7 +75,7 @@ public final class Relay {
   }
 
   public RelayCounts counts() {
-    SequenceGaps.Found waiting = maintenance.waiting();
+    SequenceGaps.GapCount waiting = maintenance.waiting();
     return new RelayCounts(
         sent, leadership.takeovers(), blocked.count(), waiting.groups(), waiting.first());
   }
@@ -90,7 +88,7 @@ public final class Relay {
   public void run() throws InterruptedException {
     try {
       while (!stop.isRequested() && !isIdle()) {
-        tryRound();
+        relayPageOrWait();
       }
       maintenance.finish();
     } finally {
@@ -98,12 +96,12 @@ public final class Relay {
     }
   }
 
-  private void tryRound() throws InterruptedException {
+  private void relayPageOrWait() throws InterruptedException {
     try {
-      boolean busy = round();
-      reading.worked();
+      boolean busy = relayPage();
+      databaseBackoff.worked();
       if (!busy) {
-        stop.await(settings.poll().toMillis(), TimeUnit.MILLISECONDS);
+        stop.await(settings.pollInterval().toMillis(), TimeUnit.MILLISECONDS);
       }
     } catch (JdbiException failure) {
       database.reopen();
@@ -114,67 +112,68 @@ public final class Relay {
   }
 
   private void waitAfter(Throwable cause) throws InterruptedException {
-    reading.failed(cause);
-    idle.restart(); // A database outage does not count as idle time.
+    databaseBackoff.failed(cause);
+    idleTimer.restart(); // A database outage does not count as idle time.
   }
 
   private boolean isIdle() {
-    return leadership.isOurs() && idle.isOver();
+    return leadership.isActive() && idleTimer.hasExpired();
   }
 
   /** Relays one page, and returns whether to continue without a pause. */
-  private boolean round() throws InterruptedException, UnreachableException {
-    if (!leadership.take()) {
+  private boolean relayPage() throws InterruptedException, UnreachableException {
+    if (!leadership.acquire()) {
       return false;
     }
-    List<OutboxRow> inTurn = nextInTurn();
-    if (inTurn.isEmpty()) {
+    List<OutboxRow> readyRows = nextReadyRows();
+    if (readyRows.isEmpty()) {
       maintenance.run();
       return false;
     }
-    PageSend.Result result = send.send(inTurn);
-    database.reach(
+    PageSender.Result result = pageSender.send(readyRows);
+    database.execute(
         handle -> {
           marks.mark(handle, result.confirmed());
           return true;
         });
     record(result); // A lost lease is detected at the next renewal.
-    Optional<Throwable> cause = passing(result);
+    Optional<Throwable> cause = transientFailure(result);
     // Renew the lease first, because the backoff adds to the time that the attempts took.
-    if (cause.isPresent() && leadership.take()) {
-      sending.failed(cause.get());
-      idle.restart(); // The backoff is not idle time, because rows remain.
+    if (cause.isPresent() && leadership.acquire()) {
+      brokerBackoff.failed(cause.get());
+      idleTimer.restart(); // The backoff is not idle time, because rows remain.
     }
     return true;
   }
 
   /** Reads pages until one has rows that can be sent, or the outbox is exhausted. */
-  private List<OutboxRow> nextInTurn() throws UnreachableException {
+  private List<OutboxRow> nextReadyRows() throws UnreachableException {
     long after = 0;
     while (true) {
       long from = after;
       List<OutboxRow> page =
-          database.reach(handle -> rows.unsent(handle, from, settings.page(), blocked.excluded()));
-      List<OutboxRow> inTurn = OutboxRows.inTurn(page);
-      if (!inTurn.isEmpty() || page.isEmpty() || stop.isRequested()) {
-        return inTurn;
+          database.execute(
+              handle -> rows.unsent(handle, from, settings.pageSize(), blocked.excluded()));
+      List<OutboxRow> readyRows = OutboxRows.readyRows(page);
+      if (!readyRows.isEmpty() || page.isEmpty() || stop.isRequested()) {
+        return readyRows;
       }
       after = page.get(page.size() - 1).number();
     }
   }
 
-  private void record(PageSend.Result result) {
+  private void record(PageSender.Result result) {
     int blockedBefore = blocked.count();
-    result.confirmed().forEach(blocked::sent);
+    result.confirmed().forEach(blocked::unblock);
     sent += result.confirmed().size();
-    if (!result.confirmed().isEmpty() || passing(result).isPresent()) {
-      idle.restart(); // Retries of blocked rows do not count as activity.
+    if (!result.confirmed().isEmpty() || transientFailure(result).isPresent()) {
+      idleTimer.restart(); // Retries of blocked rows do not count as activity.
     }
     result.unsendable().forEach(row -> blocked.block(row.row(), row.problem()));
     if (!result.confirmed().isEmpty()) {
-      sending.worked();
+      brokerBackoff.worked();
     }
-    for (PageSend.Failed failed : result.failures()) {
+    for (PageSender.FailedRow failed : result.failures()) {
       ClientFailure kind = ClientFailure.of(failed.cause());
       if (kind == ClientFailure.REFUSED) {
         blocked.block(failed.row(), start.explain(failed.cause()).getMessage());
@@ -183,13 +182,13 @@ public final class Relay {
       }
     }
     if (blocked.count() > blockedBefore) {
-      idle.restart(); // Other groups may have rows after the newly blocked one.
+      idleTimer.restart(); // Other groups may have rows after the newly blocked one.
     }
   }
 
-  private static Optional<Throwable> passing(PageSend.Result result) {
+  private static Optional<Throwable> transientFailure(PageSender.Result result) {
     return result.failures().stream()
-        .map(PageSend.Failed::cause)
+        .map(PageSender.FailedRow::cause)
         .filter(cause -> ClientFailure.of(cause).isPassing())
         .findFirst();
   }

@@ -15,7 +15,7 @@ import org.jdbi.v3.core.Handle;
  * renewal. Not thread-safe.
  */
 final class RelayLease {
-  private static final String PREPARE =
+  private static final String INSERT_IF_ABSENT =
       """
       insert into outbox_relay
         (topic, holder, epoch, held_until)
@@ -24,7 +24,7 @@ final class RelayLease {
       on conflict do nothing
       """;
 
-  private static final String LOOK =
+  private static final String READ_HOLDER =
       """
       select holder, case when held_until <= current_timestamp then 1 else 0 end as ended
         from outbox_relay
@@ -40,7 +40,7 @@ final class RelayLease {
          for update skip locked
       """;
 
-  private static final String TAKE =
+  private static final String ACQUIRE =
       """
       update outbox_relay
          set holder = :holder,
@@ -60,16 +60,16 @@ final class RelayLease {
 
   private final String topic;
   private final String holder;
-  private final Duration length;
+  private final Duration duration;
 
   /**
    * @param holder the unique id of this process
-   * @param length the time after which the lease expires without renewal
+   * @param duration the time after which the lease expires without renewal
    */
-  RelayLease(String topic, String holder, Duration length) {
+  RelayLease(String topic, String holder, Duration duration) {
     this.topic = topic;
     this.holder = holder;
-    this.length = length;
+    this.duration = duration;
   }
 
   /** The result of an attempt to acquire the lease. */
@@ -87,44 +87,44 @@ final class RelayLease {
    */
   record Locked() implements Result {}
 
-  private record Seen(String holder, boolean hasEnded) {}
+  private record LeaseState(String holder, boolean hasExpired) {}
 
   private record Row(String holder, long epoch, Instant now) {}
 
   /** Acquires or renews the lease. */
-  Result take(Handle handle) {
+  Result acquire(Handle handle) {
     return handle.inTransaction(
         transaction -> {
-          Optional<Seen> seen = look(transaction);
-          if (seen.isEmpty()) {
-            transaction.createUpdate(PREPARE).bind("topic", topic).execute();
-          } else if (!seen.get().hasEnded() && !seen.get().holder().equals(holder)) {
+          Optional<LeaseState> current = readHolder(transaction);
+          if (current.isEmpty()) {
+            transaction.createUpdate(INSERT_IF_ABSENT).bind("topic", topic).execute();
+          } else if (!current.get().hasExpired() && !current.get().holder().equals(holder)) {
             return new HeldByAnother(); // MariaDB would lock the row even if it did not match.
           }
-          boolean wasOurs = seen.filter(row -> row.holder().equals(holder)).isPresent();
+          boolean wasHolder = current.filter(row -> row.holder().equals(holder)).isPresent();
           return lock(transaction)
-              .<Result>map(row -> take(transaction, row))
-              .orElseGet(() -> wasOurs ? new Locked() : new HeldByAnother());
+              .<Result>map(row -> acquire(transaction, row))
+              .orElseGet(() -> wasHolder ? new Locked() : new HeldByAnother());
         });
   }
 
-  private Held take(Handle transaction, Row row) {
+  private Held acquire(Handle transaction, Row row) {
     long epoch = row.holder().equals(holder) ? row.epoch() : row.epoch() + 1;
     transaction
-        .createUpdate(TAKE)
+        .createUpdate(ACQUIRE)
         .bind("topic", topic)
         .bind("holder", holder)
         .bind("epoch", epoch)
-        .bind("held_until", Timestamp.from(row.now().plus(length)))
+        .bind("held_until", Timestamp.from(row.now().plus(duration)))
         .execute();
     return new Held(epoch);
   }
 
-  private Optional<Seen> look(Handle transaction) {
+  private Optional<LeaseState> readHolder(Handle transaction) {
     return transaction
-        .createQuery(LOOK)
+        .createQuery(READ_HOLDER)
         .bind("topic", topic)
-        .map((row, context) -> new Seen(row.getString("holder"), row.getInt("ended") == 1))
+        .map((row, context) -> new LeaseState(row.getString("holder"), row.getInt("ended") == 1))
         .findOne();
   }
 

@@ -32,8 +32,8 @@ final class RowMessage {
     EventMessage message;
     try {
       message = build(row);
-    } catch (CloudEventRWException | IllegalArgumentException | IllegalStateException wrong) {
-      throw new UnsendableException("it is not a valid CloudEvent: " + wrong.getMessage());
+    } catch (CloudEventRWException | IllegalArgumentException | IllegalStateException invalid) {
+      throw new UnsendableException("it is not a valid CloudEvent: " + invalid.getMessage());
     }
     String problem = MessageLimits.problem(message, bodyBytes).orElse("");
     if (!problem.isEmpty()) {

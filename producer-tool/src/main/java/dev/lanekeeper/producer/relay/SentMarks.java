@@ -42,7 +42,7 @@ final class SentMarks {
       """;
 
   /** A fixed lock order prevents deadlocks between relays that mark the same rows. */
-  private static final Comparator<OutboxRow> LOCKING =
+  private static final Comparator<OutboxRow> LOCK_ORDER =
       Comparator.comparing(OutboxRow::messageGroup).thenComparingLong(OutboxRow::sequence);
 
   private final String topic;
@@ -60,7 +60,7 @@ final class SentMarks {
     if (confirmed.isEmpty()) {
       return;
     }
-    List<OutboxRow> inOrder = confirmed.stream().sorted(LOCKING).toList();
+    List<OutboxRow> inOrder = confirmed.stream().sorted(LOCK_ORDER).toList();
     handle.useTransaction(
         transaction -> {
           PreparedBatch marks = transaction.prepareBatch(MARK);
@@ -74,10 +74,10 @@ final class SentMarks {
     Map<String, OutboxRow> last = new TreeMap<>();
     confirmed.forEach(
         row -> last.merge(row.messageGroup(), row, (a, b) -> a.sequence() > b.sequence() ? a : b));
-    List<OutboxRow> begun = last.values().stream().filter(row -> row.lastSent() == 0).toList();
-    if (!begun.isEmpty()) {
+    List<OutboxRow> newGroups = last.values().stream().filter(row -> row.lastSent() == 0).toList();
+    if (!newGroups.isEmpty()) {
       PreparedBatch groups = transaction.prepareBatch(BEGIN_GROUP);
-      begun.forEach(
+      newGroups.forEach(
           row -> groups.bind("topic", topic).bind("message_group", row.messageGroup()).add());
       groups.execute();
     }

@@ -27,7 +27,7 @@ final class SequenceGaps {
       """;
 
   private final String topic;
-  private Found found = new Found(0, 0);
+  private GapCount latestCount = new GapCount(0, 0);
 
   SequenceGaps(String topic) {
     this.topic = topic;
@@ -39,33 +39,33 @@ final class SequenceGaps {
    * @param groups the number of waiting groups
    * @param first the lowest missing sequence, or 0
    */
-  record Found(long groups, long first) {}
+  record GapCount(long groups, long first) {}
 
   /** Counts the waiting groups, and logs a change from or to zero. */
   void count(Handle handle) {
-    Found before = found;
-    found =
+    GapCount before = latestCount;
+    latestCount =
         handle
             .createQuery(WAITING)
             .bind("topic", topic)
             .map(
                 (row, context) ->
-                    new Found(row.getLong("message_groups"), row.getLong("first_missing")))
+                    new GapCount(row.getLong("message_groups"), row.getLong("first_missing")))
             .one();
-    if (before.groups() == 0 && found.groups() > 0) {
+    if (before.groups() == 0 && latestCount.groups() > 0) {
       log.warn(
           "waiting for a missing sequence number in topic {}: {}, the first for {}. Other groups"
               + " continue. The query in sql/README.md lists the waiting groups",
           topic,
-          CountText.of(found.groups(), "message group"),
-          found.first());
-    } else if (before.groups() > 0 && found.groups() == 0) {
+          CountText.of(latestCount.groups(), "message group"),
+          latestCount.first());
+    } else if (before.groups() > 0 && latestCount.groups() == 0) {
       log.info("no message group of topic {} waits for a missing sequence number any more", topic);
     }
   }
 
   /** Returns the result of the latest count. */
-  Found found() {
-    return found;
+  GapCount latestCount() {
+    return latestCount;
   }
 }

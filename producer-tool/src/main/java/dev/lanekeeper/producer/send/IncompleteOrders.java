@@ -52,7 +52,7 @@ public final class IncompleteOrders {
 
   /** Receives each record with its confirmation state. */
   private interface Receiver {
-    void take(String orderId, long sequence, boolean confirmed);
+    void accept(String orderId, long sequence, boolean confirmed);
   }
 
   private IncompleteOrders(List<CheckedFile> files, Confirmations confirmations) {
@@ -84,8 +84,8 @@ public final class IncompleteOrders {
           private long number;
 
           @Override
-          public boolean take(Position position, FileRecord record, long sequence) {
-            receiver.take(record.messageGroup(), sequence, confirmations.contains(number++));
+          public boolean accept(Position position, FileRecord record, long sequence) {
+            receiver.accept(record.messageGroup(), sequence, confirmations.contains(number++));
             return true;
           }
 

@@ -12,13 +12,13 @@ import java.util.function.LongSupplier;
  */
 public final class PacedSender implements MessageSender {
   private final MessageSender sender;
-  private final long distance;
+  private final long intervalNanos;
   private final LongSupplier nanoTime;
-  private final Pause pause;
-  private long next;
+  private final Sleeper sleeper;
+  private long nextSendNanos;
 
   /** Blocks the calling thread for a given time. */
-  public interface Pause {
+  public interface Sleeper {
     void await(long nanos) throws InterruptedException;
   }
 
@@ -27,26 +27,27 @@ public final class PacedSender implements MessageSender {
    * @param perSecond the maximum rate, greater than 0
    * @param nanoTime a monotonic clock
    */
-  public PacedSender(MessageSender sender, double perSecond, LongSupplier nanoTime, Pause pause) {
+  public PacedSender(
+      MessageSender sender, double perSecond, LongSupplier nanoTime, Sleeper sleeper) {
     this.sender = sender;
-    this.distance = (long) (TimeUnit.SECONDS.toNanos(1) / perSecond);
+    this.intervalNanos = (long) (TimeUnit.SECONDS.toNanos(1) / perSecond);
     this.nanoTime = nanoTime;
-    this.pause = pause;
-    this.next = nanoTime.getAsLong();
+    this.sleeper = sleeper;
+    this.nextSendNanos = nanoTime.getAsLong();
   }
 
   @Override
   public CompletableFuture<Receipt.Stored> send(EventMessage message) {
-    long early = next - nanoTime.getAsLong();
-    if (early > 0) {
+    long waitNanos = nextSendNanos - nanoTime.getAsLong();
+    if (waitNanos > 0) {
       try {
-        pause.await(early);
+        sleeper.await(waitNanos);
       } catch (InterruptedException interrupted) {
         // The caller stops when it waits for the response.
         Thread.currentThread().interrupt();
       }
     }
-    next += distance + Math.max(0, -early);
+    nextSendNanos += intervalNanos + Math.max(0, -waitNanos);
     return sender.send(message);
   }
 }

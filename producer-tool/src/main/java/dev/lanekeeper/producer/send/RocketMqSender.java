@@ -29,14 +29,14 @@ public final class RocketMqSender implements MessageSender {
   private final Producer producer;
   private final String topic;
   private final Tracing tracing;
-  private final TracedSend traced;
+  private final SendTracer traced;
 
   RocketMqSender(ClientServiceProvider client, Producer producer, String topic, Tracing tracing) {
     this.client = client;
     this.producer = producer;
     this.topic = topic;
     this.tracing = tracing;
-    this.traced = new TracedSend(tracing.spans(), topic);
+    this.traced = new SendTracer(tracing.spans(), topic);
   }
 
   /**
@@ -80,7 +80,7 @@ public final class RocketMqSender implements MessageSender {
 
   @Override
   public CompletableFuture<Receipt.Stored> send(EventMessage message) {
-    return traced.of(message, this::sendAsync);
+    return traced.trace(message, this::sendAsync);
   }
 
   private CompletableFuture<Receipt.Stored> sendAsync(EventMessage message) {

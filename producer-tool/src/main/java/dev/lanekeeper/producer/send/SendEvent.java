@@ -22,7 +22,7 @@ record SendEvent(
     long dueNanos)
     implements Delayed {
 
-  static SendEvent answer(
+  static SendEvent response(
       PendingMessage pending,
       int tries,
       Receipt.@Nullable Stored stored,

@@ -9,12 +9,12 @@ import java.util.Optional;
  *
  * @param inFlight the maximum number of groups with a message in flight
  * @param lookAhead the maximum number of buffered messages besides the current one
- * @param attempts the maximum number of attempts after transient failures
+ * @param maxAttempts the maximum number of attempts after transient failures
  * @param firstDelay the delay before the first retry, doubled for each further one
- * @param longestDelay the upper bound of the delay
+ * @param maxDelay the upper bound of the delay
  */
 public record SendPolicy(
-    int inFlight, int lookAhead, int attempts, Duration firstDelay, Duration longestDelay) {
+    int inFlight, int lookAhead, int maxAttempts, Duration firstDelay, Duration maxDelay) {
 
   /** The number of messages to read ahead in search of groups with nothing in flight. */
   private static final int LOOK_AHEAD = 10_000;
@@ -29,15 +29,15 @@ public record SendPolicy(
   static SendPolicy withoutDelay(int inFlight) {
     SendPolicy policy = of(inFlight);
     return new SendPolicy(
-        inFlight, policy.lookAhead(), policy.attempts(), Duration.ZERO, Duration.ZERO);
+        inFlight, policy.lookAhead(), policy.maxAttempts(), Duration.ZERO, Duration.ZERO);
   }
 
   /** Returns the delay before the next attempt, or empty if the message is not retried. */
   Optional<Duration> delayAfter(int tries, Throwable failure) {
-    if (tries >= attempts || !ClientFailure.of(failure).isPassing()) {
+    if (tries >= maxAttempts || !ClientFailure.of(failure).isPassing()) {
       return Optional.empty();
     }
     Duration delay = firstDelay.multipliedBy(1L << (tries - 1));
-    return Optional.of(delay.compareTo(longestDelay) < 0 ? delay : longestDelay);
+    return Optional.of(delay.compareTo(maxDelay) < 0 ? delay : maxDelay);
   }
 }

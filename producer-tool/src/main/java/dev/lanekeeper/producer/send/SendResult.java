@@ -12,10 +12,13 @@ import java.util.Optional;
  * @param sent the number of records confirmed in this run
  * @param confirmedBefore the number of records confirmed in earlier runs
  * @param failures the failed records in the order of failure, at most one per order
- * @param broken another error that aborted sending, such as a full disk
+ * @param abortCause another error that aborted sending, such as a full disk
  */
 public record SendResult(
-    long sent, long confirmedBefore, List<Failure> failures, Optional<ProgramException> broken) {
+    long sent,
+    long confirmedBefore,
+    List<Failure> failures,
+    Optional<ProgramException> abortCause) {
   public SendResult {
     failures = List.copyOf(failures);
   }
@@ -30,8 +33,8 @@ public record SendResult(
    * @throws ProgramException if an error such as a full disk aborted sending
    */
   public SendResult orThrow() {
-    if (broken.isPresent()) {
-      throw broken.get();
+    if (abortCause.isPresent()) {
+      throw abortCause.get();
     }
     return this;
   }

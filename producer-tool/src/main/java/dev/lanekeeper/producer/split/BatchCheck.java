@@ -8,7 +8,7 @@ import java.util.Locale;
 
 /** The checks for a ledger message in addition to those for a file. Stateless. */
 final class BatchCheck {
-  private static final int SHOWN = 20;
+  private static final int MAX_REPORTED_PROBLEMS = 20;
 
   private BatchCheck() {}
 
@@ -31,9 +31,9 @@ final class BatchCheck {
                     "%s: seq: missing; in a ledger message each record has it, counted over all ledger messages of its order",
                     position));
           }
-          return problems.size() < SHOWN;
+          return problems.size() < MAX_REPORTED_PROBLEMS;
         });
-    check.tooLong(bodyBytes).ifPresent(problems::add);
+    check.bodySizeProblem(bodyBytes).ifPresent(problems::add);
     return problems;
   }
 }

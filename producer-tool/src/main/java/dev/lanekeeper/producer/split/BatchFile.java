@@ -23,13 +23,13 @@ final class BatchFile implements AutoCloseable {
   private static final String PREFIX = "ledger-message-";
 
   private final Path path;
-  private final Path named;
+  private final Path keptPath;
   private final LedgerFile ledger;
   private boolean kept;
 
-  private BatchFile(Path path, Path named, LedgerFile ledger) {
+  private BatchFile(Path path, Path keptPath, LedgerFile ledger) {
     this.path = path;
-    this.named = named;
+    this.keptPath = keptPath;
     this.ledger = ledger;
   }
 
@@ -85,18 +85,18 @@ final class BatchFile implements AutoCloseable {
    */
   Path keep() {
     try {
-      Files.copy(path, named); // Fails if the target exists.
-      return named;
-    } catch (IOException taken) {
-      kept = !isTheSame();
-      return kept ? path : named;
+      Files.copy(path, keptPath); // Fails if the target exists.
+      return keptPath;
+    } catch (IOException exists) {
+      kept = !keptFileMatches();
+      return kept ? path : keptPath;
     }
   }
 
-  private boolean isTheSame() {
+  private boolean keptFileMatches() {
     try {
-      return Files.isRegularFile(named, LinkOption.NOFOLLOW_LINKS)
-          && Files.mismatch(path, named) == -1;
+      return Files.isRegularFile(keptPath, LinkOption.NOFOLLOW_LINKS)
+          && Files.mismatch(path, keptPath) == -1;
     } catch (IOException unreadable) {
       return false;
     }
@@ -107,7 +107,7 @@ final class BatchFile implements AutoCloseable {
     if (!kept) {
       try {
         Files.deleteIfExists(path);
-      } catch (IOException left) {
+      } catch (IOException failure) {
         path.toFile().deleteOnExit();
       }
     }

@@ -19,7 +19,7 @@ public record LedgerBatch(
     boolean damaged,
     byte[] body) {
 
-  static final String ACCEPTED = "application/json, application/x-ndjson or text/csv";
+  static final String SUPPORTED_TYPES = "application/json, application/x-ndjson or text/csv";
 
   /** Returns the format for the content type: JSON by default, or empty for an unknown type. */
   Optional<InputFormat> format() {

@@ -6,7 +6,7 @@ import dev.lanekeeper.producer.check.LedgerCheck;
 import dev.lanekeeper.producer.read.InputFormat;
 import dev.lanekeeper.producer.send.Backoff;
 import dev.lanekeeper.producer.send.Confirmations;
-import dev.lanekeeper.producer.send.LedgerSend;
+import dev.lanekeeper.producer.send.LedgerSender;
 import dev.lanekeeper.producer.send.MessageSender;
 import dev.lanekeeper.producer.send.PendingMessage;
 import dev.lanekeeper.producer.send.Progress;
@@ -84,7 +84,7 @@ public final class LedgerSplit {
                 Locale.ROOT,
                 "content type '%s' cannot be read; write %s",
                 batch.contentType().orElse(""),
-                LedgerBatch.ACCEPTED));
+                LedgerBatch.SUPPORTED_TYPES));
   }
 
   private SplitOutcome send(CheckResult check) throws InterruptedException {
@@ -92,7 +92,8 @@ public final class LedgerSplit {
     SentOperations sent = new SentOperations(new BitSet());
     while (true) {
       SendResult result =
-          LedgerSend.of(check.files(), sender, policy, sent, Progress.NONE, backoff::stopRequested)
+          LedgerSender.send(
+                  check.files(), sender, policy, sent, Progress.NONE, backoff::stopRequested)
               .orThrow();
       if (result.sent() > 0) {
         backoff.worked();

@@ -62,7 +62,7 @@ class BlockChecksumsTest {
 
   private static BlockChecksums sums(byte[] bytes) throws IOException {
     BlockChecksums sums = new BlockChecksums();
-    assertThat(sums.remembering(new ByteArrayInputStream(bytes)).readAllBytes()).isEqualTo(bytes);
+    assertThat(sums.recording(new ByteArrayInputStream(bytes)).readAllBytes()).isEqualTo(bytes);
     return sums;
   }
 
@@ -71,7 +71,7 @@ class BlockChecksumsTest {
   }
 
   private static InputStream comparing(BlockChecksums sums, byte[] bytes) {
-    return sums.comparing(
+    return sums.verifying(
         new ByteArrayInputStream(bytes), () -> new ProgramException(ExitCode.TEMPORARY, "changed"));
   }
 }

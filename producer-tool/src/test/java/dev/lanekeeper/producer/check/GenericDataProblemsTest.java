@@ -128,7 +128,7 @@ class GenericDataProblemsTest {
                 + ": line 3: another record has the same id ("
                 + first
                 + ": line 2); give each record its own, or name several fields in --id-field");
-    assertThat(check.skippedOrders().orElseThrow().from()).containsOnlyKeys("B");
+    assertThat(check.skippedOrders().orElseThrow().firstSkipped()).containsOnlyKeys("B");
   }
 
   /** Read as generic data, lines 3 to 6 repeat the id of line 2. */

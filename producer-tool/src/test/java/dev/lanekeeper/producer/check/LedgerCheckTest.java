@@ -73,7 +73,8 @@ class LedgerCheckTest {
                 "create,A,t1,1,1,EUR,,,\nadd,A,t2,2,1,EUR,,,\nadd,A,t2,2,2,EUR,,,\n"
                     + "add,A,t3,3,1,EUR,,,\ncreate,B,t1,1,1,EUR,,,\n"));
 
-    assertThat(check.skippedOrders().orElseThrow().from()).containsExactly(Map.entry("A", 2L));
+    assertThat(check.skippedOrders().orElseThrow().firstSkipped())
+        .containsExactly(Map.entry("A", 2L));
     assertThat(check.without(check.skippedOrders().orElseThrow()).records()).isEqualTo(2);
   }
 
@@ -143,13 +144,13 @@ class LedgerCheckTest {
     CheckResult check = LedgerFiles.check(file);
     int bytes = check.largestBody().orElseThrow().bytes();
 
-    check.requireBodies(bytes);
-    assertThatThrownBy(() -> check.requireBodies(bytes - 1))
+    check.requireBodiesFit(bytes);
+    assertThatThrownBy(() -> check.requireBodiesFit(bytes - 1))
         .isInstanceOf(ProgramException.class)
         .hasMessageStartingWith(
             file + ": line 3: the message has " + bytes + " bytes, and this broker")
         .hasMessageContaining("Nothing was sent");
-    check.without(new SkippedOrders(Map.of("A", 2L))).requireBodies(bytes - 1);
+    check.without(new SkippedOrders(Map.of("A", 2L))).requireBodiesFit(bytes - 1);
   }
 
   private Path csv(String name, String rows) throws IOException {

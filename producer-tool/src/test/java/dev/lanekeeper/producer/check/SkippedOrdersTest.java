@@ -69,7 +69,8 @@ class SkippedOrdersTest {
             + "add,A,t3,3,1,EUR,,,\nadd,A,t4,4,1,EUR,,,\n";
     CheckResult check = LedgerFiles.checkWholeOrders(write("l.csv", rows));
 
-    assertThat(check.skippedOrders().orElseThrow().from()).containsExactly(Map.entry("A", 3L));
+    assertThat(check.skippedOrders().orElseThrow().firstSkipped())
+        .containsExactly(Map.entry("A", 3L));
   }
 
   @DisplayName("Of made-up ledgers with wrong records anywhere, each order is sent as 1 to k")

@@ -59,7 +59,7 @@ class Rfc3339Test {
   }
 
   private static String byHand(String text) {
-    if (!Rfc3339.isSpelling(text)) {
+    if (!Rfc3339.hasValidSyntax(text)) {
       return "no spelling";
     }
     try {

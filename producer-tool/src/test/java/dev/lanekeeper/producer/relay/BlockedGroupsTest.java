@@ -25,7 +25,7 @@ class BlockedGroupsTest {
   @Test
   void groupContinuesOnceItsRowIsSent() {
     groups.block(row(2), "its tag");
-    groups.sent(row(2));
+    groups.unblock(row(2));
 
     assertThat(groups.excluded()).isEmpty();
     assertThat(groups.count()).isZero();

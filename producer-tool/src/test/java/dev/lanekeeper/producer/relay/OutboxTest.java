@@ -99,7 +99,7 @@ class OutboxTest {
 
   @Test
   void rowsSentLongAgoAreRemovedAndTheirGroupContinues() throws Exception {
-    fixture.write("A", OutboxPurge.BATCH + 3);
+    fixture.write("A", OutboxPurge.BATCH_SIZE + 3);
     fixture.relay("r", 100).run();
     outbox.execute(
         "update outbox set sent_at = timestamp '2020-01-01 00:00:00'" + " where sequence <= 502");

@@ -75,7 +75,7 @@ final class RelayFixture implements AutoCloseable {
             Optional.of(QUIET));
     return new Relay(
         new OutboxDatabase(outbox.settings(1)),
-        new PageSend(
+        new PageSender(
             sender,
             new SendPolicy(4, 1000, 5, Duration.ZERO, Duration.ZERO),
             MessageLimits.BODY_BYTES,

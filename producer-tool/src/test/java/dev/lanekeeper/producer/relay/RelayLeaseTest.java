@@ -48,7 +48,7 @@ class RelayLeaseTest {
     take(first);
     try (Handle looking = outbox.elsewhere().open()) {
       looking.begin();
-      assertThat(second.take(looking)).isEqualTo(new RelayLease.HeldByAnother());
+      assertThat(second.acquire(looking)).isEqualTo(new RelayLease.HeldByAnother());
 
       assertThat(take(first)).isEqualTo(new RelayLease.Held(1));
       looking.rollback();
@@ -60,7 +60,7 @@ class RelayLeaseTest {
     take(first);
     try (Handle frozen = outbox.elsewhere().open()) {
       frozen.begin();
-      assertThat(first.take(frozen)).isEqualTo(new RelayLease.Held(1));
+      assertThat(first.acquire(frozen)).isEqualTo(new RelayLease.Held(1));
 
       assertThat(take(first)).isEqualTo(new RelayLease.Locked());
       assertThat(take(second)).isEqualTo(new RelayLease.HeldByAnother());
@@ -75,7 +75,7 @@ class RelayLeaseTest {
     outbox.execute("update outbox_relay set held_until = current_timestamp");
     try (Handle taking = outbox.elsewhere().open()) {
       taking.begin();
-      assertThat(second.take(taking)).isEqualTo(new RelayLease.Held(2));
+      assertThat(second.acquire(taking)).isEqualTo(new RelayLease.Held(2));
 
       assertThat(take(first)).isEqualTo(new RelayLease.Locked());
       taking.commit();
@@ -106,6 +106,6 @@ class RelayLeaseTest {
   }
 
   private RelayLease.Result take(RelayLease lease) {
-    return outbox.jdbi().<RelayLease.Result, RuntimeException>withHandle(lease::take);
+    return outbox.jdbi().<RelayLease.Result, RuntimeException>withHandle(lease::acquire);
   }
 }

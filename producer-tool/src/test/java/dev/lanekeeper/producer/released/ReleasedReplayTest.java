@@ -9,7 +9,7 @@ import dev.lanekeeper.producer.check.CheckResult;
 import dev.lanekeeper.producer.cli.ToolRun;
 import dev.lanekeeper.producer.journal.SendJournal;
 import dev.lanekeeper.producer.journal.SendSettings;
-import dev.lanekeeper.producer.send.LedgerSend;
+import dev.lanekeeper.producer.send.LedgerSender;
 import dev.lanekeeper.producer.send.Progress;
 import dev.lanekeeper.producer.send.SendPolicy;
 import dev.lanekeeper.producer.send.SendResult;
@@ -50,7 +50,7 @@ class ReleasedReplayTest {
             SendSettings.of(check.files(), false, "stop"),
             System::nanoTime)) {
       result =
-          LedgerSend.of(
+          LedgerSender.send(
               check.files(), sender, SendPolicy.of(1), journal, Progress.NONE, () -> false);
     }
 

@@ -86,7 +86,7 @@ class ConcurrentSendTest {
 
   private SendResult send(String records, MessageSender sender, int inFlight) throws IOException {
     LedgerFiles.write(folder, "l.csv", LedgerFiles.HEADER + records);
-    return LedgerSend.of(
+    return LedgerSender.send(
         LedgerFiles.check(file()).files(),
         sender,
         SendPolicy.withoutDelay(inFlight),

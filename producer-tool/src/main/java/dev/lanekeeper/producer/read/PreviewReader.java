@@ -9,8 +9,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A reader whose first lines can be previewed and skipped. Not thread-safe. */
-final class HeadReader extends Reader {
-  private static final int LONGEST = 1024 * 1024;
+final class PreviewReader extends Reader {
+  private static final int MAX_PREVIEW_LENGTH = 1024 * 1024;
 
   private final Reader in;
   private char[] head = new char[16 * 1024];
@@ -20,7 +20,7 @@ final class HeadReader extends Reader {
   private long longestLineLength;
   private @Nullable MalformedTextException decodingFailure;
 
-  HeadReader(Reader in) {
+  PreviewReader(Reader in) {
     this.in = in;
   }
 
@@ -28,15 +28,15 @@ final class HeadReader extends Reader {
    * Returns the first lines without their terminators. Stops early at the end of the text or at a
    * decoding error, which a later read reports.
    */
-  List<String> lines(int most) throws IOException {
+  List<String> previewLines(int maxLines) throws IOException {
     List<String> lines = new ArrayList<>();
     int start = position;
-    while (lines.size() < most && start >= 0) {
-      int end = end(start);
+    while (lines.size() < maxLines && start >= 0) {
+      int end = endOfLine(start);
       if (end > start || end < limit) {
         lines.add(new String(head, start, end - start));
       }
-      start = end < limit ? next(end) : -1;
+      start = end < limit ? startOfNextLine(end) : -1;
     }
     return lines;
   }
@@ -52,13 +52,13 @@ final class HeadReader extends Reader {
   }
 
   /** Skips previewed lines. */
-  void skip(int lines) throws IOException {
+  void skipLines(int lines) throws IOException {
     for (int i = 0; i < lines; i++) {
-      position = next(end(position));
+      position = startOfNextLine(endOfLine(position));
     }
   }
 
-  private int end(int start) throws IOException {
+  private int endOfLine(int start) throws IOException {
     int end = start;
     while ((end < limit || fill()) && head[end] != '\n' && head[end] != '\r') {
       end++;
@@ -66,14 +66,14 @@ final class HeadReader extends Reader {
     return end;
   }
 
-  private int next(int end) throws IOException {
-    boolean both = head[end] == '\r' && (end + 1 < limit || fill()) && head[end + 1] == '\n';
-    return end + (both ? 2 : 1);
+  private int startOfNextLine(int end) throws IOException {
+    boolean isCrLf = head[end] == '\r' && (end + 1 < limit || fill()) && head[end + 1] == '\n';
+    return end + (isCrLf ? 2 : 1);
   }
 
   private boolean fill() throws IOException {
     if (head.length - limit < 2) { // A surrogate pair needs room for two chars.
-      if (head.length == LONGEST) {
+      if (head.length == MAX_PREVIEW_LENGTH) {
         return false;
       }
       head = Arrays.copyOf(head, 2 * head.length);
@@ -98,10 +98,10 @@ final class HeadReader extends Reader {
       }
       return count;
     }
-    int given = Math.min(length, limit - position);
-    System.arraycopy(head, position, buffer, start, given);
-    position += given;
-    return given;
+    int copied = Math.min(length, limit - position);
+    System.arraycopy(head, position, buffer, start, copied);
+    position += copied;
+    return copied;
   }
 
   @Override

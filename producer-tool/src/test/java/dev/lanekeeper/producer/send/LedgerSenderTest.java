@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A ledger is sent one record at a time, in file order. */
 @Timeout(60)
-class LedgerSendTest {
+class LedgerSenderTest {
   private final ClientException passing = new InternalErrorException(50001, "r", "oops");
   private final ClientException lasting = new PayloadTooLargeException(41301, "r", "big");
 
@@ -106,7 +106,7 @@ class LedgerSendTest {
   private SendResult send(Confirmations confirmations) throws IOException {
     String records = "create,A,t1,,1,EUR,,,\ncreate,B,t1,,1,EUR,,,\nadd,A,t2,,1,EUR,,,\n";
     Path file = LedgerFiles.write(folder, "l.csv", LedgerFiles.HEADER + records);
-    return LedgerSend.of(
+    return LedgerSender.send(
         LedgerFiles.check(file).files(),
         sender,
         SendPolicy.withoutDelay(1),

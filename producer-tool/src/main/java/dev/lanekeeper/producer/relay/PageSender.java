@@ -2,7 +2,7 @@ package dev.lanekeeper.producer.relay;
 
 import dev.lanekeeper.producer.message.EventMessage;
 import dev.lanekeeper.producer.record.Position;
-import dev.lanekeeper.producer.send.GroupedSend;
+import dev.lanekeeper.producer.send.GroupDispatcher;
 import dev.lanekeeper.producer.send.MessageSender;
 import dev.lanekeeper.producer.send.PendingMessage;
 import dev.lanekeeper.producer.send.Progress;
@@ -19,7 +19,7 @@ import java.util.function.BooleanSupplier;
  * Sends a page of outbox rows, each after the previous row of its group is confirmed. Holds no
  * database connection. Not thread-safe.
  */
-public final class PageSend {
+public final class PageSender {
   private static final Path OUTBOX = Path.of("outbox");
 
   private final MessageSender sender;
@@ -31,7 +31,7 @@ public final class PageSend {
    * @param bodyBytes the broker's maximum body size
    * @param stopRequested checked before each message
    */
-  public PageSend(
+  public PageSender(
       MessageSender sender, SendPolicy policy, int bodyBytes, BooleanSupplier stopRequested) {
     this.sender = sender;
     this.policy = policy;
@@ -46,42 +46,43 @@ public final class PageSend {
    * @param unsendable the rows that are not valid messages
    * @param failures the rows that were attempted and not confirmed
    */
-  record Result(List<OutboxRow> confirmed, List<Unsendable> unsendable, List<Failed> failures) {}
+  record Result(
+      List<OutboxRow> confirmed, List<UnsendableRow> unsendable, List<FailedRow> failures) {}
 
   /** A row that the broker would refuse. */
-  record Unsendable(OutboxRow row, String problem) {}
+  record UnsendableRow(OutboxRow row, String problem) {}
 
   /** A row that was not confirmed. */
-  record Failed(OutboxRow row, Throwable cause) {}
+  record FailedRow(OutboxRow row, Throwable cause) {}
 
-  Result send(List<OutboxRow> inTurn) {
+  Result send(List<OutboxRow> readyRows) {
     List<OutboxRow> confirmed = new ArrayList<>();
-    List<Unsendable> unsendable = new ArrayList<>();
+    List<UnsendableRow> unsendable = new ArrayList<>();
     Set<String> blocked = new HashSet<>();
-    GroupedSend send =
-        new GroupedSend(
+    GroupDispatcher dispatcher =
+        new GroupDispatcher(
             sender,
             policy,
-            (message, stored) -> confirmed.add(inTurn.get(Math.toIntExact(message.number()))),
+            (message, stored) -> confirmed.add(readyRows.get(Math.toIntExact(message.number()))),
             Progress.NONE,
             stopRequested);
     try {
       boolean goOn = true;
-      for (int i = 0; goOn && i < inTurn.size(); i++) {
-        OutboxRow row = inTurn.get(i);
+      for (int i = 0; goOn && i < readyRows.size(); i++) {
+        OutboxRow row = readyRows.get(i);
         if (!blocked.contains(row.messageGroup())) {
           try {
-            goOn = send.add(pending(i, RowMessage.of(row, bodyBytes)));
+            goOn = dispatcher.add(pending(i, RowMessage.of(row, bodyBytes)));
           } catch (RowMessage.UnsendableException refused) {
             blocked.add(row.messageGroup());
-            unsendable.add(new Unsendable(row, String.valueOf(refused.getMessage())));
+            unsendable.add(new UnsendableRow(row, String.valueOf(refused.getMessage())));
           }
         }
       }
     } finally {
-      send.finish();
+      dispatcher.finish();
     }
-    return new Result(confirmed, unsendable, failed(inTurn, send.failures()));
+    return new Result(confirmed, unsendable, failed(readyRows, dispatcher.failures()));
   }
 
   /** Wraps a message, using its index in the page as its number and line. */
@@ -89,11 +90,12 @@ public final class PageSend {
     return new PendingMessage(index, Position.ofLine(OUTBOX, index), message);
   }
 
-  private static List<Failed> failed(List<OutboxRow> inTurn, List<Failure> failures) {
+  private static List<FailedRow> failed(List<OutboxRow> readyRows, List<Failure> failures) {
     return failures.stream()
         .map(
             failure ->
-                new Failed(inTurn.get(Math.toIntExact(failure.position().line())), failure.cause()))
+                new FailedRow(
+                    readyRows.get(Math.toIntExact(failure.position().line())), failure.cause()))
         .toList();
   }
 }

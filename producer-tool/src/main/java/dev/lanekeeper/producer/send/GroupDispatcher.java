@@ -17,7 +17,7 @@ import java.util.function.BooleanSupplier;
  * a permanent failure or a stop request, only the messages in flight are completed. Single-use and
  * not thread-safe.
  */
-public final class GroupedSend {
+public final class GroupDispatcher {
   private static final long LOOK_AHEAD_BYTES = 32L * 1024 * 1024;
 
   private final MessageSender sender;
@@ -28,14 +28,14 @@ public final class GroupedSend {
   private final GroupQueues queues = new GroupQueues();
   private final DelayQueue<SendEvent> events = new DelayQueue<>();
   private final List<Failure> failures = new ArrayList<>();
-  private int underWay;
+  private int inFlight;
   private long confirmed;
   private boolean stopped;
 
   /**
    * @param stopRequested checked by the calling thread before each message
    */
-  public GroupedSend(
+  public GroupDispatcher(
       MessageSender sender,
       SendPolicy policy,
       Confirmations confirmations,
@@ -67,13 +67,13 @@ public final class GroupedSend {
 
   /** Waits until no message is in flight. */
   public void finish() {
-    while (underWay > 0) {
+    while (inFlight > 0) {
       awaitEvent();
     }
   }
 
-  boolean isUnderWay() {
-    return underWay > 0;
+  boolean hasMessagesInFlight() {
+    return inFlight > 0;
   }
 
   public long confirmed() {
@@ -91,12 +91,12 @@ public final class GroupedSend {
   }
 
   private void sendReady() {
-    while (underWay < policy.inFlight() && !isStopping()) {
+    while (inFlight < policy.inFlight() && !isStopping()) {
       Optional<PendingMessage> next = queues.next();
       if (next.isEmpty()) {
         return;
       }
-      underWay++;
+      inFlight++;
       send(next.get(), 1);
     }
   }
@@ -106,9 +106,9 @@ public final class GroupedSend {
       sender
           .send(pending.message())
           .whenComplete(
-              (stored, failure) -> events.add(SendEvent.answer(pending, tries, stored, failure)));
+              (stored, failure) -> events.add(SendEvent.response(pending, tries, stored, failure)));
     } catch (RuntimeException failure) { // The client rejects some messages synchronously.
-      events.add(SendEvent.answer(pending, tries, null, failure));
+      events.add(SendEvent.response(pending, tries, null, failure));
     }
   }
 
@@ -135,7 +135,7 @@ public final class GroupedSend {
 
   private void confirm(PendingMessage pending, Receipt.Stored stored) {
     queues.remove(pending);
-    underWay--;
+    inFlight--;
     confirmed++;
     try {
       confirmations.add(pending, stored);
@@ -146,14 +146,14 @@ public final class GroupedSend {
     progress.step();
   }
 
-  private void fail(SendEvent answer) {
-    Throwable cause = answer.cause();
-    Optional<Duration> delay = policy.delayAfter(answer.tries(), cause);
+  private void fail(SendEvent response) {
+    Throwable cause = response.cause();
+    Optional<Duration> delay = policy.delayAfter(response.tries(), cause);
     if (delay.isPresent() && !isStopping()) {
-      events.add(SendEvent.retry(answer.pending(), answer.tries(), cause, delay.get()));
+      events.add(SendEvent.retry(response.pending(), response.tries(), cause, delay.get()));
       return;
     }
-    giveUp(answer);
+    giveUp(response);
     stopped = true;
     List.copyOf(events).stream()
         .filter(other -> other.isRetry() && events.remove(other))
@@ -161,7 +161,7 @@ public final class GroupedSend {
   }
 
   private void giveUp(SendEvent last) {
-    underWay--;
+    inFlight--;
     failures.add(Failure.of(last.pending(), last.cause()));
   }
 }

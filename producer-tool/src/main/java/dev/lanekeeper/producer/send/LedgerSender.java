@@ -15,15 +15,15 @@ import java.util.function.BooleanSupplier;
  * the broker stores them in order. Records confirmed in an earlier run are skipped. Single-use and
  * not thread-safe.
  */
-public final class LedgerSend {
-  private final GroupedSend send;
+public final class LedgerSender {
+  private final GroupDispatcher dispatcher;
   private final Confirmations confirmations;
   private final Progress progress;
   private long number;
   private long confirmedBefore;
 
-  private LedgerSend(GroupedSend send, Confirmations confirmations, Progress progress) {
-    this.send = send;
+  private LedgerSender(GroupDispatcher dispatcher, Confirmations confirmations, Progress progress) {
+    this.dispatcher = dispatcher;
     this.confirmations = confirmations;
     this.progress = progress;
   }
@@ -33,47 +33,49 @@ public final class LedgerSend {
    * waits for the messages in flight. Other errors, such as a changed file or a full disk, are
    * returned in the result.
    */
-  public static SendResult of(
+  public static SendResult send(
       List<CheckedFile> files,
       MessageSender sender,
       SendPolicy policy,
       Confirmations confirmations,
       Progress progress,
       BooleanSupplier stopRequested) {
-    GroupedSend grouped = new GroupedSend(sender, policy, confirmations, progress, stopRequested);
-    LedgerSend send = new LedgerSend(grouped, confirmations, progress);
-    Optional<ProgramException> broken = Optional.empty();
+    GroupDispatcher grouped =
+        new GroupDispatcher(sender, policy, confirmations, progress, stopRequested);
+    LedgerSender dispatcher = new LedgerSender(grouped, confirmations, progress);
+    Optional<ProgramException> abortCause = Optional.empty();
     try {
-      CheckedRecords.forEach(files, send.receiver());
+      CheckedRecords.forEach(files, dispatcher.receiver());
     } catch (ProgramException failure) {
-      broken = Optional.of(failure);
+      abortCause = Optional.of(failure);
     } catch (RuntimeException fault) {
-      finished(grouped, broken);
+      drain(grouped, abortCause);
       throw fault;
     }
-    broken = finished(grouped, broken);
-    return new SendResult(grouped.confirmed(), send.confirmedBefore, grouped.failures(), broken);
+    abortCause = drain(grouped, abortCause);
+    return new SendResult(
+        grouped.confirmed(), dispatcher.confirmedBefore, grouped.failures(), abortCause);
   }
 
   /** Waits for all messages in flight despite further errors, and returns the first error. */
-  private static Optional<ProgramException> finished(
-      GroupedSend grouped, Optional<ProgramException> before) {
-    Optional<ProgramException> broken = before;
-    while (grouped.isUnderWay() && !Thread.currentThread().isInterrupted()) {
+  private static Optional<ProgramException> drain(
+      GroupDispatcher grouped, Optional<ProgramException> earlierCause) {
+    Optional<ProgramException> abortCause = earlierCause;
+    while (grouped.hasMessagesInFlight() && !Thread.currentThread().isInterrupted()) {
       try {
         grouped.finish();
-      } catch (ProgramException again) {
-        broken = broken.isPresent() ? broken : Optional.of(again);
+      } catch (ProgramException failure) {
+        abortCause = abortCause.isPresent() ? abortCause : Optional.of(failure);
       }
     }
-    return broken;
+    return abortCause;
   }
 
   private CheckedRecords.Receiver receiver() {
     return new CheckedRecords.Receiver() {
       @Override
-      public boolean take(Position position, FileRecord record, long sequence) {
-        return LedgerSend.this.take(position, record, sequence);
+      public boolean accept(Position position, FileRecord record, long sequence) {
+        return LedgerSender.this.accept(position, record, sequence);
       }
 
       @Override
@@ -83,13 +85,14 @@ public final class LedgerSend {
     };
   }
 
-  private boolean take(Position position, FileRecord record, long sequence) {
-    long own = number++;
-    if (confirmations.contains(own)) {
+  private boolean accept(Position position, FileRecord record, long sequence) {
+    long recordNumber = number++;
+    if (confirmations.contains(recordNumber)) {
       confirmedBefore++;
       progress.step();
       return true;
     }
-    return send.add(new PendingMessage(own, position, RecordMessages.of(record, sequence)));
+    return dispatcher.add(
+        new PendingMessage(recordNumber, position, RecordMessages.of(record, sequence)));
   }
 }

@@ -12,40 +12,41 @@ import org.jspecify.annotations.Nullable;
  * Sends checked files as ledger messages. They share one message group, so they are sent one at a
  * time. Single-use and not thread-safe.
  */
-public final class BatchSend {
-  private final GroupedSend send;
+public final class BatchSender {
+  private final GroupDispatcher dispatcher;
   private final String ledger;
-  private final int size;
+  private final int maxRecords;
   private final int bodyBytes;
   private BatchMessage batch;
-  private @Nullable Position begin;
+  private @Nullable Position firstPosition;
   private long number;
 
-  private BatchSend(GroupedSend send, String ledger, int size, int bodyBytes) {
-    this.send = send;
+  private BatchSender(GroupDispatcher dispatcher, String ledger, int maxRecords, int bodyBytes) {
+    this.dispatcher = dispatcher;
     this.ledger = ledger;
-    this.size = size;
+    this.maxRecords = maxRecords;
     this.bodyBytes = bodyBytes;
-    this.batch = new BatchMessage(ledger, size, bodyBytes);
+    this.batch = new BatchMessage(ledger, maxRecords, bodyBytes);
   }
 
   /**
    * Sends until all ledger messages are confirmed or one fails permanently.
    *
-   * @param size the maximum number of records per ledger message
+   * @param maxRecords the maximum number of records per ledger message
    * @param bodyBytes the broker's maximum body size
    * @throws dev.lanekeeper.program.ProgramException before sending, if a single record is too large
    */
-  public static SendResult of(
-      CheckResult check, MessageSender sender, String ledger, int size, int bodyBytes) {
-    check.requireBodies(bodyBytes - BatchMessage.AROUND);
+  public static SendResult send(
+      CheckResult check, MessageSender sender, String ledger, int maxRecords, int bodyBytes) {
+    check.requireBodiesFit(bodyBytes - BatchMessage.OVERHEAD_BYTES);
     // No checkpoint is needed: the worker deduplicates the records by their own keys.
-    GroupedSend grouped =
-        new GroupedSend(sender, SendPolicy.of(1), Confirmations.NONE, Progress.NONE, () -> false);
-    BatchSend send = new BatchSend(grouped, ledger, size, bodyBytes);
+    GroupDispatcher grouped =
+        new GroupDispatcher(
+            sender, SendPolicy.of(1), Confirmations.NONE, Progress.NONE, () -> false);
+    BatchSender dispatcher = new BatchSender(grouped, ledger, maxRecords, bodyBytes);
     try {
-      if (CheckedRecords.forEach(check.files(), send::take)) {
-        send.flush();
+      if (CheckedRecords.forEach(check.files(), dispatcher::accept)) {
+        dispatcher.flush();
       }
     } finally {
       grouped.finish();
@@ -53,7 +54,7 @@ public final class BatchSend {
     return new SendResult(grouped.confirmed(), 0, grouped.failures());
   }
 
-  private boolean take(Position position, FileRecord fileRecord, long sequence) {
+  private boolean accept(Position position, FileRecord fileRecord, long sequence) {
     LedgerRecord record = LedgerRecord.of(fileRecord);
     boolean goOn = true;
     if (!batch.add(record, sequence)) {
@@ -62,21 +63,21 @@ public final class BatchSend {
         throw new IllegalStateException(position + ": it is too large for a ledger message");
       }
     }
-    if (begin == null) {
-      begin = position;
+    if (firstPosition == null) {
+      firstPosition = position;
     }
     return goOn;
   }
 
   private boolean flush() {
-    Position from = begin;
+    Position from = firstPosition;
     if (from == null) {
       return true;
     }
     number++;
-    boolean goOn = send.add(new PendingMessage(number, from, batch.message(number)));
-    batch = new BatchMessage(ledger, size, bodyBytes);
-    begin = null;
+    boolean goOn = dispatcher.add(new PendingMessage(number, from, batch.message(number)));
+    batch = new BatchMessage(ledger, maxRecords, bodyBytes);
+    firstPosition = null;
     return goOn;
   }
 }

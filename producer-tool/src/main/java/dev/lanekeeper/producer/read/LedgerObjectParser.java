@@ -13,17 +13,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Converts the JSON objects or CloudEvents of one file to ledger records. Not thread-safe. */
-final class JsonRecord {
+final class LedgerObjectParser {
   private final LedgerRecordParser records;
   private final FieldNames fieldNames;
 
-  JsonRecord(ReadingContext context) {
+  LedgerObjectParser(ReadingContext context) {
     this.records = context.ledgerRecords();
     this.fieldNames = new FieldNames("key", context.notes());
   }
 
   ParsedRecord parse(Position position, JsonObject object) throws MalformedObjectException {
-    boolean event = CloudEventJson.isOne(object);
+    boolean event = CloudEventJson.isCloudEvent(object);
     Map<Field, RawValue> values = fields(position, event ? CloudEventJson.data(object) : object);
     if (event) {
       CloudEventJson.time(object).ifPresent(time -> values.putIfAbsent(Field.OCCURRED_AT, time));
@@ -33,7 +33,8 @@ final class JsonRecord {
 
   private Map<Field, RawValue> fields(Position position, JsonObject object)
       throws MalformedObjectException {
-    Optional<String> genericData = FieldNames.notALedger("it has no key", object.names().keySet());
+    Optional<String> genericData =
+        FieldNames.otherDataProblem("it has no key", object.names().keySet());
     if (genericData.isPresent()) {
       throw MalformedObjectException.ofOtherData(genericData.get());
     }
@@ -51,7 +52,7 @@ final class JsonRecord {
         throw new MalformedObjectException(
             "key '" + name + "' holds an object or array; write a plain value");
       }
-      RawValue value = object.plain().get(name);
+      RawValue value = object.scalars().get(name);
       if (value != null) {
         values.put(field.get(), value);
       }
@@ -64,7 +65,7 @@ final class JsonRecord {
     if (field.isPresent()) {
       return field;
     }
-    FieldNames.Meaning meaning = fieldNames.other(position, name);
+    FieldNames.Resolution meaning = fieldNames.resolveInexact(position, name);
     if (meaning.problem().isPresent()) {
       throw new MalformedObjectException(meaning.problem().get());
     }

@@ -4,18 +4,18 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Computes a value on first use and caches it. Not thread-safe. */
-final class Remembered<T> implements Supplier<T> {
+final class MemoizingSupplier<T> implements Supplier<T> {
   private final Supplier<T> source;
   private @Nullable T value;
 
-  Remembered(Supplier<T> source) {
+  MemoizingSupplier(Supplier<T> source) {
     this.source = source;
   }
 
   @Override
   public T get() {
-    T known = value == null ? source.get() : value;
-    value = known;
-    return known;
+    T result = value == null ? source.get() : value;
+    value = result;
+    return result;
   }
 }

@@ -10,11 +10,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /** Records a span for each attempt to send a message. Thread-safe. */
-final class TracedSend {
+final class SendTracer {
   private final MessageSpans spans;
   private final String topic;
 
-  TracedSend(MessageSpans spans, String topic) {
+  SendTracer(MessageSpans spans, String topic) {
     this.spans = spans;
     this.topic = topic;
   }
@@ -24,14 +24,14 @@ final class TracedSend {
    *
    * @param send receives the message, with the span's trace context unless it already has one
    */
-  CompletableFuture<Receipt.Stored> of(
+  CompletableFuture<Receipt.Stored> trace(
       EventMessage message, Function<EventMessage, CompletableFuture<Receipt.Stored>> send) {
     if (!spans.areOn()) {
       return send.apply(message);
     }
     SendSpan span = SendSpan.begin(spans, traced(message));
     try {
-      return send.apply(message.withAsFits(span.properties()))
+      return send.apply(message.withPropertiesIfAllowed(span.properties()))
           .whenComplete(
               (stored, failure) -> span.end(stored == null ? null : stored.messageId(), failure));
     } catch (RuntimeException refused) {

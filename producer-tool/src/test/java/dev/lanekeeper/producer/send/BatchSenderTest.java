@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class BatchSendTest {
+class BatchSenderTest {
   private static final String THREE =
       "create,A,t1,,1,EUR,,,\ncreate,B,t1,,1,EUR,,,\nadd,A,t2,,1,EUR,,,\n";
 
@@ -48,6 +48,6 @@ class BatchSendTest {
   }
 
   private SendResult send(CheckResult check, int bodyBytes) {
-    return BatchSend.of(check, sender, "L", 500, bodyBytes);
+    return BatchSender.send(check, sender, "L", 500, bodyBytes);
   }
 }

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the producer writes into a message for its trace. */
-class TracedSendTest {
+class SendTracerTest {
   private static final String OWN = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01";
 
   @TempDir private Path folder = Path.of("");
@@ -40,7 +40,7 @@ class TracedSendTest {
                   .addSpanProcessor(SimpleSpanProcessor.create(exporter))
                   .build())
           .build();
-  private final TracedSend traced = new TracedSend(MessageSpans.of(sdk), "ledger");
+  private final SendTracer traced = new SendTracer(MessageSpans.of(sdk), "ledger");
   private final List<EventMessage> sent = new ArrayList<>();
 
   @AfterEach
@@ -75,7 +75,7 @@ class TracedSendTest {
 
   @Test
   void contextOfTheMessageItselfStays() throws IOException {
-    send(message().with(Map.of("traceparent", OWN)));
+    send(message().withProperties(Map.of("traceparent", OWN)));
     assertThat(sent.get(0).properties()).containsEntry("traceparent", OWN);
     assertThat(only().getTraceId()).isEqualTo(OWN.substring(3, 35));
     assertThat(only().getParentSpanId()).isEqualTo(OWN.substring(36, 52));
@@ -84,7 +84,7 @@ class TracedSendTest {
   @Test
   void withoutTracingTheMessageIsSentAsItIs() throws IOException {
     EventMessage message = message();
-    new TracedSend(MessageSpans.OFF, "ledger").of(message, this::stored);
+    new SendTracer(MessageSpans.OFF, "ledger").trace(message, this::stored);
     assertThat(sent).containsExactly(message);
     assertThat(exporter.getFinishedSpanItems()).isEmpty();
   }
@@ -94,7 +94,7 @@ class TracedSendTest {
     EventMessage message = message();
     int room = 128 - message.properties().size();
     EventMessage full =
-        message.with(
+        message.withProperties(
             IntStream.range(0, room)
                 .boxed()
                 .collect(Collectors.toMap(number -> "p" + number, number -> "x")));
@@ -105,7 +105,7 @@ class TracedSendTest {
 
   @Test
   void failureIsInTheSpan() throws IOException {
-    traced.of(
+    traced.trace(
         message(), refused -> CompletableFuture.failedFuture(new IllegalStateException("away")));
     assertThat(only().getStatus().getStatusCode()).isEqualTo(StatusCode.ERROR);
     assertThat(attribute(only(), "error.type")).isEqualTo("java.lang.IllegalStateException");
@@ -118,7 +118,7 @@ class TracedSendTest {
   }
 
   private void send(EventMessage what) {
-    assertThat(traced.of(what, this::stored)).isCompleted();
+    assertThat(traced.trace(what, this::stored)).isCompleted();
   }
 
   private CompletableFuture<Receipt.Stored> stored(EventMessage what) {
