@@ -1,13 +1,16 @@
 package dev.lanekeeper.benchmark;
 
+import dev.lanekeeper.benchmark.consumer.Disturbance;
 import dev.lanekeeper.benchmark.consumer.Subject;
 import dev.lanekeeper.benchmark.environment.BenchmarkEnvironment;
 import dev.lanekeeper.benchmark.environment.Distribution;
 import dev.lanekeeper.program.database.Engine;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
@@ -73,7 +76,7 @@ public final class BenchmarkCommand implements Callable<Integer> {
   @Option(
       names = "--out",
       defaultValue = "ops/benchmark",
-      description = "The folder of results.json, throughput.svg and README.md.")
+      description = "The folder of results.json, the charts and README.md.")
   private Path out = Path.of("");
 
   @Option(
@@ -119,6 +122,38 @@ public final class BenchmarkCommand implements Callable<Integer> {
       description = "Measures single steps of a message's way by JMH, and nothing else.")
   private boolean jmh;
 
+  @Option(
+      names = "--isolation",
+      description =
+          "Measures the latency of healthy groups while other groups are slow or fail. Takes"
+              + " --databases (postgresql, mariadb), --variants (b, d, e), --workers, --scenarios,"
+              + " --steady-seconds, --warm-up.")
+  private boolean isolation;
+
+  @Option(
+      names = "--http",
+      description =
+          "Measures how many calls to a slow HTTP endpoint run at once. Takes --databases"
+              + " (postgresql, mariadb), --variants (d, e), --workers, --steady-seconds.")
+  private boolean http;
+
+  @Option(
+      names = "--scenarios",
+      split = ",",
+      defaultValue = "healthy,flaky,slow,hot,poison",
+      description = "The scenarios of --isolation.")
+  private List<Disturbance> disturbances = List.of();
+
+  @Option(
+      names = "--workers",
+      split = ",",
+      defaultValue = "1,2",
+      description = "The numbers of Lanekeeper workers for --isolation and --http.")
+  private List<Integer> workerCounts = List.of();
+
+  @Option(names = "--batch-ack", description = "Sets enableBatchAck=true at the proxy.")
+  private boolean batchAck;
+
   public static void main(String[] arguments) {
     System.setProperty(
         "rocketmq.logback.configurationFile", "dev/lanekeeper/program/broker/client-log-off.xml");
@@ -146,13 +181,21 @@ public final class BenchmarkCommand implements Callable<Integer> {
     validate();
     Map<String, String> settings = inbox.isEmpty() ? Map.of() : InboxSeries.POSTGRES_SETTINGS;
     try (BenchmarkEnvironment environment =
-        new BenchmarkEnvironment(brokerJar, settings, spec.commandLine().getErr())) {
+        new BenchmarkEnvironment(brokerJar, batchAck, settings, spec.commandLine().getErr())) {
       if (!inbox.isEmpty()) {
         report(new InboxSeries(environment, workload, inbox).run());
       } else if (!growth.isEmpty()) {
         report(new GrowthSeries(environment, workload, growth).run());
       } else if (producer) {
         report(new ProducerSeries(environment, workload, producerJar).run());
+      } else if (isolation || http) {
+        if (isolation) {
+          List<Disturbance> inOrder = List.copyOf(EnumSet.copyOf(disturbances));
+          report(new IsolationSeries(environment, workload, inOrder).run(deployments(), out));
+        }
+        if (http) {
+          report(new HttpSeries(environment, workload).run(deployments()));
+        }
       } else if (scaling) {
         report(new ScalingSeries(environment, workload).run());
       } else {
@@ -182,6 +225,31 @@ public final class BenchmarkCommand implements Callable<Integer> {
         .toList();
   }
 
+  private List<Deployment> deployments() {
+    List<Deployment> deployments = new ArrayList<>();
+    for (Engine engine :
+        selection("--databases", databases, List.of(Engine.POSTGRESQL, Engine.MARIADB))) {
+      for (Subject subject :
+          selection("--variants", subjects, List.of(Subject.B, Subject.E, Subject.D))) {
+        for (int workers : subject.isOurs() ? workerCounts : List.of(1)) {
+          deployments.add(new Deployment(engine, subject, workers));
+        }
+      }
+    }
+    return deployments.stream().distinct().toList();
+  }
+
+  /** Returns the values of an option, or all supported values if the option was not given. */
+  private <T> List<T> selection(String option, List<T> values, List<T> supported) {
+    if (!spec.commandLine().getParseResult().hasMatchedOption(option)) {
+      return supported;
+    }
+    require(
+        supported.containsAll(values),
+        option + ": this series supports only " + supported.toString().toLowerCase(Locale.ROOT));
+    return values;
+  }
+
   private void validate() {
     for (OptionSpec option : spec.options()) {
       int least = option.longestName().endsWith("messages") ? LEAST_MESSAGES : 1;
@@ -193,6 +261,11 @@ public final class BenchmarkCommand implements Callable<Integer> {
     require(growth.stream().allMatch(groups -> groups >= 1), "--growth: give groups from 1");
     require(inbox.stream().allMatch(rows -> rows >= 0), "--inbox: give rows from 0");
     require(pauses.stream().allMatch(pause -> pause >= 0), "--pauses: give milliseconds from 0");
+    require(workerCounts.stream().allMatch(workers -> workers >= 1), "--workers: give at least 1");
+    if (isolation || http) {
+      boolean includesLanekeeper = deployments().stream().anyMatch(each -> each.subject().isOurs());
+      require(includesLanekeeper || !http, "--variants: --http needs d or e");
+    }
     requireJar("--broker-jar", brokerJar);
     if (producer) {
       requireJar("--producer-jar", producerJar);

@@ -20,21 +20,17 @@ final class RatioChart {
       bars.append(bar(result, subject, y));
       y += LINE;
     }
-    return format(
-        """
-        <svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 720 %1$d" font-family="sans-serif" font-size="14">
-        <style>
-        text { fill: #24292f } .note { fill: #59636e } .other { fill: #9aa4ae } .ours { fill: #1f883d } line { stroke: #59636e }
-        @media (prefers-color-scheme: dark) {
-        text { fill: #e6edf3 } .note { fill: #9198a1 } .other { fill: #656c76 } .ours { fill: #3fb950 } line { stroke: #9198a1 }
-        }
-        </style>
-        <text x="10" y="22" font-size="16">Throughput, compared with a hand-written listener</text>
-        <text class="note" x="10" y="42">%2$s. Longer is faster.</text>
-        %3$s<line x1="%4$d" y1="%5$d" x2="%4$d" y2="%6$d" stroke-dasharray="4 3"/>
-        </svg>
+    String baseline =
+        format(
+            """
+        <line x1="%1$d" y1="%2$d" x2="%1$d" y2="%3$d" stroke-dasharray="4 3"/>
         """,
-        y + 6, result.scenario(), bars, LEFT + FOR_ONE, TOP - 8, y);
+            LEFT + FOR_ONE, TOP - 8, y);
+    return Svg.document(
+        "Throughput, compared with a hand-written listener",
+        result.scenario() + ". Longer is faster.",
+        y + 6,
+        bars + baseline);
   }
 
   private static String bar(ComparisonResult result, Subject subject, int y) {

@@ -16,15 +16,17 @@ record Scenario(Engine engine, int pauseMillis, Distribution distribution) {
     return Duration.ofMillis(pauseMillis);
   }
 
+  static String displayName(Engine engine) {
+    return switch (engine) {
+      case H2 -> "H2";
+      case POSTGRESQL -> "PostgreSQL";
+      case MARIADB -> "MariaDB";
+    };
+  }
+
   @Override
   public String toString() {
-    String database =
-        switch (engine) {
-          case H2 -> "H2";
-          case POSTGRESQL -> "PostgreSQL";
-          case MARIADB -> "MariaDB";
-        };
     String spread = distribution == Distribution.ZIPF ? "Zipf" : "uniform";
-    return database + ", " + pauseMillis + " ms, " + spread;
+    return displayName(engine) + ", " + pauseMillis + " ms, " + spread;
   }
 }

@@ -18,6 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
+import java.util.stream.IntStream;
 import org.apache.rocketmq.client.apis.ClientException;
 
 /**
@@ -25,7 +27,7 @@ import org.apache.rocketmq.client.apis.ClientException;
  * other sets are measured. Not thread-safe.
  */
 final class WorkerSet implements AutoCloseable {
-  private static final Duration LONGEST_STANDSTILL = Duration.ofSeconds(60);
+  private static final Duration STALL_TIMEOUT = Duration.ofSeconds(60);
 
   private final BenchmarkEnvironment environment;
   private final Workload workload;
@@ -76,6 +78,11 @@ final class WorkerSet implements AutoCloseable {
    * @param messages that they get at most
    */
   void start(int workers, int messages) throws IOException {
+    start(workers, messages, Optional.empty());
+  }
+
+  /** Starts processes with the handler that {@link ConsumerSettings#delaySwitch} selects. */
+  void start(int workers, int messages, Optional<Path> delaySwitch) throws IOException {
     for (int number = 1; number <= workers; number++) {
       Path log = environment.file(name + "-" + number + ".commits");
       logs.add(CommitLog.create(log, 2 * messages));
@@ -87,7 +94,8 @@ final class WorkerSet implements AutoCloseable {
               databaseUrl,
               workload.concurrency,
               log,
-              workload.workerOptions);
+              workload.workerOptions,
+              delaySwitch);
       processes.add(
           JavaProcess.start(
               environment.file(name + "-" + number + ".log"),
@@ -144,8 +152,8 @@ final class WorkerSet implements AutoCloseable {
   /** Sends messages at a steady rate and returns their latencies in milliseconds. */
   double[] latencies(Scenario scenario) throws ClientException, InterruptedException {
     int messages = workload.steadyMessages();
-    CommitLog log = log();
-    int before = log.size();
+    int before = committed();
+    long begin = CommitLog.nowMicros();
     environment
         .sender()
         .steady(
@@ -155,28 +163,67 @@ final class WorkerSet implements AutoCloseable {
             messages,
             workload.rate);
     await(before + messages);
-    double[] millis = new double[messages];
-    for (int i = 0; i < messages; i++) {
-      millis[i] = log.latencyMicros(before + i) / 1e3;
-    }
-    return millis;
+    return latenciesSince(begin);
+  }
+
+  /** Returns the latencies of all commits since a {@link CommitLog#nowMicros}, in milliseconds. */
+  double[] latenciesSince(long micros) {
+    return logs.stream()
+        .flatMapToDouble(
+            log ->
+                IntStream.range(0, log.size())
+                    .filter(commit -> log.committedMicros(commit) >= micros)
+                    .mapToDouble(commit -> log.latencyMicros(commit) / 1e3))
+        .toArray();
+  }
+
+  /** Returns whether every process has committed a message. */
+  boolean allHaveCommitted() {
+    return logs.stream().allMatch(log -> log.size() > 0);
+  }
+
+  String databaseUrl() {
+    return databaseUrl;
   }
 
   /** Waits for this many commits since the start, of all processes together. */
   void await(int commits) throws InterruptedException {
+    await(this::committed, commits);
+  }
+
+  /** Waits until a counter reaches the target, and throws if it stalls for a minute. */
+  void await(IntSupplier counter, int target) throws InterruptedException {
+    if (!reaches(counter, target, STALL_TIMEOUT)) {
+      throw new IllegalStateException(
+          "no progress for a minute after "
+              + counter.getAsInt()
+              + " of "
+              + target
+              + ": "
+              + process().logTail());
+    }
+  }
+
+  /** Waits until a counter reaches the target, and returns false if it stalls before that. */
+  boolean reaches(IntSupplier counter, int target, Duration stallTimeout)
+      throws InterruptedException {
     int known = -1;
     long since = System.nanoTime();
-    for (int now = committed(); now < commits; now = committed()) {
+    for (int now = counter.getAsInt(); now < target; now = counter.getAsInt()) {
       if (now > known) {
         known = now;
         since = System.nanoTime();
-      } else if (System.nanoTime() - since > LONGEST_STANDSTILL.toNanos()) {
-        throw new IllegalStateException(
-            "no commit for a minute after " + now + " of " + commits + ": " + process().logTail());
+      } else if (System.nanoTime() - since > stallTimeout.toNanos()) {
+        return false;
       }
-      processes.forEach(JavaProcess::requireAlive);
+      requireAlive();
       TimeUnit.MILLISECONDS.sleep(5);
     }
+    return true;
+  }
+
+  void requireAlive() {
+    processes.forEach(JavaProcess::requireAlive);
   }
 
   int committed() {

@@ -30,6 +30,9 @@ class BenchmarkCommandTest {
           --broker-jar none.jar  | none.jar is not there; build it
           --growth 1000,0        | --growth: give groups from 1
           --inbox -1             | --inbox: give rows from 0
+          --workers 0            | --workers: give at least 1
+          --http --databases h2  | --databases: this series supports only [postgresql, mariadb]
+          --http --variants b    | --http needs d or e
           --speed 9              | Unknown option
           """)
   @DisplayName("an option that makes no sense ends with 64 and says what would")

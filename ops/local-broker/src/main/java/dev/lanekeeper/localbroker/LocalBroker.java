@@ -106,6 +106,11 @@ public final class LocalBroker implements Callable<Integer> {
   private int maxMessageSize;
 
   @Option(
+      names = "--batch-ack",
+      description = "Let the proxy forward acknowledgements in batches (enableBatchAck).")
+  private boolean batchAck;
+
+  @Option(
       names = "--tls",
       paramLabel = "permissive|enforcing|disabled",
       defaultValue = "permissive",
@@ -176,7 +181,8 @@ public final class LocalBroker implements Callable<Integer> {
         servers.start(
             folder,
             ports,
-            new ProxyWishes(proxyMode, deadClientTimeout, maxMessageSize, tls, credentials));
+            new ProxyWishes(
+                proxyMode, deadClientTimeout, maxMessageSize, batchAck, tls, credentials));
     for (GroupSpec group : groups) {
       catalog.create(group);
     }

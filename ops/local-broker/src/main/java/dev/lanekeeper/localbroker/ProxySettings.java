@@ -39,6 +39,7 @@ final class ProxySettings {
     // It counts in CLUSTER mode, in which the proxy has a table of clients of its own.
     settings.put("channelExpiredTimeout", wishes.deadClientTimeout().duration().toMillis());
     settings.put("maxMessageSize", wishes.maxMessageSize());
+    settings.put("enableBatchAck", wishes.batchAck());
     // A client that came through another port, such as a test's faulty one, is sent there again.
     settings.put("useEndpointPortFromRequest", true);
     settings.put("rocketmqMQClientNum", 2);

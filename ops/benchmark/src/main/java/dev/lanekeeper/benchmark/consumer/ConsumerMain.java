@@ -1,5 +1,6 @@
 package dev.lanekeeper.benchmark.consumer;
 
+import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.program.Program;
 import dev.lanekeeper.worker.cli.WorkerCommand;
 import java.util.ArrayList;
@@ -14,16 +15,18 @@ public final class ConsumerMain {
     benchmark.onExit().thenRun(() -> Runtime.getRuntime().halt(1));
     ConsumerSettings settings = ConsumerSettings.ofArgument(arguments[0]);
     CommitLog commits = CommitLog.open(settings.commitLog());
+    MessageHandler handler =
+        settings
+            .delaySwitch()
+            .<MessageHandler>map(file -> new PlainEventHandler(commits, file))
+            .orElseGet(() -> new MeasuredLedgerHandler(commits));
     switch (settings.subject()) {
       case A -> HandWrittenConsumer.listen(settings, commits::add);
-      case B -> HandWrittenConsumer.listen(settings, new HandWrittenTransaction(settings, commits));
-      case C -> HandWrittenConsumer.loop(settings, new HandWrittenTransaction(settings, commits));
+      case B -> HandWrittenConsumer.listen(settings, new HandWrittenTransaction(settings, handler));
+      case C -> HandWrittenConsumer.loop(settings, new HandWrittenTransaction(settings, handler));
       case D, E, F, G ->
           System.exit(
-              Program.ofThisProcess()
-                  .run(
-                      WorkerCommand.line(new MeasuredLedgerHandler(commits)),
-                      workerArguments(settings)));
+              Program.ofThisProcess().run(WorkerCommand.line(handler), workerArguments(settings)));
     }
   }
 

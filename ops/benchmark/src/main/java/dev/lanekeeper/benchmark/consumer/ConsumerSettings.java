@@ -2,6 +2,7 @@ package dev.lanekeeper.benchmark.consumer;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -13,6 +14,8 @@ import tools.jackson.databind.json.JsonMapper;
  * @param concurrency messages in work at once
  * @param commitLog created by the benchmark
  * @param workerOptions more options for Lanekeeper
+ * @param delaySwitch if present, the consumer handles {@link PlainEvent}s instead of ledger
+ *     operations, and delays them only while this file exists
  */
 public record ConsumerSettings(
     Subject subject,
@@ -21,7 +24,8 @@ public record ConsumerSettings(
     String databaseUrl,
     int concurrency,
     Path commitLog,
-    List<String> workerOptions) {
+    List<String> workerOptions,
+    Optional<Path> delaySwitch) {
 
   public String toArgument() {
     return JsonMapper.shared().writeValueAsString(this);

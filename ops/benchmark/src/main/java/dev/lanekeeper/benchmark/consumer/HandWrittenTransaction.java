@@ -4,6 +4,7 @@ import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.MessageAttributes;
 import dev.lanekeeper.api.MessageBuilder;
+import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.benchmark.environment.LedgerDatabase;
 import java.util.Map;
 import org.apache.rocketmq.client.apis.message.MessageView;
@@ -11,11 +12,11 @@ import org.jdbi.v3.core.Jdbi;
 
 /** One transaction for each message, without an inbox or a check of the order. Thread-safe. */
 final class HandWrittenTransaction implements HandWrittenConsumer.Handler {
-  private final MeasuredLedgerHandler ledger;
+  private final MessageHandler handler;
   private final Jdbi jdbi;
 
-  HandWrittenTransaction(ConsumerSettings settings, CommitLog commits) {
-    this.ledger = new MeasuredLedgerHandler(commits);
+  HandWrittenTransaction(ConsumerSettings settings, MessageHandler handler) {
+    this.handler = handler;
     this.jdbi =
         Jdbi.create(
             LedgerDatabase.open(settings.databaseUrl(), settings.concurrency()).dataSource());
@@ -24,7 +25,7 @@ final class HandWrittenTransaction implements HandWrittenConsumer.Handler {
   @Override
   public void handle(MessageView view) throws Exception {
     Message message = message(view);
-    jdbi.useTransaction(handle -> ledger.handle(message, handle));
+    jdbi.useTransaction(handle -> handler.handle(message, handle));
   }
 
   private static Message message(MessageView view) {
@@ -41,10 +42,13 @@ final class HandWrittenTransaction implements HandWrittenConsumer.Handler {
             key,
             properties.getOrDefault(MessageAttributes.TYPE, ""));
     properties.forEach(builder::property);
+    String sequence = properties.get(MessageAttributes.SEQUENCE);
+    if (sequence != null) {
+      builder.sequence(Long.parseLong(sequence));
+    }
     return builder
         .consumerGroup(view.getTopic())
         .topic(view.getTopic())
-        .sequence(Long.parseLong(properties.getOrDefault(MessageAttributes.SEQUENCE, "")))
         .body(MessageAttributes.JSON, body)
         .build();
   }

@@ -32,14 +32,15 @@ public final class BenchmarkEnvironment implements AutoCloseable {
    * Starts everything.
    *
    * @param brokerJar local-broker.jar
+   * @param batchAck whether the proxy forwards acknowledgements in batches
    * @param postgresSettings more settings, as in postgresql.conf
    * @param progress for people who wait
    */
   public BenchmarkEnvironment(
-      Path brokerJar, Map<String, String> postgresSettings, PrintWriter progress)
+      Path brokerJar, boolean batchAck, Map<String, String> postgresSettings, PrintWriter progress)
       throws IOException, ClientException {
     this.progress = progress;
-    this.broker = new LocalBroker(brokerJar, folder);
+    this.broker = new LocalBroker(brokerJar, batchAck, folder);
     this.postgres = PostgresServer.start(folder.resolve("postgres"), postgresSettings);
     this.sender = new Sender(broker.endpoints());
     // PostgreSQL is no child of this process any more; all others are.

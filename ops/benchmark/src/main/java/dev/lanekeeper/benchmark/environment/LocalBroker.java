@@ -29,14 +29,22 @@ final class LocalBroker implements AutoCloseable {
    * @param jar local-broker.jar
    * @param folder for its files
    */
-  LocalBroker(Path jar, Path folder) throws IOException {
+  LocalBroker(Path jar, boolean batchAck, Path folder) throws IOException {
     String data = folder.resolve("broker").toString();
     this.process =
         JavaProcess.start(
             folder.resolve("broker.log"),
             Redirect.PIPE,
             List.of(
-                "-Xmx1g", "-jar", jar.toString(), "--data", data, "--port", "0", "--with-parent"));
+                "-Xmx1g",
+                "-jar",
+                jar.toString(),
+                "--data",
+                data,
+                "--port",
+                "0",
+                "--with-parent",
+                "--batch-ack=" + batchAck));
     this.commands = new PrintWriter(process.process().outputWriter(UTF_8), true);
     this.answers = process.process().inputReader(UTF_8);
     String answer = answers.readLine();

@@ -15,12 +15,22 @@ import java.util.Map;
  * @param order its message group
  * @param sequence its place there, from 1
  */
-public record Operation(String order, long sequence) {
+public record Operation(String order, long sequence) implements Event {
+  @Override
+  public String messageGroup() {
+    return order;
+  }
+
+  @Override
+  public String tag() {
+    return kind().tag();
+  }
+
   public LedgerOperation kind() {
     return sequence == 1 ? LedgerOperation.CREATE : LedgerOperation.ADD;
   }
 
-  /** The CloudEvents attributes of its message. */
+  @Override
   public Map<String, String> properties() {
     return Map.of(
         MessageAttributes.SPEC_VERSION,
@@ -41,6 +51,7 @@ public record Operation(String order, long sequence) {
         Long.toString(sequence));
   }
 
+  @Override
   public byte[] body() {
     return String.format(
             Locale.ROOT,

@@ -19,8 +19,8 @@ import org.apache.rocketmq.client.apis.producer.Producer;
 import org.apache.rocketmq.client.apis.producer.SendReceipt;
 
 /**
- * Sends operations, those of each order in sequence. A message that the broker does not accept ends
- * the run. Not thread-safe.
+ * Sends events, those of each message group in order. A message that the broker does not accept
+ * ends the run. Not thread-safe.
  */
 public final class Sender implements AutoCloseable {
   private static final int IN_FLIGHT = 64;
@@ -46,53 +46,53 @@ public final class Sender implements AutoCloseable {
    *
    * @param pause how long the handler waits with each of them
    */
-  public void burst(String topic, Supplier<Operation> operations, Duration pause, int messages)
+  public void burst(String topic, Supplier<? extends Event> events, Duration pause, int messages)
       throws InterruptedException {
     Semaphore permits = new Semaphore(IN_FLIGHT);
-    Map<String, CompletableFuture<SendReceipt>> lastOfOrder = new ConcurrentHashMap<>();
+    Map<String, CompletableFuture<SendReceipt>> lastOfGroup = new ConcurrentHashMap<>();
     for (int i = 0; i < messages; i++) {
       permits.acquire();
-      Operation operation = operations.get();
-      CompletableFuture<SendReceipt> before = lastOfOrder.get(operation.order());
+      Event event = events.get();
+      CompletableFuture<SendReceipt> before = lastOfGroup.get(event.messageGroup());
       CompletableFuture<SendReceipt> sent =
           before == null
-              ? producer.sendAsync(message(topic, operation, pause))
-              : before.thenCompose(receipt -> producer.sendAsync(message(topic, operation, pause)));
-      lastOfOrder.put(operation.order(), sent);
+              ? producer.sendAsync(message(topic, event, pause))
+              : before.thenCompose(receipt -> producer.sendAsync(message(topic, event, pause)));
+      lastOfGroup.put(event.messageGroup(), sent);
       sent.whenComplete(
           (receipt, failure) -> {
             if (failure == null) {
-              lastOfOrder.remove(operation.order(), sent); // A failed one is found below.
+              lastOfGroup.remove(event.messageGroup(), sent); // A failed one is found below.
             }
             permits.release();
           });
     }
-    lastOfOrder.values().forEach(CompletableFuture::join);
+    lastOfGroup.values().forEach(CompletableFuture::join);
   }
 
   /** Sends messages at a steady rate, one after the other. */
   public void steady(
-      String topic, Supplier<Operation> operations, Duration pause, int messages, int perSecond)
+      String topic, Supplier<? extends Event> events, Duration pause, int messages, int perSecond)
       throws ClientException, InterruptedException {
     long due = System.nanoTime();
     for (int i = 0; i < messages; i++) {
       TimeUnit.NANOSECONDS.sleep(due - System.nanoTime());
-      producer.send(message(topic, operations.get(), pause));
+      producer.send(message(topic, events.get(), pause));
       due += TimeUnit.SECONDS.toNanos(1) / perSecond;
     }
   }
 
-  private Message message(String topic, Operation operation, Duration pause) {
+  private Message message(String topic, Event event, Duration pause) {
     MessageBuilder builder =
         client
             .newMessageBuilder()
             .setTopic(topic)
-            .setMessageGroup(operation.order())
-            .setTag(operation.kind().tag())
-            .setBody(operation.body())
+            .setMessageGroup(event.messageGroup())
+            .setTag(event.tag())
+            .setBody(event.body())
             .addProperty(MeasuredLedgerHandler.PAUSE, Long.toString(pause.toMillis()))
             .addProperty(CommitLog.SENT, Long.toString(CommitLog.nowMicros()));
-    operation.properties().forEach(builder::addProperty);
+    event.properties().forEach(builder::addProperty);
     return builder.build();
   }
 

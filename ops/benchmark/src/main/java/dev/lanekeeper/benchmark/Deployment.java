@@ -1,0 +1,25 @@
+package dev.lanekeeper.benchmark;
+
+import dev.lanekeeper.benchmark.consumer.Subject;
+import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.output.CountText;
+
+/** A kind of consumer, with its database and its number of processes. Immutable. */
+record Deployment(Engine engine, Subject subject, int workers) {
+  /** Returns the deployment that Lanekeeper is compared with. */
+  static Deployment listener(Engine engine) {
+    return new Deployment(engine, Subject.B, 1);
+  }
+
+  /** Returns the name without the database. */
+  String label() {
+    return subject.isOurs()
+        ? subject.label() + ", " + CountText.of(workers, "worker")
+        : subject.label();
+  }
+
+  @Override
+  public String toString() {
+    return Scenario.displayName(engine) + ", " + label();
+  }
+}

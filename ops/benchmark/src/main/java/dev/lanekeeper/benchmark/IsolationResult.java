@@ -1,0 +1,77 @@
+package dev.lanekeeper.benchmark;
+
+import static dev.lanekeeper.benchmark.Table.format;
+
+import dev.lanekeeper.benchmark.consumer.Disturbance;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** The p99 latency of healthy groups for each deployment and scenario. Not thread-safe. */
+final class IsolationResult {
+  private record Cell(Deployment deployment, Disturbance scenario) {}
+
+  private final Map<Cell, Double> p99Millis = new HashMap<>();
+  private final List<Deployment> deployments;
+  private final List<Disturbance> scenarios;
+
+  IsolationResult(List<Deployment> deployments, List<Disturbance> scenarios) {
+    this.deployments = deployments;
+    this.scenarios = scenarios;
+  }
+
+  List<Deployment> deployments() {
+    return deployments;
+  }
+
+  List<Disturbance> scenarios() {
+    return scenarios;
+  }
+
+  void put(Deployment deployment, Disturbance scenario, double millis) {
+    p99Millis.put(new Cell(deployment, scenario), millis);
+  }
+
+  /** Returns milliseconds, or empty if the consumer stopped or was not measured. */
+  Optional<Double> p99(Deployment deployment, Disturbance scenario) {
+    return Optional.ofNullable(p99Millis.get(new Cell(deployment, scenario)));
+  }
+
+  String p99Text(Deployment deployment, Disturbance scenario) {
+    return p99(deployment, scenario).map(millis -> format("%,.0f ms", millis)).orElse("stops");
+  }
+
+  Table table() {
+    Table table =
+        new Table(
+            "p99 (÷ listener; ÷ all healthy) | "
+                + scenarios.stream().map(Disturbance::label).collect(Collectors.joining(" | ")));
+    for (Deployment deployment : deployments) {
+      List<Object> row = new ArrayList<>(List.of(deployment));
+      scenarios.forEach(scenario -> row.add(cellText(deployment, scenario)));
+      table.row(row.toArray());
+    }
+    return table;
+  }
+
+  private String cellText(Deployment deployment, Disturbance scenario) {
+    if (!deployment.subject().isOurs()) {
+      return p99Text(deployment, scenario);
+    }
+    Optional<Double> p99 = p99(deployment, scenario);
+    return format(
+        "%s (%s; %s)",
+        p99Text(deployment, scenario),
+        ratio("%.3f", p99, p99(Deployment.listener(deployment.engine()), scenario)),
+        ratio("%.1f", p99, p99(deployment, Disturbance.HEALTHY)));
+  }
+
+  private static String ratio(String pattern, Optional<Double> value, Optional<Double> baseline) {
+    return value.isPresent() && baseline.isPresent()
+        ? format(pattern, value.get() / baseline.get())
+        : "n/a";
+  }
+}

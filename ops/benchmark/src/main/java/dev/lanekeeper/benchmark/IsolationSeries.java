@@ -1,0 +1,180 @@
+package dev.lanekeeper.benchmark;
+
+import dev.lanekeeper.benchmark.consumer.CommitLog;
+import dev.lanekeeper.benchmark.consumer.Disturbance;
+import dev.lanekeeper.benchmark.environment.BenchmarkEnvironment;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import org.apache.commons.math3.stat.descriptive.rank.Percentile;
+import org.apache.commons.math3.stat.descriptive.rank.Percentile.EstimationType;
+import org.apache.rocketmq.client.apis.ClientException;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.Jdbi;
+
+/**
+ * Measures the latency of healthy message groups while other groups are slow or fail. One
+ * deployment runs at a time: it is warmed up once, and then goes through all scenarios. The run
+ * fails unless the handler's table shows that Lanekeeper applied each event once and in order.
+ */
+record IsolationSeries(
+    BenchmarkEnvironment environment, Workload workload, List<Disturbance> scenarios) {
+  static final int QUEUES = 8;
+  static final int MESSAGES_PER_SECOND = 100;
+  private static final int MAX_WARM_UP_SECONDS = 60;
+  private static final Duration LISTENER_STALL_TIMEOUT = Duration.ofSeconds(3);
+
+  /** Measures the deployments, writes {@code isolation.svg}, and returns the table. */
+  String run(List<Deployment> deployments, Path folder)
+      throws IOException, ClientException, InterruptedException {
+    IsolationResult result = new IsolationResult(deployments, scenarios);
+    for (Deployment deployment : deployments) {
+      try (WorkerSet workers =
+              new WorkerSet(
+                  environment,
+                  workload,
+                  deployment.subject(),
+                  deployment.engine(),
+                  QUEUES,
+                  workload.groups);
+          Handle database = Jdbi.open(workers.databaseUrl())) {
+        Trial trial = new Trial(deployment, workers, database);
+        trial.startWarm();
+        for (Disturbance scenario : scenarios) {
+          trial.measure(scenario).ifPresent(p99 -> result.put(deployment, scenario, p99));
+          environment.report(
+              "%s, %s: p99 %s", deployment, scenario.label(), result.p99Text(deployment, scenario));
+        }
+      }
+    }
+    Files.createDirectories(folder);
+    Files.writeString(folder.resolve("isolation.svg"), IsolationChart.of(result));
+    return result
+        .table()
+        .below(
+            Table.format(
+                "Latency of healthy groups. %d queues, %d messages a second for %d s, concurrency %d,"
+                    + " after a warm-up of %,d for each worker; %s.",
+                QUEUES,
+                MESSAGES_PER_SECOND,
+                workload.steadySeconds,
+                workload.concurrency,
+                workload.warmUp,
+                environment.conditions().text()));
+  }
+
+  /** The measurements of one deployment. */
+  private final class Trial {
+    private final SentEvents events = new SentEvents(workload.groups);
+    private final Path delaySwitch = environment.file("delays-enabled");
+    private final Deployment deployment;
+    private final WorkerSet workers;
+    private final Handle database;
+
+    Trial(Deployment deployment, WorkerSet workers, Handle database) {
+      this.deployment = deployment;
+      this.workers = workers;
+      this.database = database;
+    }
+
+    void startWarm() throws IOException, ClientException, InterruptedException {
+      database.execute("create table applied (id serial, event_number integer, healthy boolean)");
+      int backlog = workload.warmUp * deployment.workers();
+      int maxSeconds = MAX_WARM_UP_SECONDS + scenarios.size() * workload.steadySeconds;
+      workers.start(
+          deployment.workers(),
+          backlog + maxSeconds * MESSAGES_PER_SECOND,
+          Optional.of(delaySwitch));
+      environment
+          .sender()
+          .burst(workers.name(), () -> events.next(Disturbance.HEALTHY), Duration.ZERO, backlog);
+      workers.await(backlog);
+      // Failing events also warm up the code for retries.
+      for (int second = 0; second < MAX_WARM_UP_SECONDS; second++) {
+        send(Disturbance.FLAKY, 1);
+        if (workers.allHaveCommitted()) {
+          workers.await(events.count(Disturbance.HEALTHY));
+          workers.await(this::appliedEvents, events.applicable());
+          return;
+        }
+      }
+      throw new IllegalStateException(deployment + ": a worker received no message");
+    }
+
+    /** Returns the 99th percentile in milliseconds, or empty if the listener has stopped. */
+    OptionalDouble measure(Disturbance scenario)
+        throws IOException, ClientException, InterruptedException {
+      Files.createFile(delaySwitch);
+      long begin = CommitLog.nowMicros();
+      send(scenario, workload.steadySeconds);
+      boolean completed = awaitHealthyEvents(scenario);
+      // The measurement is over, so the hot group may catch up at full speed.
+      Files.delete(delaySwitch);
+      if (completed) {
+        workers.await(this::appliedEvents, events.applicable());
+      }
+      events
+          .firstViolation(
+              database
+                  .select("select event_number from applied order by id")
+                  .mapTo(Integer.class)
+                  .list())
+          .ifPresent(this::reportViolation);
+      return completed
+          ? OptionalDouble.of(
+              new Percentile(99)
+                  .withEstimationType(EstimationType.R_1)
+                  .evaluate(workers.latenciesSince(begin)))
+          : OptionalDouble.empty();
+    }
+
+    private boolean awaitHealthyEvents(Disturbance scenario) throws InterruptedException {
+      int healthy = events.count(Disturbance.HEALTHY);
+      if (scenario == Disturbance.POISON && !deployment.subject().isOurs()) {
+        return workers.reaches(this::appliedHealthyEvents, healthy, LISTENER_STALL_TIMEOUT);
+      }
+      // The commit logs can be polled without load on the database, but they count duplicates.
+      workers.await(healthy);
+      workers.await(this::appliedHealthyEvents, healthy);
+      return true;
+    }
+
+    private void send(Disturbance scenario, int seconds)
+        throws ClientException, InterruptedException {
+      environment
+          .sender()
+          .steady(
+              workers.name(),
+              () -> events.next(scenario),
+              Duration.ZERO,
+              seconds * MESSAGES_PER_SECOND,
+              MESSAGES_PER_SECOND);
+    }
+
+    /** Fails the run, except for the listener, which has no inbox and may apply duplicates. */
+    private void reportViolation(String violation) {
+      if (deployment.subject().isOurs()) {
+        throw new IllegalStateException(deployment + ": " + violation);
+      }
+      environment.report("%s: %s", deployment, violation);
+    }
+
+    private int appliedHealthyEvents() {
+      return database
+          .select("select count(distinct event_number) from applied where healthy")
+          .mapTo(Integer.class)
+          .one();
+    }
+
+    private int appliedEvents() {
+      return database
+          .select("select count(distinct event_number) from applied")
+          .mapTo(Integer.class)
+          .one();
+    }
+  }
+}

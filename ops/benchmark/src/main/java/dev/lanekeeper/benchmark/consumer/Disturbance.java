@@ -1,0 +1,31 @@
+package dev.lanekeeper.benchmark.consumer;
+
+/** The scenarios of the isolation series, in the order in which they run. */
+public enum Disturbance {
+  HEALTHY("all healthy"),
+  FLAKY("2 % fail for a second"),
+  SLOW("2 % take 2 s"),
+  /** One group gets 20 messages a second, and can process 10. */
+  HOT("one hot group"),
+  /** Runs last, because the hand-written listener never recovers from it. */
+  POISON("2 % always fail");
+
+  private final String label;
+
+  Disturbance(String label) {
+    this.label = label;
+  }
+
+  public String label() {
+    return label;
+  }
+
+  /** Returns whether the message with this number misbehaves. */
+  public boolean affects(int number) {
+    return switch (this) {
+      case HEALTHY -> false;
+      case FLAKY, SLOW, POISON -> number % 50 == 25;
+      case HOT -> number % 5 == 0;
+    };
+  }
+}

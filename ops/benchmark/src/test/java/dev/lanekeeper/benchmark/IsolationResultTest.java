@@ -1,0 +1,42 @@
+package dev.lanekeeper.benchmark;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lanekeeper.benchmark.consumer.Disturbance;
+import dev.lanekeeper.benchmark.consumer.Subject;
+import dev.lanekeeper.program.database.Engine;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class IsolationResultTest {
+  @Test
+  void tableHasBothRatiosAndMarksAStoppedListener() {
+    assertThat(result().table().toString())
+        .contains(
+            "| MariaDB, hand-written listener | 10 ms | 2,000 ms | stops |",
+            "2 workers | 20 ms (2.000; 1.0) | 100 ms (0.050; 5.0) | 30 ms (n/a; 1.5) |");
+  }
+
+  @Test
+  void barsAreProportionalToLatency() {
+    assertThat(IsolationChart.of(result()))
+        .containsPattern("\"other\".* width=\"460\"")
+        .containsPattern("\"ours\".* width=\"23\"")
+        .contains(">stops<");
+  }
+
+  private static IsolationResult result() {
+    Deployment listener = Deployment.listener(Engine.MARIADB);
+    Deployment simple = new Deployment(Engine.MARIADB, Subject.E, 2);
+    IsolationResult result =
+        new IsolationResult(
+            List.of(listener, simple),
+            List.of(Disturbance.HEALTHY, Disturbance.SLOW, Disturbance.POISON));
+    result.put(listener, Disturbance.HEALTHY, 10);
+    result.put(listener, Disturbance.SLOW, 2000);
+    result.put(simple, Disturbance.HEALTHY, 20);
+    result.put(simple, Disturbance.SLOW, 100);
+    result.put(simple, Disturbance.POISON, 30);
+    return result;
+  }
+}
