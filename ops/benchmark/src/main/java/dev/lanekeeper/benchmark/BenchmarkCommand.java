@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
     exitCodeOnExecutionException = 70,
     description = "Measures Lanekeeper beside what people write by hand, on this machine.")
 public final class BenchmarkCommand implements Callable<Integer> {
-  private static final int LEAST_MESSAGES = 100;
+  private static final int MIN_MESSAGES = 100;
 
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private Workload workload = new Workload();
@@ -231,7 +231,7 @@ public final class BenchmarkCommand implements Callable<Integer> {
         selection("--databases", databases, List.of(Engine.POSTGRESQL, Engine.MARIADB))) {
       for (Subject subject :
           selection("--variants", subjects, List.of(Subject.B, Subject.E, Subject.D))) {
-        for (int workers : subject.isOurs() ? workerCounts : List.of(1)) {
+        for (int workers : subject.isLanekeeper() ? workerCounts : List.of(1)) {
           deployments.add(new Deployment(engine, subject, workers));
         }
       }
@@ -252,9 +252,9 @@ public final class BenchmarkCommand implements Callable<Integer> {
 
   private void validate() {
     for (OptionSpec option : spec.options()) {
-      int least = option.longestName().endsWith("messages") ? LEAST_MESSAGES : 1;
+      int minimum = option.longestName().endsWith("messages") ? MIN_MESSAGES : 1;
       if (option.getValue() instanceof Integer value) {
-        require(value >= least, option.longestName() + ": give at least " + least);
+        require(value >= minimum, option.longestName() + ": give at least " + minimum);
       }
     }
     require(workload.hasValidHeap(), "--heap: give a number and m or g, such as 512m");
@@ -263,7 +263,8 @@ public final class BenchmarkCommand implements Callable<Integer> {
     require(pauses.stream().allMatch(pause -> pause >= 0), "--pauses: give milliseconds from 0");
     require(workerCounts.stream().allMatch(workers -> workers >= 1), "--workers: give at least 1");
     if (isolation || http) {
-      boolean includesLanekeeper = deployments().stream().anyMatch(each -> each.subject().isOurs());
+      boolean includesLanekeeper =
+          deployments().stream().anyMatch(each -> each.subject().isLanekeeper());
       require(includesLanekeeper || !http, "--variants: --http needs d or e");
     }
     requireJar("--broker-jar", brokerJar);
@@ -276,8 +277,8 @@ public final class BenchmarkCommand implements Callable<Integer> {
     require(Files.exists(jar), option + ": " + jar + " is not there; build it: mvn package");
   }
 
-  private void require(boolean holds, String problem) {
-    if (!holds) {
+  private void require(boolean condition, String problem) {
+    if (!condition) {
       throw new ParameterException(spec.commandLine(), problem);
     }
   }

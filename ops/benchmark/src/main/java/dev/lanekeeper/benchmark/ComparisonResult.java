@@ -20,7 +20,7 @@ record ComparisonResult(
     Conditions conditions,
     Map<Subject, List<Measurement>> runs) {
 
-  /** A heading and a table, in Markdown. */
+  /** Returns a heading and a table in Markdown. */
   String toMarkdown() {
     Table table =
         new Table(
@@ -43,8 +43,8 @@ record ComparisonResult(
             conditions.text()));
   }
 
-  /** Those that do the same work. */
-  List<Subject> compared() {
+  /** Returns the subjects that run the same business transaction. */
+  List<Subject> comparableSubjects() {
     return runs.keySet().stream().filter(Subject::usesDatabase).toList();
   }
 
@@ -71,9 +71,7 @@ record ComparisonResult(
         .toList();
   }
 
-  /**
-   * Throughput against another subject's, each measurement against the other's of the same round.
-   */
+  /** Returns the throughput of one subject divided by that of another, for each round. */
   List<Double> ratios(Subject subject, Subject other) {
     List<Double> ours = values(subject, Measurement::perSecond);
     List<Double> theirs = values(other, Measurement::perSecond);

@@ -23,20 +23,20 @@ import org.apache.rocketmq.client.apis.ClientException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the subjects in each scenario. All subjects of a database are there at once and take
- * turns, so that each is measured seconds after the others, while the machine is as fast. Each
- * repetition has new processes.
+ * Compares the subjects in each scenario. All subjects of a database stay running and are measured
+ * in turn, seconds apart, so that changes in the machine's speed affect them equally. Each
+ * repetition starts new processes.
  */
 record ComparisonSeries(
     BenchmarkEnvironment environment, Workload workload, List<Subject> subjects) {
   private static final int COUNTED_MESSAGES = 200;
 
   /**
-   * A subject at work.
+   * A subject whose process has been started.
    *
-   * @param statements of Lanekeeper for each message; null without PostgreSQL
+   * @param statements Lanekeeper's statements per message; null unless the database is PostgreSQL
    */
-  private record Running(Subject subject, WorkerSet workers, @Nullable Double statements) {}
+  private record RunningSubject(Subject subject, WorkerSet workers, @Nullable Double statements) {}
 
   /** Measures all scenarios, and saves those of a database after each repetition. */
   void run(List<Scenario> scenarios, ResultFiles files)
@@ -65,7 +65,7 @@ record ComparisonSeries(
   private void repeat(
       List<Scenario> scenarios, int repetition, Map<Scenario, Map<Subject, List<Measurement>>> runs)
       throws IOException, ClientException, InterruptedException {
-    List<Running> order = new ArrayList<>();
+    List<RunningSubject> order = new ArrayList<>();
     try {
       for (Subject subject : subjects) {
         order.add(start(subject, scenarios));
@@ -75,20 +75,20 @@ record ComparisonSeries(
       }
       for (int round = 1; round <= workload.rounds; round++) {
         for (Scenario scenario : scenarios) {
-          for (Running next : order) {
+          for (RunningSubject next : order) {
             runs.getOrDefault(scenario, Map.of())
                 .computeIfAbsent(next.subject(), none -> new ArrayList<>())
                 .add(measure(scenario, next));
           }
         }
-        Collections.reverse(order); // So that none always comes first, or after the same other one.
+        Collections.reverse(order); // Avoids a bias from always measuring in the same order.
       }
     } finally {
       order.forEach(running -> running.workers().close());
     }
   }
 
-  private Running start(Subject subject, List<Scenario> scenarios)
+  private RunningSubject start(Subject subject, List<Scenario> scenarios)
       throws IOException, InterruptedException {
     WorkerSet workers =
         new WorkerSet(
@@ -104,7 +104,7 @@ record ComparisonSeries(
             .sum();
     workers.startWarm(1, COUNTED_MESSAGES + workload.rounds * perRound);
     if (!workers.server().equals(Optional.of(environment.postgres()))) {
-      return new Running(subject, workers, null);
+      return new RunningSubject(subject, workers, null);
     }
     int before = workers.committed();
     environment.postgres().startCounting();
@@ -112,10 +112,10 @@ record ComparisonSeries(
     workers.await(before + COUNTED_MESSAGES);
     double statements =
         environment.postgres().stopCounting(workers.name(), COUNTED_MESSAGES).number();
-    return new Running(subject, workers, statements);
+    return new RunningSubject(subject, workers, statements);
   }
 
-  private Measurement measure(Scenario scenario, Running running)
+  private Measurement measure(Scenario scenario, RunningSubject running)
       throws IOException, ClientException, InterruptedException {
     WorkerSet workers = running.workers();
     double thousands = workload.messages(scenario) / 1000.0;

@@ -13,7 +13,7 @@ record Deployment(Engine engine, Subject subject, int workers) {
 
   /** Returns the name without the database. */
   String label() {
-    return subject.isOurs()
+    return subject.isLanekeeper()
         ? subject.label() + ", " + CountText.of(workers, "worker")
         : subject.label();
   }

@@ -10,10 +10,10 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Drains backlogs of more and more message groups by one worker in push mode, to see whether it
- * slows down or its memory grows.
+ * Drains backlogs with increasing numbers of message groups, to show whether a push worker slows
+ * down or needs more memory.
  *
- * @param groups of each backlog
+ * @param groups the number of groups in each backlog
  */
 record GrowthSeries(BenchmarkEnvironment environment, Workload workload, List<Integer> groups) {
 
@@ -63,7 +63,7 @@ record GrowthSeries(BenchmarkEnvironment environment, Workload workload, List<In
     }
   }
 
-  /** Commits a second between two tenths of the backlog. */
+  /** Returns the commits per second between two deciles of the backlog. */
   private static double perSecond(CommitLog log, int fromTenth, int toTenth) {
     int from = (int) (log.size() * (long) fromTenth / 10);
     int to = (int) (log.size() * (long) toTenth / 10) - 1;

@@ -25,7 +25,7 @@ record HttpSeries(BenchmarkEnvironment environment, Workload workload) {
   String run(List<Deployment> deployments) throws IOException, InterruptedException {
     Table table = new Table(" | calls at once, mean | median | maximum | calls/s | repeated calls");
     for (Deployment deployment : deployments) {
-      if (deployment.subject().isOurs()) {
+      if (deployment.subject().isLanekeeper()) {
         measure(deployment, table);
       }
     }

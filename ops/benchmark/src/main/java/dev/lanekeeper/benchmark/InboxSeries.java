@@ -22,13 +22,13 @@ import org.apache.commons.math3.stat.descriptive.DescriptiveStatistics;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * What an inbox of many rows costs whoever writes into it and whoever removes from it, on
- * PostgreSQL. Messages come from memory, not from the broker.
+ * Measures how the size of the inbox affects inserts and purges on PostgreSQL. Messages come from
+ * memory, not from the broker.
  *
- * @param sizes rows that the inbox has before
+ * @param sizes the initial numbers of inbox rows
  */
 record InboxSeries(BenchmarkEnvironment environment, Workload workload, List<Long> sizes) {
-  /** So that PostgreSQL writes what fills an inbox once, not twice. */
+  /** Lets PostgreSQL skip the write-ahead log while the inbox is filled. */
   static final Map<String, String> POSTGRES_SETTINGS =
       Map.of("wal_level", "minimal", "max_wal_senders", "0");
 
@@ -57,7 +57,7 @@ record InboxSeries(BenchmarkEnvironment environment, Workload workload, List<Lon
     String url = environment.createDatabase(Engine.POSTGRESQL, name);
     Jdbi admin = environment.postgres().connect(name);
     if (rows > 0) {
-      new OldInbox(admin, InMemoryWorker.CONSUMER_GROUP, InMemoryWorker.TOPIC).fill(rows);
+      new InboxGenerator(admin, InMemoryWorker.CONSUMER_GROUP, InMemoryWorker.TOPIC).fill(rows);
     }
     double table = gib(admin, "pg_table_size");
     double indexes = gib(admin, "pg_indexes_size");
@@ -66,8 +66,8 @@ record InboxSeries(BenchmarkEnvironment environment, Workload workload, List<Lon
             new InMemoryWorker(
                 database.jdbi(), Engine.POSTGRESQL, new LedgerHandler(), workload.concurrency)) {
       worker.apply(operations("warm", GROUPS), workload.messages);
-      Writing few = write(worker, name, operations("few", GROUPS));
-      Writing each = write(worker, name, operations("each", workload.messages));
+      WriteResult fewGroups = write(worker, name, operations("few", GROUPS));
+      WriteResult groupPerMessage = write(worker, name, operations("each", workload.messages));
       DescriptiveStatistics batches = new DescriptiveStatistics();
       if (rows > 0) {
         purge(database.jdbi(), batches);
@@ -79,10 +79,10 @@ record InboxSeries(BenchmarkEnvironment environment, Workload workload, List<Lon
         format("%,d", rows),
         format("%.2f", table),
         format("%.2f", indexes),
-        format("%,.0f", few.perSecond()),
-        format("%.3f", few.statementMillis()),
-        format("%,.0f", each.perSecond()),
-        format("%.3f", each.statementMillis()),
+        format("%,.0f", fewGroups.perSecond()),
+        format("%.3f", fewGroups.statementMillis()),
+        format("%,.0f", groupPerMessage.perSecond()),
+        format("%.3f", groupPerMessage.statementMillis()),
         rows == 0 ? "" : format("%.1f", batches.getPercentile(50)),
         rows == 0 ? "" : format("%.1f", batches.getMax()),
         format("%.1f", vacuum)
@@ -92,14 +92,14 @@ record InboxSeries(BenchmarkEnvironment environment, Workload workload, List<Lon
     }
   }
 
-  /** The size of the inbox by a function of PostgreSQL. */
+  /** Returns the size of the inbox in GiB, as reported by the given PostgreSQL function. */
   private static double gib(Jdbi jdbi, String function) {
     String sql = "select " + function + "('inbox')";
     long bytes = jdbi.withHandle(handle -> handle.createQuery(sql).mapTo(Long.class).one());
     return bytes / (double) (1 << 30);
   }
 
-  /** One of each order in turn; the names of the orders lie all over an index. */
+  /** Returns operations in round-robin order. Hashed order IDs spread them over the indexes. */
   private static Supplier<Operation> operations(String prefix, int orders) {
     AtomicInteger next = new AtomicInteger();
     return () -> {
@@ -109,19 +109,19 @@ record InboxSeries(BenchmarkEnvironment environment, Workload workload, List<Lon
     };
   }
 
-  /** How fast messages were applied, and what Lanekeeper's statement took for each. */
-  private record Writing(double perSecond, double statementMillis) {}
+  /** The throughput, and the duration of Lanekeeper's statement per message. */
+  private record WriteResult(double perSecond, double statementMillis) {}
 
-  private Writing write(InMemoryWorker worker, String database, Supplier<Operation> operations)
+  private WriteResult write(InMemoryWorker worker, String database, Supplier<Operation> operations)
       throws InterruptedException {
     environment.postgres().startCounting();
-    int first = workload.messages / 5; // Not timed.
-    worker.apply(operations, first);
+    int warmUp = workload.messages / 5; // Not timed.
+    worker.apply(operations, warmUp);
     long begin = System.nanoTime();
-    worker.apply(operations, workload.messages - first);
+    worker.apply(operations, workload.messages - warmUp);
     double seconds = (System.nanoTime() - begin) / 1e9;
-    return new Writing(
-        (workload.messages - first) / seconds,
+    return new WriteResult(
+        (workload.messages - warmUp) / seconds,
         environment.postgres().stopCounting(database, workload.messages).millis());
   }
 

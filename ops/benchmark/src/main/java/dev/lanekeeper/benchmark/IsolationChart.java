@@ -70,7 +70,7 @@ final class IsolationChart {
     Engine engine = all.get(0).engine();
     Optional<Deployment> lanekeeper =
         all.stream()
-            .filter(each -> each.engine() == engine && each.subject().isOurs())
+            .filter(each -> each.engine() == engine && each.subject().isLanekeeper())
             .min(
                 Comparator.comparing(Deployment::workers)
                     .thenComparing(each -> each.subject() != Subject.E));
@@ -80,7 +80,7 @@ final class IsolationChart {
   }
 
   private static String style(Deployment deployment) {
-    return deployment.subject().isOurs() ? "ours" : "other";
+    return deployment.subject().isLanekeeper() ? "ours" : "other";
   }
 
   private static String bar(String style, int x, int y, double width, String label) {

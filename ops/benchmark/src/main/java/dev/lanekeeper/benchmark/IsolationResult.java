@@ -58,7 +58,7 @@ final class IsolationResult {
   }
 
   private String cellText(Deployment deployment, Disturbance scenario) {
-    if (!deployment.subject().isOurs()) {
+    if (!deployment.subject().isLanekeeper()) {
       return p99Text(deployment, scenario);
     }
     Optional<Double> p99 = p99(deployment, scenario);

@@ -134,7 +134,7 @@ record IsolationSeries(
 
     private boolean awaitHealthyEvents(Disturbance scenario) throws InterruptedException {
       int healthy = events.count(Disturbance.HEALTHY);
-      if (scenario == Disturbance.POISON && !deployment.subject().isOurs()) {
+      if (scenario == Disturbance.POISON && !deployment.subject().isLanekeeper()) {
         return workers.reaches(this::appliedHealthyEvents, healthy, LISTENER_STALL_TIMEOUT);
       }
       // The commit logs can be polled without load on the database, but they count duplicates.
@@ -157,7 +157,7 @@ record IsolationSeries(
 
     /** Fails the run, except for the listener, which has no inbox and may apply duplicates. */
     private void reportViolation(String violation) {
-      if (deployment.subject().isOurs()) {
+      if (deployment.subject().isLanekeeper()) {
         throw new IllegalStateException(deployment + ": " + violation);
       }
       environment.report("%s: %s", deployment, violation);

@@ -3,16 +3,16 @@ package dev.lanekeeper.benchmark;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One subject in one round of one scenario. Immutable.
+ * The result of one subject in one round of a scenario. Immutable.
  *
- * @param perSecond messages committed a second while a backlog is drained
- * @param p50 median of the latencies at a steady rate, in milliseconds
- * @param p95 their 95th percentile
- * @param p99 their 99th percentile
- * @param cpuPerThousand processor time of the process for 1,000 messages of the backlog, in seconds
- * @param databaseCpuPerThousand the same of the database server; null without one
- * @param peakMib memory that the process had resident at most
- * @param statements of Lanekeeper for each message; null without PostgreSQL
+ * @param perSecond commits per second while a backlog is drained
+ * @param p50 the median latency at a steady rate, in milliseconds
+ * @param p95 the 95th percentile of the latency
+ * @param p99 the 99th percentile of the latency
+ * @param cpuPerThousand the consumer's CPU seconds per 1,000 messages of the backlog
+ * @param databaseCpuPerThousand the same for the database server; null for an embedded database
+ * @param peakMib the consumer's peak resident memory
+ * @param statements Lanekeeper's statements per message; null unless the database is PostgreSQL
  */
 record Measurement(
     double perSecond,

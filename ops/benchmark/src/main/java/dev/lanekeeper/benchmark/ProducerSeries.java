@@ -18,18 +18,18 @@ import tools.jackson.databind.json.JsonMapper;
  * @param jar producer-tool.jar
  */
 record ProducerSeries(BenchmarkEnvironment environment, Workload workload, Path jar) {
-  private static final int READ = 1_000_000;
+  private static final int RECORDS_TO_READ = 1_000_000;
 
   /** Returns the table. */
   String run() throws IOException, InterruptedException {
     Path sent = generate("sent.csv", workload.messages);
-    Path read = generate("read.csv", READ);
+    Path read = generate("read.csv", RECORDS_TO_READ);
     List<Double> oneByOne = new ArrayList<>();
     List<Double> inFlight = new ArrayList<>();
     List<Double> ratios = new ArrayList<>();
     List<Double> readPerSecond = new ArrayList<>();
     for (int repetition = 0; repetition < workload.repetitions; repetition++) {
-      if (repetition % 2 == 0) { // Neither always comes first.
+      if (repetition % 2 == 0) { // Alternates the order to avoid a bias.
         oneByOne.add(send(sent, 1));
         inFlight.add(send(sent, 64));
       } else {
@@ -38,8 +38,8 @@ record ProducerSeries(BenchmarkEnvironment environment, Workload workload, Path 
       }
       ratios.add(inFlight.get(repetition) / oneByOne.get(repetition));
       long begin = System.nanoTime();
-      tool("validate", read.toString());
-      readPerSecond.add(READ * 1e9 / (System.nanoTime() - begin));
+      runTool("validate", read.toString());
+      readPerSecond.add(RECORDS_TO_READ * 1e9 / (System.nanoTime() - begin));
       environment.report("repetition %d of %d is done", repetition + 1, workload.repetitions);
     }
     Table table =
@@ -62,7 +62,7 @@ record ProducerSeries(BenchmarkEnvironment environment, Workload workload, Path 
 
   private Path generate(String name, int operations) throws IOException, InterruptedException {
     Path file = environment.file(name);
-    tool(
+    runTool(
         "generate",
         "--orders=" + Math.min(workload.groups, operations),
         "--operations=" + operations,
@@ -71,10 +71,10 @@ record ProducerSeries(BenchmarkEnvironment environment, Workload workload, Path 
     return file;
   }
 
-  /** Returns messages a second, by the tool's own summary. */
+  /** Sends the file and returns the messages per second that the tool reports. */
   private double send(Path file, int inFlight) throws IOException, InterruptedException {
     String summary =
-        tool(
+        runTool(
             "replay",
             file.toString(),
             "--endpoints=" + environment.endpoints(),
@@ -84,7 +84,7 @@ record ProducerSeries(BenchmarkEnvironment environment, Workload workload, Path 
     return JsonMapper.shared().readTree(summary).path("per_second").asDouble();
   }
 
-  private String tool(String... arguments) throws IOException, InterruptedException {
+  private String runTool(String... arguments) throws IOException, InterruptedException {
     return JavaProcess.run(jar, environment.file("tool.log"), arguments);
   }
 }

@@ -6,26 +6,26 @@ import dev.lanekeeper.benchmark.consumer.Subject;
 
 /** An SVG that compares the throughput of the subjects in one scenario. Stateless. */
 final class RatioChart {
-  private static final int LINE = 30;
+  private static final int ROW_HEIGHT = 30;
   private static final int TOP = 62;
   private static final int LEFT = 270;
-  private static final int FOR_ONE = 220;
+  private static final int BASELINE_WIDTH = 220;
 
   private RatioChart() {}
 
   static String of(ComparisonResult result) {
     StringBuilder bars = new StringBuilder();
     int y = TOP;
-    for (Subject subject : result.compared()) {
+    for (Subject subject : result.comparableSubjects()) {
       bars.append(bar(result, subject, y));
-      y += LINE;
+      y += ROW_HEIGHT;
     }
     String baseline =
         format(
             """
         <line x1="%1$d" y1="%2$d" x2="%1$d" y2="%3$d" stroke-dasharray="4 3"/>
         """,
-            LEFT + FOR_ONE, TOP - 8, y);
+            LEFT + BASELINE_WIDTH, TOP - 8, y);
     return Svg.document(
         "Throughput, compared with a hand-written listener",
         result.scenario() + ". Longer is faster.",
@@ -44,11 +44,11 @@ final class RatioChart {
         LEFT - 10,
         y + 15,
         subject.label(),
-        subject.isOurs() ? "ours" : "other",
+        subject.isLanekeeper() ? "ours" : "other",
         LEFT,
         y,
-        ratio * FOR_ONE,
-        LEFT + Math.max(ratio, 1) * FOR_ONE + 8, // Never across the line.
+        ratio * BASELINE_WIDTH,
+        LEFT + Math.max(ratio, 1) * BASELINE_WIDTH + 8, // Keeps the label off the baseline.
         y + 15,
         ratio);
   }

@@ -15,65 +15,67 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Drains the same backlog through more queues and by more workers, all on one PostgreSQL. All sets
- * of workers are there at once and take turns.
+ * Measures throughput with different numbers of queues and workers on one PostgreSQL server. All
+ * worker sets stay running and are measured in turn.
  */
 record ScalingSeries(BenchmarkEnvironment environment, Workload workload) {
   private static final Duration PAUSE = Duration.ofMillis(5);
 
   /** Workers of one topic, with a throughput for each round. */
-  private record Size(
+  private record Configuration(
       Subject subject, int queues, int workers, WorkerSet set, List<Double> perSecond) {}
 
   /** Returns the table. */
   String run() throws IOException, InterruptedException {
-    List<Size> sizes = new ArrayList<>();
+    List<Configuration> configurations = new ArrayList<>();
     try {
       for (Subject subject : List.of(Subject.E, Subject.D)) {
         for (int queues : List.of(4, 16)) {
           for (int workers : List.of(1, 2, 4)) {
-            sizes.add(start(subject, queues, workers));
+            configurations.add(start(subject, queues, workers));
           }
         }
       }
-      List<Size> order = new ArrayList<>(sizes);
+      List<Configuration> order = new ArrayList<>(configurations);
       for (int round = 1; round <= workload.rounds; round++) {
-        for (Size size : order) {
-          size.perSecond().add(size.set().drain(Distribution.UNIFORM, PAUSE, workload.messages));
+        for (Configuration configuration : order) {
+          configuration
+              .perSecond()
+              .add(configuration.set().drain(Distribution.UNIFORM, PAUSE, workload.messages));
         }
         environment.report("round %d of %d is done", round, workload.rounds);
         Collections.reverse(order);
       }
-      return table(sizes);
+      return table(configurations);
     } finally {
-      sizes.forEach(size -> size.set().close());
+      configurations.forEach(configuration -> configuration.set().close());
     }
   }
 
-  private Size start(Subject subject, int queues, int workers)
+  private Configuration start(Subject subject, int queues, int workers)
       throws IOException, InterruptedException {
     WorkerSet set =
         new WorkerSet(environment, workload, subject, Engine.POSTGRESQL, queues, workload.groups);
     set.startWarm(workers, workload.rounds * workload.messages);
     environment.report("warm: %s, %d queues, %d workers", subject.label(), queues, workers);
-    return new Size(subject, queues, workers, set, new ArrayList<>());
+    return new Configuration(subject, queues, workers, set, new ArrayList<>());
   }
 
-  private String table(List<Size> sizes) throws IOException {
+  private String table(List<Configuration> configurations) throws IOException {
     Table table = new Table("mode | queues | workers | messages/s ÷ one worker | messages/s");
     List<Double> single = List.of();
-    for (Size size : sizes) {
-      single = size.workers() == 1 ? size.perSecond() : single;
+    for (Configuration configuration : configurations) {
+      single = configuration.workers() == 1 ? configuration.perSecond() : single;
       List<Double> ratios = new ArrayList<>();
       for (int round = 0; round < workload.rounds; round++) {
-        ratios.add(size.perSecond().get(round) / single.get(round));
+        ratios.add(configuration.perSecond().get(round) / single.get(round));
       }
       table.row(
-          size.subject().label(),
-          size.queues(),
-          size.workers(),
+          configuration.subject().label(),
+          configuration.queues(),
+          configuration.workers(),
           spread("%.2f", ratios),
-          spread("%,.0f", size.perSecond()));
+          spread("%,.0f", configuration.perSecond()));
     }
     return table.below(
         format(

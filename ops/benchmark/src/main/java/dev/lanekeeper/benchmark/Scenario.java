@@ -5,11 +5,11 @@ import dev.lanekeeper.program.database.Engine;
 import java.time.Duration;
 
 /**
- * What the subjects are compared under. Immutable.
+ * The conditions under which the subjects are compared. Immutable.
  *
- * @param engine of the ledger's database
- * @param pauseMillis that a handler waits beside its statements
- * @param distribution of the messages over their groups
+ * @param engine the kind of database
+ * @param pauseMillis how long the handler sleeps in addition to its statements
+ * @param distribution how the messages are spread over their groups
  */
 record Scenario(Engine engine, int pauseMillis, Distribution distribution) {
   Duration pause() {

@@ -8,9 +8,7 @@ import org.apache.commons.math3.stat.descriptive.DescriptiveStatistics;
 final class Table {
   private final StringBuilder text = new StringBuilder(512);
 
-  /**
-   * @param headings of the columns, with {@code " | "} between them
-   */
+  /** Creates a table whose column headings are separated by {@code " | "}. */
   Table(String headings) {
     row(headings);
     text.append("|---".repeat(headings.split("\\|", -1).length)).append("|\n");
@@ -23,12 +21,12 @@ final class Table {
     text.append("|\n");
   }
 
-  /** Formats a value, with a point in decimals everywhere. */
+  /** Formats values independently of the default locale. */
   static String format(String format, Object... values) {
     return String.format(Locale.ROOT, format, values);
   }
 
-  /** The median, with the least and the most where they differ; empty without values. */
+  /** Returns the median, with minimum and maximum if they differ; empty if there are no values. */
   static String spread(String format, Collection<Double> values) {
     if (values.isEmpty()) {
       return "";
@@ -48,7 +46,7 @@ final class Table {
     return new DescriptiveStatistics(values.stream().mapToDouble(Double::doubleValue).toArray());
   }
 
-  /** The table below a paragraph. */
+  /** Returns the paragraph followed by the table. */
   String below(String paragraph) {
     return paragraph + "\n\n" + text;
   }

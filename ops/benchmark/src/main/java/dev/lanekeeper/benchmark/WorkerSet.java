@@ -60,11 +60,11 @@ final class WorkerSet implements AutoCloseable {
   /**
    * Starts processes and returns when they are warm.
    *
-   * @param messages that they get at most after the warm-up
+   * @param messages the maximum number of messages after the warm-up
    */
   void startWarm(int workers, int messages) throws IOException, InterruptedException {
     int warmUp = workload.warmUp * workers;
-    // Without these the JVM compiles for handlers that never wait, and again when the first waits.
+    // Some warm-up messages pause, or the JIT would recompile at the first measured pause.
     int waiting = warmUp / 10;
     send(Distribution.UNIFORM, Duration.ofMillis(1), waiting);
     send(Distribution.UNIFORM, Duration.ZERO, warmUp - waiting);
@@ -73,9 +73,9 @@ final class WorkerSet implements AutoCloseable {
   }
 
   /**
-   * Starts processes.
+   * Starts processes with the ledger handler.
    *
-   * @param messages that they get at most
+   * @param messages the maximum number of messages that will be sent
    */
   void start(int workers, int messages) throws IOException {
     start(workers, messages, Optional.empty());
@@ -115,7 +115,7 @@ final class WorkerSet implements AutoCloseable {
     environment.sender().burst(name, operations.random(distribution), pause, messages);
   }
 
-  /** Sends as many messages of each group as of any other, one of each in turn. */
+  /** Sends messages to all groups in round-robin order. */
   void sendRoundRobin(int messages) throws InterruptedException {
     environment.sender().burst(name, operations.roundRobin(), Duration.ZERO, messages);
   }
@@ -230,12 +230,12 @@ final class WorkerSet implements AutoCloseable {
     return logs.stream().mapToInt(CommitLog::size).sum();
   }
 
-  /** The server of its database; empty without one. */
+  /** Returns the database server, or empty if these consumers use none. */
   Optional<DatabaseServer> server() {
     return subject.usesDatabase() ? environment.server(engine) : Optional.empty();
   }
 
-  /** Of topic, consumer group and database. */
+  /** Returns the name shared by the topic, the consumer group and the database. */
   String name() {
     return name;
   }

@@ -5,8 +5,8 @@ import java.util.List;
 import picocli.CommandLine.Option;
 
 /**
- * How much is measured: options of the command line, which results.json keeps with the figures.
- * Written by picocli or Jackson, then only read.
+ * The command-line options that size a run. They are stored with the figures in results.json, and
+ * do not change after initialization.
  */
 @JsonAutoDetect(fieldVisibility = JsonAutoDetect.Visibility.ANY)
 final class Workload {
@@ -81,12 +81,12 @@ final class Workload {
       description = "More options for Lanekeeper, in one word.")
   List<String> workerOptions = List.of();
 
-  /** Messages of a backlog in this scenario. */
+  /** Returns the size of the backlog in this scenario. */
   int messages(Scenario scenario) {
     return scenario.pauseMillis() == 0 ? messages : waitingMessages;
   }
 
-  /** Messages that latency is measured with. */
+  /** Returns the number of messages in a latency measurement. */
   int steadyMessages() {
     return rate * steadySeconds;
   }

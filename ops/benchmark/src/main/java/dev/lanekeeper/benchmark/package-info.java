@@ -1,4 +1,4 @@
-/** Lanekeeper beside what people write by hand, measured in one run on one machine. */
+/** Compares Lanekeeper with hand-written consumers in one run on one machine. */
 @NullMarked
 package dev.lanekeeper.benchmark;
 

@@ -20,17 +20,17 @@ import org.apache.rocketmq.client.apis.message.MessageView;
  * logging costs no system call. Thread-safe.
  */
 public final class CommitLog {
-  /** The message property with the time of sending, by {@link #nowMicros}. */
+  /** The message property that holds the {@link #nowMicros} of sending. */
   public static final String SENT = "benchmark-sent-micros";
 
-  /** The number of commits, then two times for each. */
+  /** The number of commits, followed by the send time and commit time of each. */
   private final LongBuffer memory;
 
   private CommitLog(LongBuffer memory) {
     this.memory = memory;
   }
 
-  /** Creates an empty log for at most so many commits. */
+  /** Creates an empty log with room for {@code capacity} commits. */
   public static CommitLog create(Path file, int capacity) throws IOException {
     return map(file, (1 + 2L * capacity) * Long.BYTES, StandardOpenOption.CREATE_NEW);
   }
@@ -78,7 +78,7 @@ public final class CommitLog {
     return (int) size;
   }
 
-  /** When a commit was done, by {@link #nowMicros}; the first is 0. */
+  /** Returns the {@link #nowMicros} of the commit with this zero-based index. */
   public long committedMicros(int commit) {
     return memory.get(2 + 2 * commit);
   }

@@ -6,13 +6,13 @@ import java.util.Optional;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * What the benchmark tells the process of a consumer, as its only argument. Immutable.
+ * The settings of a consumer process, passed as its only argument. Immutable.
  *
- * @param endpoints of the broker's proxy
- * @param topic to consume; the consumer group has the same name
- * @param databaseUrl of the ledger
- * @param concurrency messages in work at once
- * @param commitLog created by the benchmark
+ * @param endpoints the address of the proxy
+ * @param topic the name of both the topic and the consumer group
+ * @param databaseUrl the JDBC URL of the handler's database
+ * @param concurrency how many messages are processed at once
+ * @param commitLog the file of the {@link CommitLog}, which the benchmark creates
  * @param workerOptions more options for Lanekeeper
  * @param delaySwitch if present, the consumer handles {@link PlainEvent}s instead of ledger
  *     operations, and delays them only while this file exists

@@ -12,11 +12,11 @@ import org.apache.rocketmq.client.apis.message.MessageView;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Consumers as people write them with the client alone. Stateless. */
+/** Typical consumers that use only the RocketMQ client. Stateless. */
 final class HandWrittenConsumer {
   /**
-   * Of every consumer, Lanekeeper included. The time goes on while a process is suspended, so it
-   * has to be longer than sending a backlog takes.
+   * The request timeout of all consumers, including Lanekeeper. It keeps running while a process is
+   * suspended, so it must exceed the time needed to send a backlog.
    */
   static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
 
@@ -24,7 +24,7 @@ final class HandWrittenConsumer {
 
   private HandWrittenConsumer() {}
 
-  /** What is done with each message. */
+  /** Processes one message. */
   interface Handler {
     void handle(MessageView message) throws Exception;
   }

@@ -21,18 +21,17 @@ public enum Subject {
     this.workerOptions = List.of(workerOptions);
   }
 
-  /** What the tables call it, without its letter. */
+  /** Returns the display name. */
   public String label() {
     return label;
   }
 
-  /** The same with its letter. */
+  /** Returns the display name, prefixed with the subject's letter. */
   public String title() {
     return "(" + name().toLowerCase(Locale.ROOT) + ") " + label;
   }
 
-  /** Whether it is Lanekeeper. */
-  public boolean isOurs() {
+  public boolean isLanekeeper() {
     return !workerOptions.isEmpty();
   }
 
@@ -40,7 +39,7 @@ public enum Subject {
     return this != A;
   }
 
-  /** The options that make Lanekeeper this subject; none for the others. */
+  /** Returns the worker's command-line options; empty for hand-written consumers. */
   List<String> workerOptions() {
     return workerOptions;
   }

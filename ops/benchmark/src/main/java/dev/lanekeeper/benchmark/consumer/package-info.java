@@ -1,4 +1,4 @@
-/** The consumers that are compared, each the only work of its process. */
+/** The consumers that are compared. Each runs in its own process. */
 @NullMarked
 package dev.lanekeeper.benchmark.consumer;
 

@@ -29,12 +29,12 @@ public final class BenchmarkEnvironment implements AutoCloseable {
   private int topics;
 
   /**
-   * Starts everything.
+   * Starts the broker, PostgreSQL and the sender.
    *
    * @param brokerJar local-broker.jar
    * @param batchAck whether the proxy forwards acknowledgements in batches
-   * @param postgresSettings more settings, as in postgresql.conf
-   * @param progress for people who wait
+   * @param postgresSettings additional settings, as in postgresql.conf
+   * @param progress receives progress messages
    */
   public BenchmarkEnvironment(
       Path brokerJar, boolean batchAck, Map<String, String> postgresSettings, PrintWriter progress)
@@ -43,7 +43,7 @@ public final class BenchmarkEnvironment implements AutoCloseable {
     this.broker = new LocalBroker(brokerJar, batchAck, folder);
     this.postgres = PostgresServer.start(folder.resolve("postgres"), postgresSettings);
     this.sender = new Sender(broker.endpoints());
-    // PostgreSQL is no child of this process any more; all others are.
+    // PostgreSQL detaches from this process; all other processes are its descendants.
     this.usage = MachineUsage.begin(List.of(ProcessHandle.current(), postgres.process()));
   }
 
@@ -55,7 +55,7 @@ public final class BenchmarkEnvironment implements AutoCloseable {
     return postgres;
   }
 
-  /** The server of a kind of database; empty without one. The first call starts MariaDB. */
+  /** Returns the server for an engine, or empty for H2. Starts MariaDB on first use. */
   public Optional<DatabaseServer> server(Engine engine) {
     return switch (engine) {
       case H2 -> Optional.empty();
@@ -97,7 +97,7 @@ public final class BenchmarkEnvironment implements AutoCloseable {
     return folder.resolve(name);
   }
 
-  /** What the machine was like until now. */
+  /** Returns the machine's specification and its load from other programs so far. */
   public Conditions conditions() throws IOException {
     return usage.conditions();
   }

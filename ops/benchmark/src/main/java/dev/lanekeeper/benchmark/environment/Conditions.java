@@ -11,13 +11,13 @@ import java.util.Locale;
  *     the run
  */
 public record Conditions(String at, int processors, long memoryGib, String java, double others) {
-  private static final double TOO_MUCH = 0.1;
+  private static final double MAX_FOREIGN_LOAD = 0.1;
 
   /** One line for the text above a table; warns when other programs used a tenth or more. */
   public String text() {
     String machine =
         String.format(Locale.ROOT, "%d cores, %d GiB, JDK %s, %s", processors, memoryGib, java, at);
-    return others < TOO_MUCH
+    return others < MAX_FOREIGN_LOAD
         ? machine
         : String.format(
             Locale.ROOT,

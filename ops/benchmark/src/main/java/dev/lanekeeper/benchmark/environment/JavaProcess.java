@@ -11,37 +11,37 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Another JVM of the same version. Closing it kills it. Thread-safe. */
+/** A child JVM of the same version, which {@link #close} kills. Thread-safe. */
 public record JavaProcess(Process process, Path log) implements AutoCloseable {
-  private static final Path TOOLS = Path.of(System.getProperty("java.home"), "bin");
+  private static final Path JDK_BIN = Path.of(System.getProperty("java.home"), "bin");
 
   /**
-   * Gives the JVM's compilers a core when they want one, where the system permits it (to root).
-   * Else they wait behind the busy threads, and a JVM is not warm before 100,000 messages.
+   * Raises the priority of the JIT compiler threads, which requires root. Otherwise they wait
+   * behind the busy threads, and warming up takes 100,000 messages.
    */
-  private static final List<String> COMPILERS_FIRST =
+  private static final List<String> COMPILER_PRIORITY_OPTIONS =
       List.of("-XX:ThreadPriorityPolicy=1", "-XX:CompilerThreadPriority=-15");
 
   private static final int LOG_LINES = 20;
 
   /**
-   * Starts one that is warm as early as possible.
+   * Starts a JVM that is tuned to warm up quickly.
    *
-   * @param log for standard error
+   * @param log the file for standard error
    * @param output where standard output goes
-   * @param arguments of {@code java}
+   * @param arguments the arguments of {@code java}
    */
   public static JavaProcess start(Path log, Redirect output, List<String> arguments)
       throws IOException {
-    List<String> all = new ArrayList<>(COMPILERS_FIRST);
+    List<String> all = new ArrayList<>(COMPILER_PRIORITY_OPTIONS);
     all.addAll(arguments);
     return startPlain(log, output, all);
   }
 
-  /** The settings of Lanekeeper in this process's environment are not passed on. */
+  /** Starts a JVM without passing on Lanekeeper's environment variables. */
   private static JavaProcess startPlain(Path log, Redirect output, List<String> arguments)
       throws IOException {
-    List<String> command = new ArrayList<>(List.of(TOOLS.resolve("java").toString()));
+    List<String> command = new ArrayList<>(List.of(JDK_BIN.resolve("java").toString()));
     command.addAll(arguments);
     ProcessBuilder builder =
         new ProcessBuilder(command)
@@ -73,7 +73,7 @@ public record JavaProcess(Process process, Path log) implements AutoCloseable {
     }
   }
 
-  /** Throws, with the end of its log, when it has ended. */
+  /** Throws an exception with the last log lines if the process has exited. */
   public void requireAlive() {
     if (!process.isAlive()) {
       throw new IllegalStateException("a process ended: " + logTail());
@@ -89,7 +89,7 @@ public record JavaProcess(Process process, Path log) implements AutoCloseable {
     }
   }
 
-  /** Stops all its threads until {@link #resume}. */
+  /** Suspends the process until {@link #resume} is called. */
   public void suspend() throws IOException, InterruptedException {
     run("sh", "-c", "kill -STOP " + pid());
   }
@@ -102,14 +102,14 @@ public record JavaProcess(Process process, Path log) implements AutoCloseable {
     return process.info().totalCpuDuration().orElseThrow().toNanos() / 1e9;
   }
 
-  /** The most memory that it has had resident, in MiB. */
+  /** Returns the peak resident memory in MiB. */
   public double peakMib() throws IOException {
     return mib("VmHWM:\\s+(\\d+) kB", Files.readString(Path.of("/proc", pid(), "status")));
   }
 
-  /** What a full garbage collection leaves in its heap, in MiB. */
+  /** Runs a full garbage collection and returns the remaining heap usage in MiB. */
   public double liveHeapMib() throws IOException, InterruptedException {
-    String jcmd = TOOLS.resolve("jcmd").toString();
+    String jcmd = JDK_BIN.resolve("jcmd").toString();
     run(jcmd, pid(), "GC.run");
     return mib("\\bused (\\d+)K", run(jcmd, pid(), "GC.heap_info"));
   }

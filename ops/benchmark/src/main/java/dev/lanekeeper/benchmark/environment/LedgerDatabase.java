@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /** Connections to the ledger's database, set up as the worker does by default. Stateless. */
 public final class LedgerDatabase {
-  /** The worker has as many connections beside those of its handlers. */
+  /** The connections that a worker has in addition to those of its handlers. */
   private static final int SPARE_CONNECTIONS = 3;
 
   private LedgerDatabase() {}

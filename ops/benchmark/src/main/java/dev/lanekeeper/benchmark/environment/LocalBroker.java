@@ -24,10 +24,10 @@ final class LocalBroker implements AutoCloseable {
   private final String endpoints;
 
   /**
-   * Starts it on free ports.
+   * Starts the broker on free ports.
    *
    * @param jar local-broker.jar
-   * @param folder for its files
+   * @param folder the folder for the broker's data and log
    */
   LocalBroker(Path jar, boolean batchAck, Path folder) throws IOException {
     String data = folder.resolve("broker").toString();

@@ -13,22 +13,22 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * How much of the machine other programs use during a run, from the processor times that Linux
- * counts (proc(5)). Immutable.
+ * Measures how much CPU time other programs use during a run, from Linux's proc(5). Immutable.
  *
- * @param begin of the run
- * @param roots processes that belong to it with all their descendants
- * @param used by these until then, in seconds
+ * @param begin when the run began
+ * @param roots the processes that belong to the run, together with their descendants
+ * @param initialCpuSeconds the CPU seconds that these processes had used when the run began
  */
-record MachineUsage(Instant begin, List<ProcessHandle> roots, double used, MachineTime machine) {
+record MachineUsage(
+    Instant begin, List<ProcessHandle> roots, double initialCpuSeconds, MachineTime machine) {
   private static final Path PROC = Path.of("/proc");
   private static final double TICKS_PER_SECOND = 100;
 
   /** Processor time of all cores since the machine started, in seconds. */
   record MachineTime(double busy, double idle) {
     /**
-     * Reads the first line of /proc/stat. Time in interrupts is left out, since the kernel does not
-     * say whose they are; time that other virtual machines took is in.
+     * Parses the first line of /proc/stat. Excludes interrupt time, which cannot be attributed to a
+     * process, and includes time stolen by other virtual machines.
      */
     static MachineTime parse(String line) {
       String[] fields = line.trim().split("\\s+");
@@ -52,14 +52,14 @@ record MachineUsage(Instant begin, List<ProcessHandle> roots, double used, Machi
         system.getAvailableProcessors(),
         system.getTotalMemorySize() >> 30,
         System.getProperty("java.version"),
-        Math.round(100 * others()) / 100.0);
+        Math.round(100 * foreignLoad()) / 100.0);
   }
 
-  private double others() throws IOException {
+  private double foreignLoad() throws IOException {
     MachineTime now = MachineTime.now();
     double busy = now.busy() - machine.busy();
     double all = busy + now.idle() - machine.idle();
-    return all == 0 ? 0 : Math.max(0, busy - (total(roots) - used)) / all;
+    return all == 0 ? 0 : Math.max(0, busy - (total(roots) - initialCpuSeconds)) / all;
   }
 
   private static double total(List<ProcessHandle> roots) throws IOException {
@@ -70,14 +70,14 @@ record MachineUsage(Instant begin, List<ProcessHandle> roots, double used, Machi
     return seconds;
   }
 
-  /** Processor time of a process and its descendants, of those that have ended, too. */
+  /** Returns the CPU time of a process and its descendants, including those that have exited. */
   static double cpuSeconds(ProcessHandle root) throws IOException {
     double seconds = 0;
     for (ProcessHandle process : Stream.concat(Stream.of(root), root.descendants()).toList()) {
       try {
         seconds += parse(Files.readString(PROC.resolve(process.pid() + "/stat")));
       } catch (NoSuchFileException ended) {
-        continue; // Its parent has its time now.
+        continue; // The parent's time now includes that of the exited process.
       }
     }
     return seconds;
@@ -85,11 +85,11 @@ record MachineUsage(Instant begin, List<ProcessHandle> roots, double used, Machi
 
   /** Reads /proc/PID/stat: the time of a process and of its children that have ended. */
   static double parse(String stat) {
-    String behindName = stat.substring(stat.lastIndexOf(')') + 1);
-    return seconds(behindName.trim().split("\\s+"), 11, 12, 13, 14);
+    String afterName = stat.substring(stat.lastIndexOf(')') + 1);
+    return seconds(afterName.trim().split("\\s+"), 11, 12, 13, 14);
   }
 
-  private static double seconds(String[] fields, int... which) {
-    return IntStream.of(which).mapToLong(i -> Long.parseLong(fields[i])).sum() / TICKS_PER_SECOND;
+  private static double seconds(String[] fields, int... indexes) {
+    return IntStream.of(indexes).mapToLong(i -> Long.parseLong(fields[i])).sum() / TICKS_PER_SECOND;
   }
 }

@@ -14,7 +14,7 @@ import org.slf4j.event.Level;
 
 /** A {@link DatabaseServer} with MariaDB. */
 final class MariaDbServer extends DB implements DatabaseServer {
-  private static final int LONGEST_START_MILLIS = 180_000;
+  private static final int START_TIMEOUT_MILLIS = 180_000;
 
   private final Path pidFile;
 
@@ -22,7 +22,7 @@ final class MariaDbServer extends DB implements DatabaseServer {
       throws ManagedProcessException {
     super(configuration);
     this.pidFile = pidFile;
-    dbStartMaxWaitInMS = LONGEST_START_MILLIS;
+    dbStartMaxWaitInMS = START_TIMEOUT_MILLIS;
     prepareDirectories();
     unpackEmbeddedDb();
     install();
@@ -30,9 +30,9 @@ final class MariaDbServer extends DB implements DatabaseServer {
   }
 
   /**
-   * Starts one that only this machine can reach.
+   * Starts a server that listens on loopback.
    *
-   * @param folder for its programs and its data, which the caller removes
+   * @param folder the folder for binaries and data, which the caller removes
    */
   static MariaDbServer start(Path folder) {
     Path pidFile = folder.resolve("pid");
@@ -57,7 +57,7 @@ final class MariaDbServer extends DB implements DatabaseServer {
     }
   }
 
-  /** The server's notes are no results. */
+  /** Keeps the server's log out of the benchmark's output. */
   @Override
   protected OutputStreamLogDispatcher getOutputStreamLogDispatcher(String program) {
     return new OutputStreamLogDispatcher() {

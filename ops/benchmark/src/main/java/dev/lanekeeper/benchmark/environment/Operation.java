@@ -9,11 +9,11 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * An operation of an order, as the producer tool would send it: the first creates the order, each
- * further one adds an amount. Immutable.
+ * A ledger operation as the producer tool would send it. The first operation creates the order, and
+ * each later one adds an amount. Immutable.
  *
- * @param order its message group
- * @param sequence its place there, from 1
+ * @param order the order ID, which is also the message group
+ * @param sequence the position within the order, starting at 1
  */
 public record Operation(String order, long sequence) implements Event {
   @Override

@@ -20,7 +20,7 @@ public final class Operations {
     this.sequences = new long[orders];
   }
 
-  /** Further operations of random orders; each call draws the same orders in the same sequence. */
+  /** Returns the next operations of randomly chosen orders. Every supplier uses the same seed. */
   public Supplier<Operation> random(Distribution distribution) {
     JDKRandomGenerator random = new JDKRandomGenerator(SEED);
     IntegerDistribution orders =
@@ -31,7 +31,7 @@ public final class Operations {
     return () -> next(orders.sample() - 1);
   }
 
-  /** One further operation of each order, then another one of each, and so on. */
+  /** Returns the next operations of all orders in round-robin order. */
   public Supplier<Operation> roundRobin() {
     var orders = IntStream.iterate(0, order -> (order + 1) % sequences.length).iterator();
     return () -> next(orders.nextInt());

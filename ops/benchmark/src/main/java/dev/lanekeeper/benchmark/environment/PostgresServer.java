@@ -10,15 +10,17 @@ import org.jdbi.v3.core.Jdbi;
 
 /** A {@link DatabaseServer} with PostgreSQL, which also counts statements. */
 public final class PostgresServer implements DatabaseServer {
-  /** The embedded server is made for tests, and turns the first two off by default. */
-  private static final List<String> DURABLE =
+  /**
+   * Must be set explicitly: the embedded server disables fsync and synchronous_commit by default.
+   */
+  private static final List<String> DURABILITY_SETTINGS =
       List.of("fsync", "synchronous_commit", "full_page_writes");
 
   /**
-   * Lanekeeper's own statements: not the ledger's, not those of transactions, and none that is
-   * rare, since that is a poll in the background.
+   * Sums up Lanekeeper's own statements. Excludes the ledger's statements, transaction control, and
+   * rare statements, which are background polls.
    */
-  private static final String LANEKEEPERS =
+  private static final String SELECT_STATISTICS =
       """
       select coalesce(sum(calls), 0) / :messages as number,
              coalesce(sum(total_exec_time), 0) / :messages as millis
@@ -41,10 +43,10 @@ public final class PostgresServer implements DatabaseServer {
   }
 
   /**
-   * For one message.
+   * Averages per message.
    *
-   * @param number of Lanekeeper's statements
-   * @param millis that PostgreSQL took for them
+   * @param number the number of Lanekeeper's statements
+   * @param millis their execution time in PostgreSQL
    */
   public record StatementStatistics(double number, double millis) {}
 
@@ -54,14 +56,14 @@ public final class PostgresServer implements DatabaseServer {
             .setDataDirectory(data)
             .setServerConfig("shared_preload_libraries", "pg_stat_statements")
             .setServerConfig("max_connections", "1000");
-    DURABLE.forEach(setting -> builder.setServerConfig(setting, "on"));
+    DURABILITY_SETTINGS.forEach(setting -> builder.setServerConfig(setting, "on"));
     settings.forEach(builder::setServerConfig);
     EmbeddedPostgres started = builder.start();
     long pid = Long.parseLong(Files.readAllLines(data.resolve("postmaster.pid")).get(0));
     PostgresServer server = new PostgresServer(started, ProcessHandle.of(pid).orElseThrow());
     server.execute("create extension if not exists pg_stat_statements");
     server.track("none");
-    for (String setting : DURABLE) {
+    for (String setting : DURABILITY_SETTINGS) {
       if (!server.show(setting).equals("on")) {
         throw new IllegalStateException("PostgreSQL runs without " + setting);
       }
@@ -89,24 +91,24 @@ public final class PostgresServer implements DatabaseServer {
     execute("drop database " + database + " with (force)");
   }
 
-  /** Connections to a database, without a pool and without limits of time. */
+  /** Returns access to a database without a pool or timeouts. */
   public Jdbi connect(String database) {
     return Jdbi.create(server.getDatabase("postgres", database));
   }
 
-  /** Counts statements from now on, in open sessions too, which costs a little. */
+  /** Starts counting statements, also in open sessions. Counting has a small overhead. */
   public void startCounting() {
     execute("select pg_stat_statements_reset()");
     track("all");
   }
 
-  /** Ends {@link #startCounting}. */
+  /** Stops counting and returns the averages per message. */
   public StatementStatistics stopCounting(String database, int messages) {
     track("none");
     return admin.withHandle(
         handle ->
             handle
-                .createQuery(LANEKEEPERS)
+                .createQuery(SELECT_STATISTICS)
                 .bind("database", database)
                 .bind("messages", (double) messages)
                 .map((row, context) -> new StatementStatistics(row.getDouble(1), row.getDouble(2)))

@@ -62,7 +62,7 @@ public final class Sender implements AutoCloseable {
       sent.whenComplete(
           (receipt, failure) -> {
             if (failure == null) {
-              lastOfGroup.remove(event.messageGroup(), sent); // A failed one is found below.
+              lastOfGroup.remove(event.messageGroup(), sent); // Failures stay for the final join.
             }
             permits.release();
           });

@@ -5,17 +5,14 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * What years of messages leave behind, made by one statement: inbox rows of 100 messages for each
- * of many message groups, whose names lie all over the indexes, settled a second apart and long
- * ago. Not thread-safe.
- *
- * @param consumerGroup whose they are
- * @param topic which they came from
+ * Fills an inbox as if it had been used for years. Each group has 100 rows and a hashed name, which
+ * spreads the rows over the indexes. The rows were settled long ago, one second apart. Not
+ * thread-safe.
  */
-record OldInbox(Jdbi jdbi, String consumerGroup, String topic) {
-  private static final int OF_A_GROUP = 100;
+record InboxGenerator(Jdbi jdbi, String consumerGroup, String topic) {
+  private static final int ROWS_PER_GROUP = 100;
 
-  private static final String GROUPS =
+  private static final String INSERT_GROUPS =
       """
       insert into message_group
         (consumer_group, topic, name, state, last_sequence, held_count, changed_by, changed_at)
@@ -24,7 +21,7 @@ record OldInbox(Jdbi jdbi, String consumerGroup, String topic) {
         from generate_series(1, :rows / :of_a_group) number
       """;
 
-  private static final String ROWS =
+  private static final String INSERT_ROWS =
       """
       insert into inbox
         (consumer_group, source, event_id, topic, message_group, sequence, fingerprint, fate,
@@ -41,19 +38,19 @@ record OldInbox(Jdbi jdbi, String consumerGroup, String topic) {
       """;
 
   /**
-   * Fills an empty inbox and builds its indexes then, as a big import would: in one transaction, so
-   * that a server with {@code wal_level = minimal} writes all of it once.
+   * Fills an empty inbox and then builds its indexes. Uses one transaction, so that a server with
+   * {@code wal_level = minimal} skips the write-ahead log.
    */
   void fill(long rows) {
     jdbi.useTransaction(
         handle -> {
           handle.execute("set local maintenance_work_mem = '1GB'");
-          List<String> indexes = strings(handle, "indexdef");
+          List<String> indexes = queryIndexes(handle, "indexdef");
           handle.execute("truncate inbox");
           handle.execute("alter table inbox drop constraint inbox_pk");
-          strings(handle, "indexname").forEach(name -> handle.execute("drop index " + name));
-          execute(handle, GROUPS, rows);
-          execute(handle, ROWS, rows);
+          queryIndexes(handle, "indexname").forEach(name -> handle.execute("drop index " + name));
+          execute(handle, INSERT_GROUPS, rows);
+          execute(handle, INSERT_ROWS, rows);
           indexes.forEach(handle::execute);
           handle.execute(
               "alter table inbox add constraint inbox_pk primary key using index inbox_pk");
@@ -66,7 +63,7 @@ record OldInbox(Jdbi jdbi, String consumerGroup, String topic) {
         });
   }
 
-  private static List<String> strings(Handle handle, String column) {
+  private static List<String> queryIndexes(Handle handle, String column) {
     return handle
         .createQuery("select " + column + " from pg_indexes where tablename = 'inbox'")
         .mapTo(String.class)
@@ -79,7 +76,7 @@ record OldInbox(Jdbi jdbi, String consumerGroup, String topic) {
         .bind("consumer_group", consumerGroup)
         .bind("topic", topic)
         .bind("rows", rows)
-        .bind("of_a_group", OF_A_GROUP)
+        .bind("of_a_group", ROWS_PER_GROUP)
         .execute();
   }
 }
