@@ -8,9 +8,9 @@ import dev.lanekeeper.producer.read.LedgerFile;
 import dev.lanekeeper.producer.send.MessageSender;
 import dev.lanekeeper.producer.send.PacedSender;
 import dev.lanekeeper.producer.send.SendPolicy;
+import dev.lanekeeper.program.DistinctFiles;
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.FileNames;
-import dev.lanekeeper.program.FilesApart;
 import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.StopSignal;
 import dev.lanekeeper.program.broker.Names;
@@ -148,7 +148,7 @@ final class SendOptions {
       receipts()
           .ifPresent(
               receiptsFile ->
-                  FilesApart.require(receiptsFile, "--receipts", earlier, "--continue-from"));
+                  DistinctFiles.require(receiptsFile, "--receipts", earlier, "--continue-from"));
     }
     List<Path> checkpointFiles =
         checkpoint(check).map(SendJournal::checkpointFiles).orElse(List.of());
@@ -158,7 +158,7 @@ final class SendOptions {
       receipts()
           .ifPresent(
               receiptsFile ->
-                  FilesApart.require(receiptsFile, "--receipts", file, "the checkpoint"));
+                  DistinctFiles.require(receiptsFile, "--receipts", file, "the checkpoint"));
     }
   }
 
@@ -168,13 +168,14 @@ final class SendOptions {
       ledger
           .file()
           .path()
-          .ifPresent(read -> FilesApart.require(written, writtenAs, read, "a ledger file"));
+          .ifPresent(read -> DistinctFiles.require(written, writtenAs, read, "a ledger file"));
     }
     if (LedgerFile.hasSupportedExtension(written)) { // The next run would read this file as input.
       inputPaths.stream()
           .filter(Files::isDirectory)
           .forEach(
-              folder -> FilesApart.requireOutside(written, writtenAs, folder, "the ledger folder"));
+              folder ->
+                  DistinctFiles.requireOutside(written, writtenAs, folder, "the ledger folder"));
     }
   }
 

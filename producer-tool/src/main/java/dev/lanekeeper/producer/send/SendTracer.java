@@ -26,7 +26,7 @@ final class SendTracer {
    */
   CompletableFuture<Receipt.Stored> trace(
       EventMessage message, Function<EventMessage, CompletableFuture<Receipt.Stored>> send) {
-    if (!spans.areOn()) {
+    if (!spans.isEnabled()) {
       return send.apply(message);
     }
     SendSpan span = SendSpan.begin(spans, traced(message));

@@ -18,34 +18,37 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
 /**
- * Everything that is wrong with a command line and its settings, found by parsing it again without
- * what was found so far: picocli ends at the first setting that does not fit. Immutable.
+ * All problems of a command line and its settings. Picocli stops at the first invalid setting, so
+ * the line is parsed repeatedly without the settings that have already failed. Immutable.
  *
- * @param ofSettings values of settings that do not fit
- * @param ofCommandLine what is wrong with the arguments
- * @param ofCheck what the command found wrong with values that were understood, one a line
+ * @param settingProblems settings with invalid values
+ * @param argumentProblems problems with the arguments
+ * @param validationProblems problems that the command's own validation found, one per line
  */
-record CommandLineProblems(List<OfSetting> ofSettings, List<String> ofCommandLine, String ofCheck) {
+record CommandLineProblems(
+    List<SettingProblem> settingProblems,
+    List<String> argumentProblems,
+    String validationProblems) {
 
-  /** A setting whose value does not fit, and why. */
-  record OfSetting(Setting setting, String text) {}
+  /** A setting with an invalid value, and the error message. */
+  record SettingProblem(Setting setting, String text) {}
 
   /**
-   * Looks for all of it. The command line cannot be run afterwards.
+   * Collects all problems. The command line cannot be executed afterwards.
    *
-   * @param root the program's own command
+   * @param root the top-level command
    */
   static CommandLineProblems of(CommandLine root, Settings settings, String... arguments) {
     RemainingSettings remaining = new RemainingSettings(settings);
     root.setDefaultValueProvider(remaining);
-    List<OfSetting> ofSettings = remaining.leaveOutWhatDoesNotFit(root, arguments);
+    List<SettingProblem> settingProblems = remaining.excludeInvalidSettings(root, arguments);
     collectErrors(root);
     ParseResult result = root.parseArgs(arguments);
-    List<String> ofCommandLine = new ArrayList<>();
+    List<String> argumentProblems = new ArrayList<>();
     ParseResult last = result;
     for (ParseResult each = result; each != null; each = each.subcommand()) {
       for (Exception error : each.errors()) {
-        ofCommandLine.addAll(
+        argumentProblems.addAll(
             error instanceof ParameterException failure
                 ? FailureText.of(failure)
                 : List.of(String.valueOf(error.getMessage())));
@@ -53,13 +56,13 @@ record CommandLineProblems(List<OfSetting> ofSettings, List<String> ofCommandLin
       last = each;
     }
     return new CommandLineProblems(
-        List.copyOf(ofSettings),
-        ofCommandLine.stream().distinct().toList(),
-        ofCommandLine.isEmpty() ? check(last, settings) : "");
+        List.copyOf(settingProblems),
+        argumentProblems.stream().distinct().toList(),
+        argumentProblems.isEmpty() ? check(last, settings) : "");
   }
 
   boolean isEmpty() {
-    return ofSettings.isEmpty() && ofCommandLine.isEmpty() && ofCheck.isEmpty();
+    return settingProblems.isEmpty() && argumentProblems.isEmpty() && validationProblems.isEmpty();
   }
 
   private static void collectErrors(CommandLine command) {
@@ -80,10 +83,10 @@ record CommandLineProblems(List<OfSetting> ofSettings, List<String> ofCommandLin
     return "";
   }
 
-  /** The settings without those that were found not to fit. */
+  /** Provides the settings, except those that are known to be invalid. */
   private static final class RemainingSettings implements IDefaultValueProvider {
     private final Settings settings;
-    private final Set<String> leftOut = new HashSet<>();
+    private final Set<String> excluded = new HashSet<>();
 
     RemainingSettings(Settings settings) {
       this.settings = settings;
@@ -91,37 +94,42 @@ record CommandLineProblems(List<OfSetting> ofSettings, List<String> ofCommandLin
 
     @Override
     public @Nullable String defaultValue(ArgSpec argument) {
-      return argument instanceof OptionSpec option && used(option).isEmpty()
+      return argument instanceof OptionSpec option && settingFor(option).isEmpty()
           ? null
           : settings.defaultValue(argument);
     }
 
-    private Optional<Setting> used(OptionSpec option) {
-      return settings.find(option).filter(setting -> !leftOut.contains(setting.name()));
+    private Optional<Setting> settingFor(OptionSpec option) {
+      return settings.find(option).filter(setting -> !excluded.contains(setting.name()));
     }
 
-    /** Each round leaves out one more. */
-    List<OfSetting> leaveOutWhatDoesNotFit(CommandLine root, String... arguments) {
-      List<OfSetting> found = new ArrayList<>();
+    /**
+     * Parses repeatedly, excluding one more invalid setting each time, and returns their problems.
+     */
+    List<SettingProblem> excludeInvalidSettings(CommandLine root, String... arguments) {
+      List<SettingProblem> found = new ArrayList<>();
       while (true) {
         try {
           root.parseArgs(arguments);
           return found;
         } catch (ParameterException failure) {
-          Optional<Setting> behind =
-              failure.getArgSpec() instanceof OptionSpec option ? used(option) : Optional.empty();
-          if (behind.isEmpty()) {
+          Optional<Setting> invalid =
+              failure.getArgSpec() instanceof OptionSpec option
+                  ? settingFor(option)
+                  : Optional.empty();
+          if (invalid.isEmpty()) {
             return found;
           }
-          leftOut.add(behind.get().name());
+          excluded.add(invalid.get().name());
           if (!isGiven((OptionSpec) failure.getArgSpec(), arguments)) {
-            FailureText.of(failure).forEach(text -> found.add(new OfSetting(behind.get(), text)));
+            FailureText.of(failure)
+                .forEach(text -> found.add(new SettingProblem(invalid.get(), text)));
           }
         }
       }
     }
 
-    /** A flag that was given wins, whatever the setting says. */
+    /** Returns whether the option is on the command line, where it overrides the setting. */
     private static boolean isGiven(OptionSpec option, String[] arguments) {
       for (String argument : arguments) {
         for (String name : option.names()) {

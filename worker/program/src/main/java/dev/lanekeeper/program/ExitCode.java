@@ -24,7 +24,7 @@ public enum ExitCode {
     return code;
   }
 
-  /** What happened, for the manual; Markdown. */
+  /** Returns the description for the manual, in Markdown. */
   public String meaning() {
     return meaning;
   }

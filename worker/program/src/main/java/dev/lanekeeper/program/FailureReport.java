@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
-/** Tells a person why a command failed, in one line. Immutable. */
+/** Prints why a command failed, one line per problem. Immutable. */
 final class FailureReport {
   private final PrintWriter err;
 
@@ -37,21 +37,21 @@ final class FailureReport {
       exitCode = ExitCode.SOFTWARE;
     }
     if (verbose) {
-      StringWriter trace = new StringWriter(); // Causes have messages of drivers, with URLs.
+      StringWriter trace = new StringWriter(); // Driver messages may contain passwords in URLs.
       failure.printStackTrace(new PrintWriter(trace, true));
       err.print(Passwords.masked(trace.toString()));
     }
     return exitCode.code();
   }
 
-  /** Whether the command that was run, or one above it, was told to be verbose. */
+  /** Returns whether {@code --verbose} is set on the command or one of its parents. */
   static boolean isVerbose(ParseResult parsed) {
     OptionSpec option = parsed.commandSpec().findOption(CommonOptions.VERBOSE);
     return (option != null && Boolean.TRUE.equals(option.<Object>getValue()))
         || (parsed.hasSubcommand() && isVerbose(parsed.subcommand()));
   }
 
-  /** The same, where the arguments could not be parsed. */
+  /** Returns whether unparsed arguments contain {@code --verbose}. */
   static boolean isVerbose(String[] arguments) {
     return Arrays.asList(arguments).contains(CommonOptions.VERBOSE);
   }

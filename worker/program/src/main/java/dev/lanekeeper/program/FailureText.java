@@ -9,11 +9,11 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Says in plain lines what picocli found wrong with a command line. Stateless. */
+/** Converts picocli's parse errors to plain messages. Stateless. */
 final class FailureText {
   private FailureText() {}
 
-  /** A line for each thing that is wrong. */
+  /** Returns one line per problem. */
   static List<String> of(ParameterException failure) {
     if (failure instanceof UnmatchedArgumentException unmatched) {
       return unmatched(failure.getCommandLine().getCommandSpec(), unmatched.getUnmatched());
@@ -22,7 +22,7 @@ final class FailureText {
     return List.of(message == null ? "the command line is wrong" : message.replace("\n", " "));
   }
 
-  /** What stands behind an unknown option is taken for its value. */
+  /** Describes unmatched arguments. An argument after an unknown option counts as its value. */
   private static List<String> unmatched(CommandSpec spec, List<String> arguments) {
     List<String> lines = new ArrayList<>();
     boolean value = false;

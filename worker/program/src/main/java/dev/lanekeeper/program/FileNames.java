@@ -14,22 +14,23 @@ import java.util.List;
 import picocli.CommandLine.TypeConversionException;
 
 /**
- * Arguments and file names in UTF-8, also where the locale of the process has ASCII alone, as that
- * of a cron job has. There Java replaces all other characters in arguments, and refuses them in
- * file names unless these come as a URI. Stateless.
+ * Supports UTF-8 arguments and file names in an ASCII-only locale, such as that of a cron job. In
+ * such a locale, Java replaces non-ASCII characters in arguments, and rejects them in file names
+ * that are not given as a URI. Stateless.
  */
 public final class FileNames {
-  /** What helps where the locale cannot represent a name. */
+  /** The advice to print if the locale cannot represent a name. */
   public static final String ADVICE = "start this program with LC_ALL=C.UTF-8";
 
   private static final Path COMMAND_LINE = Path.of("/proc/self/cmdline");
-  private static final char REPLACED = '\uFFFD';
+  private static final char REPLACEMENT_CHARACTER = '\uFFFD';
 
   private FileNames() {}
 
-  /** The arguments as they were typed, where the operating system tells them. */
-  static String[] typed(String... arguments) {
-    if (Arrays.stream(arguments).noneMatch(argument -> argument.indexOf(REPLACED) >= 0)) {
+  /** Recovers the arguments as they were typed, if the operating system provides them. */
+  static String[] recoverArguments(String... arguments) {
+    if (Arrays.stream(arguments)
+        .noneMatch(argument -> argument.indexOf(REPLACEMENT_CHARACTER) >= 0)) {
       return arguments;
     }
     try {
@@ -37,28 +38,28 @@ public final class FileNames {
       List<String> typed = last(arguments.length, new String(line, UTF_8));
       boolean same = last(arguments.length, new String(line, US_ASCII)).equals(List.of(arguments));
       return same ? typed.toArray(String[]::new) : arguments;
-    } catch (IOException untold) {
+    } catch (IOException unavailable) {
       return arguments;
     }
   }
 
   private static List<String> last(int number, String commandLine) {
     List<String> all =
-        Arrays.asList(commandLine.split("\0", -1)); // The last one ends with it, too.
+        Arrays.asList(commandLine.split("\0", -1)); // The last argument is also terminated by NUL.
     int end = all.size() - 1;
     return all.subList(Math.max(0, end - number), end);
   }
 
   /**
-   * Whether Java has lost the working directory, because the locale cannot represent its name.
-   * Relative names then lead to another directory.
+   * Returns whether the locale cannot represent the name of the working directory. Java then
+   * resolves relative paths against the wrong directory.
    */
   public static boolean isWorkingDirectoryLost() {
-    return System.getProperty("user.dir", "").indexOf(REPLACED) >= 0;
+    return System.getProperty("user.dir", "").indexOf(REPLACEMENT_CHARACTER) >= 0;
   }
 
-  /** The file of this name, which an option has. */
-  static Path option(String name) {
+  /** Converts the value of an option to a path. */
+  static Path convertOption(String name) {
     if (!name.startsWith("/") && !name.equals("-") && isWorkingDirectoryLost()) {
       throw new TypeConversionException(
           "'" + name + "' is in a directory whose name this locale cannot represent; " + ADVICE);
@@ -67,26 +68,26 @@ public final class FileNames {
   }
 
   /**
-   * The file of this name.
+   * Converts a file name to a path.
    *
-   * @throws InvalidPathException when no file can have it
+   * @throws InvalidPathException if the name is invalid
    */
   public static Path parse(String name) {
     try {
       return Path.of(name);
     } catch (InvalidPathException refused) {
-      if (name.indexOf('\0') >= 0 || name.indexOf(REPLACED) >= 0) {
+      if (name.indexOf('\0') >= 0 || name.indexOf(REPLACEMENT_CHARACTER) >= 0) {
         throw refused;
       }
       String encoded = URLEncoder.encode(name, UTF_8).replace("+", "%20").replace("%2F", "/");
-      Path here = Path.of("").toAbsolutePath();
+      Path workingDirectory = Path.of("").toAbsolutePath();
       return name.startsWith("/")
           ? Path.of(URI.create("file://" + encoded))
-          : here.relativize(Path.of(URI.create(here.toUri() + encoded)));
+          : workingDirectory.relativize(Path.of(URI.create(workingDirectory.toUri() + encoded)));
     }
   }
 
-  /** The file beside another one whose name has a suffix more. */
+  /** Returns the path with a suffix appended to its file name. */
   public static Path withSuffix(Path file, String suffix) {
     try {
       return file.resolveSibling(file.getFileName() + suffix);

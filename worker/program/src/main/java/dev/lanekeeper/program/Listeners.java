@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Everybody who is told what happens, in order. Immutable.
+ * Listeners that are notified of each event in order. Immutable.
  *
- * @param <L> what they listen to; thread-safe
+ * @param <L> the listener type, which must be thread-safe
  */
 public record Listeners<L>(List<L> all) {
 

@@ -19,9 +19,9 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
 /**
- * Runs one command line to its exit code: settings from flags, environment and file; an expected
- * failure as one plain line on standard error; a stack trace only with {@code --verbose}.
- * Immutable; one run at a time, since a run writes to the streams.
+ * Runs a command line and returns its exit code. Reads settings from flags, the environment and a
+ * file. Prints an expected failure as one line on standard error, with a stack trace only if {@code
+ * --verbose} is set. Immutable, but runs must not overlap, because they share the streams.
  */
 public final class Program {
   private final Map<String, String> environment;
@@ -29,9 +29,11 @@ public final class Program {
   private final PrintWriter err;
 
   /**
-   * @param environment where {@code LANEKEEPER_...} settings are read from
-   * @param out for data
-   * @param err for errors and progress
+   * Creates a program.
+   *
+   * @param environment the source of the {@code LANEKEEPER_*} settings
+   * @param out receives data
+   * @param err receives errors and progress
    */
   public Program(Map<String, String> environment, PrintWriter out, PrintWriter err) {
     this.environment = Map.copyOf(environment);
@@ -40,16 +42,19 @@ public final class Program {
   }
 
   /**
-   * The program that speaks to this process's environment and streams, in UTF-8 whatever the
-   * locale. The first call of a process: libraries format by its default locale, too, and must not
-   * write other digits into what another program reads.
+   * Returns a program that uses this process's environment and streams, always in UTF-8. Call this
+   * first: it also resets the default locale, so that libraries do not write localized digits into
+   * output that other programs read.
    */
   public static Program ofThisProcess() {
     Locale.setDefault(Locale.ROOT);
     return new Program(System.getenv(), utf8(FileDescriptor.out), utf8(FileDescriptor.err));
   }
 
-  /** Runs the command that was parsed, unless names of settings are wrong and it is no help. */
+  /**
+   * Prints help or the version if requested. Otherwise runs the command, unless a setting has an
+   * unknown name.
+   */
   private static int runUnlessSettingsAreWrong(Settings settings, ParseResult parsed) {
     ParseResult last = parsed;
     for (ParseResult each = parsed; each != null; each = each.subcommand()) {
@@ -86,12 +91,13 @@ public final class Program {
   }
 
   /**
-   * The same for a command line of which only a part may be needed.
+   * Runs a command line that is built on demand, and returns the exit code.
    *
-   * @param commands makes the part for such arguments; all of it without any
+   * @param commands builds the commands that the given arguments need, or all commands if there are
+   *     no arguments
    */
   public int run(Function<String[], CommandLine> commands, String... given) {
-    String[] arguments = FileNames.typed(given);
+    String[] arguments = FileNames.recoverArguments(given);
     CommandLine commandLine = commands.apply(arguments);
     FailureReport report = new FailureReport(err);
     int code;
@@ -108,7 +114,7 @@ public final class Program {
               .setExpandAtFiles(false)
               .setCaseInsensitiveEnumValuesAllowed(true)
               .registerConverter(Duration.class, new DurationConverter())
-              .registerConverter(Path.class, FileNames::option)
+              .registerConverter(Path.class, FileNames::convertOption)
               .setDefaultValueProvider(settings)
               .setParameterExceptionHandler(usageError)
               .setExecutionStrategy(parsed -> runUnlessSettingsAreWrong(settings, parsed))
@@ -116,7 +122,7 @@ public final class Program {
                   (failure, failed, parsed) ->
                       report.print(failure, FailureReport.isVerbose(parsed)))
               .execute(arguments);
-    } catch (Throwable failure) { // Even an Error ends in a line and a code.
+    } catch (Throwable failure) { // Even an Error gets a message and an exit code.
       code = report.print(failure, FailureReport.isVerbose(arguments));
     }
     err.flush();

@@ -3,8 +3,8 @@ package dev.lanekeeper.program;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A failure that a command expects: what a person sees is its message, what a script sees its exit
- * code. Everything else that a command throws counts as a fault of the program.
+ * An expected failure, with a message for the user and an exit code for scripts. Any other
+ * exception from a command is reported as a bug.
  */
 public final class ProgramException extends RuntimeException {
   private static final long serialVersionUID = 1L;

@@ -7,18 +7,19 @@ import org.slf4j.LoggerFactory;
 import sun.misc.Signal;
 
 /**
- * A request to stop: by SIGTERM or SIGINT, or from within. A second signal ends the process at
- * once, which a shutdown hook could not see, hence the signal handlers. Thread-safe.
+ * A request to stop, from SIGTERM, SIGINT or the program itself. A second signal ends the process
+ * at once. This class uses signal handlers because a shutdown hook would not see that signal.
+ * Thread-safe.
  */
 public final class StopSignal {
   private static final Logger log = LoggerFactory.getLogger(StopSignal.class);
-  private static final int ENDED_BY_SIGNAL = 128;
+  private static final int SIGNAL_EXIT_CODE_BASE = 128;
 
   private final CountDownLatch requested = new CountDownLatch(1);
   private volatile boolean signalled;
   private volatile boolean failed;
 
-  /** Listens to the signals of the operating system from now on. */
+  /** Installs the handlers for SIGTERM and SIGINT. */
   public void install() {
     Signal.handle(new Signal("TERM"), this::signal);
     Signal.handle(new Signal("INT"), this::signal);
@@ -27,19 +28,19 @@ public final class StopSignal {
   private synchronized void signal(Signal signal) {
     if (signalled) {
       log.warn("second signal: stopping immediately; unfinished work is interrupted");
-      Runtime.getRuntime().halt(ENDED_BY_SIGNAL + signal.getNumber());
+      Runtime.getRuntime().halt(SIGNAL_EXIT_CODE_BASE + signal.getNumber());
     }
     signalled = true;
     log.info("SIG{}: finishing the current work, then stopping", signal.getName());
     requested.countDown();
   }
 
-  /** Asks for the end. */
+  /** Requests a graceful stop. */
   public void stop() {
     requested.countDown();
   }
 
-  /** Asks for the end because something failed that nothing may survive. */
+  /** Requests a stop because of a fatal error. */
   public void fail(Throwable failure) {
     failed = true;
     log.error("stopping, because of an error that the program cannot survive", failure);

@@ -6,9 +6,8 @@ import java.util.function.Supplier;
 import picocli.CommandLine;
 
 /**
- * The commands of a program, by name. Picocli needs longer to make the model of all than most of
- * them need to run, so a command line gets only the one that its arguments begin with. Not
- * thread-safe.
+ * Creates the subcommands of a program lazily. Building picocli's model of all commands takes
+ * longer than most of them run, so only the requested command is built. Not thread-safe.
  */
 public final class Subcommands {
   private final Map<String, Supplier<?>> commands = new LinkedHashMap<>();
@@ -24,8 +23,8 @@ public final class Subcommands {
   }
 
   /**
-   * The program's command line: with one command if the arguments begin with its name, else with
-   * all.
+   * Builds the command line with the subcommand that the first argument names, or else with all
+   * subcommands.
    */
   public CommandLine of(Object program, String... arguments) {
     CommandLine line = new CommandLine(program);

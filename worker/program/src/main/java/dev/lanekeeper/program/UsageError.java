@@ -10,10 +10,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.IParameterExceptionHandler;
 import picocli.CommandLine.ParameterException;
 
-/**
- * Tells a person everything that is wrong with a command line, and with the settings that stand in
- * for flags. Not thread-safe.
- */
+/** Prints all problems of a command line and its settings. Not thread-safe. */
 final class UsageError implements IParameterExceptionHandler {
   private final Settings settings;
 
@@ -21,27 +18,28 @@ final class UsageError implements IParameterExceptionHandler {
     this.settings = settings;
   }
 
-  /** Tells it, after the first failure at which parsing ended. */
+  /** Collects and prints all problems, not only the one that stopped the parser. */
   @Override
   public int handleParseException(ParameterException failure, String[] arguments) {
     CommandLineProblems all =
         CommandLineProblems.of(root(failure.getCommandLine()), settings, arguments);
-    List<String> ofCommandLine = new ArrayList<>(all.ofCommandLine());
+    List<String> argumentProblems = new ArrayList<>(all.argumentProblems());
     if (settings.problems().isEmpty() && all.isEmpty()) {
-      ofCommandLine.addAll(FailureText.of(failure)); // Found in the run, such as a missing command.
+      argumentProblems.addAll(
+          FailureText.of(failure)); // Thrown after parsing, as for a missing command.
     }
     PrintWriter err = failure.getCommandLine().getErr();
     settings.problems().forEach(problem -> print(err, problem));
-    for (CommandLineProblems.OfSetting problem : all.ofSettings()) {
+    for (CommandLineProblems.SettingProblem problem : all.settingProblems()) {
       print(err, problem.text() + origin(problem.setting()));
     }
-    ofCommandLine.forEach(problem -> print(err, problem));
-    all.ofCheck().lines().forEach(problem -> print(err, problem));
-    if (all.isEmpty() && ofCommandLine.isEmpty()) {
+    argumentProblems.forEach(problem -> print(err, problem));
+    all.validationProblems().lines().forEach(problem -> print(err, problem));
+    if (all.isEmpty() && argumentProblems.isEmpty()) {
       return ExitCode.CONFIGURATION.code();
     }
     err.println("Try '" + failure.getCommandLine().getCommandSpec().qualifiedName() + " --help'.");
-    return (ofCommandLine.isEmpty() ? ExitCode.CONFIGURATION : ExitCode.USAGE).code();
+    return (argumentProblems.isEmpty() ? ExitCode.CONFIGURATION : ExitCode.USAGE).code();
   }
 
   private static void print(PrintWriter err, String problem) {

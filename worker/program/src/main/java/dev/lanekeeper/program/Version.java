@@ -12,7 +12,7 @@ final class Version implements IVersionProvider {
     this.root = root;
   }
 
-  /** Lets every command below answer {@code --version} alike. */
+  /** Installs this version provider in the root command and all subcommands. */
   void install() {
     install(root);
   }

@@ -1,7 +1,6 @@
 /**
- * What both executables share: running a command, with plain errors and exit codes. Its parts: the
- * settings a command is given ({@code settings}), the way to RocketMQ ({@code broker}) and to the
- * database ({@code database}).
+ * Code shared by both executables: running a command with plain errors and exit codes. Subpackages
+ * provide {@code settings}, and access to the {@code broker} and the {@code database}.
  */
 @NullMarked
 package dev.lanekeeper.program;

@@ -1,8 +1,8 @@
 package dev.lanekeeper.worker.cli;
 
 import dev.lanekeeper.program.CommonOptions;
+import dev.lanekeeper.program.DistinctFiles;
 import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.FilesApart;
 import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.output.OutputOptions;
@@ -93,13 +93,13 @@ final class VerifyCommand implements Callable<Integer> {
       return;
     }
     if (receipts != null) {
-      FilesApart.require(details, "--details", receipts, "--receipts");
+      DistinctFiles.require(details, "--details", receipts, "--receipts");
     }
     for (Path file : ledger) {
       if (Files.isDirectory(file)) {
-        FilesApart.requireOutside(details, "--details", file, "--ledger");
+        DistinctFiles.requireOutside(details, "--details", file, "--ledger");
       } else {
-        FilesApart.require(details, "--details", file, "--ledger");
+        DistinctFiles.require(details, "--details", file, "--ledger");
       }
     }
   }

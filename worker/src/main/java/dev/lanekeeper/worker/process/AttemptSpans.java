@@ -34,7 +34,7 @@ final class AttemptSpans {
       tell(span, outcome);
       return outcome;
     } catch (Throwable failure) {
-      MessageSpans.failed(span, failure);
+      MessageSpans.recordFailure(span, failure);
       throw failure;
     } finally {
       span.setAttribute(ATTEMPT, (long) state.current()).end();
@@ -46,7 +46,7 @@ final class AttemptSpans {
       span.setAttribute(FATE, settled.fate().label());
     }
     if (outcome instanceof Outcome.TryAgain again) {
-      MessageSpans.failed(span, again.cause());
+      MessageSpans.recordFailure(span, again.cause());
     } else if (outcome instanceof Outcome.Parked parked) {
       span.setStatus(StatusCode.ERROR, parked.reason().label());
     } else if (outcome instanceof Outcome.GivenUp givenUp) {

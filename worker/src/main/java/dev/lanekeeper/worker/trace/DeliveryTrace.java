@@ -37,7 +37,7 @@ public final class DeliveryTrace {
   /** Does what belongs to the trace, in this thread. */
   @SuppressWarnings("try") // What is current is asked for elsewhere.
   public <T> T within(Supplier<T> work) {
-    if (!spans.areOn()) {
+    if (!spans.isEnabled()) {
       return work.get();
     }
     try (Scope ignored = context.makeCurrent()) {
@@ -47,12 +47,12 @@ public final class DeliveryTrace {
 
   /** Whether the message is traced. */
   public boolean isOn() {
-    return spans.areOn();
+    return spans.isEnabled();
   }
 
   /** Begins the span of telling the broker what became of the message. */
   public Span settling() {
-    return spans.areOn() ? spans.begin(Operation.SETTLE, context, message) : Span.getInvalid();
+    return spans.isEnabled() ? spans.begin(Operation.SETTLE, context, message) : Span.getInvalid();
   }
 
   /**

@@ -27,7 +27,7 @@ public final class MessageTraces {
   }
 
   public boolean areOn() {
-    return spans.areOn();
+    return spans.isEnabled();
   }
 
   /** When something begins of which a span may tell later; asks no clock where none will. */
@@ -49,7 +49,7 @@ public final class MessageTraces {
     Instant begin = raw.bornAt().isAfter(asked) ? raw.bornAt() : asked;
     TracedMessage message = traced(raw);
     Span span =
-        spans.since(
+        spans.beginAt(
             begin.isAfter(now) ? now : begin,
             Operation.RECEIVE,
             TraceContext.of(raw.properties()),

@@ -12,7 +12,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Says whether the settings are sound. */
+/** Validates the settings of another command. */
 @Command(
     name = "check",
     description = {
@@ -31,9 +31,7 @@ final class CheckSettings implements Callable<Integer>, Checked {
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private CommonOptions common = new CommonOptions();
 
-  /**
-   * @param owner filled with the settings by the time this runs
-   */
+  /** Creates the command. Picocli fills {@code owner} with the settings before it runs. */
   CheckSettings(Checked owner) {
     this.owner = owner;
   }

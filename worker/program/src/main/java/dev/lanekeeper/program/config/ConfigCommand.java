@@ -19,10 +19,10 @@ public final class ConfigCommand implements Callable<Integer> {
   private ConfigCommand() {}
 
   /**
-   * The command line for the settings of another command, whose options it takes.
+   * Builds the {@code config} command, which accepts the options of another command.
    *
-   * @param program how the program is called in the examples
-   * @param owner the other command, of its own: its fields are filled here
+   * @param program the name of the program in the examples
+   * @param owner a separate instance of the other command, whose fields will be set
    */
   public static CommandLine line(String program, Checked owner) {
     CommandSpec options = CommandSpec.forAnnotatedObject(owner);
@@ -30,22 +30,24 @@ public final class ConfigCommand implements Callable<Integer> {
     CommandLine line =
         new CommandLine(new ConfigCommand())
             .addSubcommand(
-                with(
-                    taking(options, new ShowSettings()), config + "show", config + "show --origin"))
+                withExamples(
+                    withOptions(options, new ShowSettings()),
+                    config + "show",
+                    config + "show --origin"))
             .addSubcommand(
-                with(
-                    taking(options, new CheckSettings(owner)),
+                withExamples(
+                    withOptions(options, new CheckSettings(owner)),
                     config + "check",
                     config + "check --config lanekeeper.properties"));
-    return with(line, config + "show --origin", config + "check");
+    return withExamples(line, config + "show --origin", config + "check");
   }
 
-  private static CommandLine with(CommandLine line, String... examples) {
+  private static CommandLine withExamples(CommandLine line, String... examples) {
     line.getCommandSpec().usageMessage().footer(examples);
     return line;
   }
 
-  private static CommandLine taking(CommandSpec options, Callable<Integer> command) {
+  private static CommandLine withOptions(CommandSpec options, Callable<Integer> command) {
     CommandSpec spec = CommandSpec.forAnnotatedObject(command);
     for (OptionSpec option : options.options()) {
       if (spec.findOption(option.longestName()) == null) {

@@ -30,7 +30,7 @@ import picocli.CommandLine.Spec;
       "This command takes the same options as the command that uses the settings. It prints *** instead of secrets and passwords in URLs."
     })
 final class ShowSettings implements Callable<Integer> {
-  private static final Set<String> OF_THIS_COMMAND =
+  private static final Set<String> OWN_OPTIONS =
       Set.of("--config", "--verbose", "--output", "--origin");
 
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -48,7 +48,7 @@ final class ShowSettings implements Callable<Integer> {
     Table table = origin ? new Table("setting", "value", "origin") : new Table("setting", "value");
     for (OptionSpec option : spec.options()) {
       if (isSetting(option)) {
-        add(table, inEffect(option));
+        add(table, effectiveSetting(option));
       }
     }
     settings().ifPresent(it -> it.secrets().forEach(secret -> add(table, secret)));
@@ -65,25 +65,25 @@ final class ShowSettings implements Callable<Integer> {
     }
   }
 
-  /** Those of this command itself are none, nor are those that every command has. */
+  /** Returns false for this command's own options and for those common to all commands. */
   private static boolean isSetting(OptionSpec option) {
     return option.longestName().startsWith("--")
         && !option.usageHelp()
         && !option.versionHelp()
-        && !OF_THIS_COMMAND.contains(option.longestName());
+        && !OWN_OPTIONS.contains(option.longestName());
   }
 
-  private Setting inEffect(OptionSpec option) {
+  private Setting effectiveSetting(OptionSpec option) {
     String name = option.longestName().substring(2);
     if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
-      return new Setting(name, given(option), "flag");
+      return new Setting(name, flagValue(option), "flag");
     }
     return settings()
         .flatMap(it -> it.find(option))
         .orElseGet(() -> new Setting(name, OptionText.of(option).defaultValue(), "default"));
   }
 
-  private static String given(OptionSpec option) {
+  private static String flagValue(OptionSpec option) {
     List<String> values =
         option.originalStringValues().stream().filter(value -> !value.isEmpty()).toList();
     return values.isEmpty() || option.typeInfo().isBoolean()

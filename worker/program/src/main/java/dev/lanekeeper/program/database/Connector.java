@@ -11,8 +11,8 @@ import org.jdbi.v3.core.ConnectionFactory;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * How to connect to one kind of database; there is one implementation for each. The defaults are
- * those of a server that several processes use at once. Stateless and thread-safe.
+ * Connects to one kind of database. The default methods suit a server that several processes share.
+ * Implementations are stateless and thread-safe.
  */
 interface Connector {
 
@@ -20,16 +20,16 @@ interface Connector {
   boolean accepts(String url);
 
   /**
-   * Checks what can be checked before the first connection.
+   * Validates the settings before the first connection.
    *
-   * @throws ProgramException when the database must not be opened in this way, with what to do
+   * @throws ProgramException if the database must not be opened with these settings
    */
   void check(DatabaseSettings settings);
 
-  /** Says how the pool makes connections, and what their sessions are like. */
+  /** Configures how the pool creates connections and initializes their sessions. */
   void configure(HikariConfig pool, DatabaseSettings settings);
 
-  /** Says how Jdbi runs Lanekeeper's own statements, where some are spelled in another way. */
+  /** Configures Jdbi to translate Lanekeeper's statements, if the database needs other syntax. */
   default void configure(Jdbi jdbi, DatabaseSettings settings) {}
 
   /**
@@ -44,41 +44,42 @@ interface Connector {
     return false;
   }
 
-  /** How transactions get a connection, where each cannot simply take one from the pool. */
+  /** Returns the connection factory for transactions, or empty if they use the pool directly. */
   default Optional<ConnectionFactory> transactions(
       HikariDataSource pool, DatabaseSettings settings) {
     return Optional.empty();
   }
 
-  /** Connections for migrations, whose statements may take as long as they need. */
+  /** Returns connections without a statement timeout, for migrations. */
   DataSource migrating(HikariDataSource pool, DatabaseSettings settings);
 
-  /** Explains a refusal that only this kind of database gives, and says what to do. */
+  /** Translates a connection error specific to this database into a message with advice. */
   Optional<ProgramException> explain(DatabaseSettings settings, SQLException refusal);
 
-  /** The file that the database is in; empty for a server's. */
+  /** Returns the file of an embedded database, or empty for a server. */
   default Optional<Path> file(String url) {
     return Optional.empty();
   }
 
-  /** The settings that lead to the same database while another process has it open. */
+  /** Returns settings that reach the same database while another process has it open. */
   default DatabaseSettings shared(DatabaseSettings settings) {
     return settings;
   }
 
   /**
-   * Checks a database that was there before it was opened: that it has not lost its tables, and is
-   * not too old.
+   * Checks an existing database after it has been opened.
    *
-   * @throws ProgramException when it has
+   * @throws ProgramException if it has lost its tables, or its version is too old
    */
   default void requireUsable(DatabaseSettings settings, Jdbi jdbi) {}
 
-  /** Whether the database is a part of this process, and all of it is for Lanekeeper. */
+  /**
+   * Returns whether the database runs inside a Lanekeeper process and is used only by Lanekeeper.
+   */
   default boolean isEmbedded() {
     return false;
   }
 
-  /** Ends transactions that are still at work, so that closing the pool does not wait for them. */
+  /** Aborts open transactions, so that closing the pool does not wait for them. */
   default void abortTransactions(HikariDataSource pool) {}
 }

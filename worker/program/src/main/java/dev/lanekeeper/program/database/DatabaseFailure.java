@@ -8,25 +8,25 @@ import java.sql.SQLException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Says in one line why a database cannot be opened, and what to do. */
+/** Explains in one line why a database cannot be opened, and what to do. */
 public final class DatabaseFailure {
-  /** Of the SQL standard: invalid authorization specification. */
-  private static final String WRONG_USER = "28";
+  /** The SQLSTATE class "invalid authorization specification". */
+  private static final String INVALID_AUTHORIZATION = "28";
 
   private DatabaseFailure() {}
 
   /**
-   * The reason that the server or the network gave, in one line; around it a pool reports only that
-   * it waited in vain. Empty when the failure did not come from a database.
+   * Returns the server's or the network's error message, which the pool wraps in an unspecific
+   * timeout. Returns empty if the failure did not come from a database.
    */
   public static Optional<String> reason(Throwable failure) {
     Optional<String> reason = Optional.empty();
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       String message = cause.getMessage();
       if (message != null && cause instanceof SQLException) {
-        reason = Optional.of(line(message));
+        reason = Optional.of(firstLine(message));
       } else if (message != null && cause instanceof IOException && reason.isPresent()) {
-        return reason.map(text -> text.replaceFirst("\\.$", "") + ": " + line(message));
+        return reason.map(text -> text.replaceFirst("\\.$", "") + ": " + firstLine(message));
       }
     }
     return reason;
@@ -45,27 +45,27 @@ public final class DatabaseFailure {
   }
 
   private static ProgramException explain(DatabaseSettings settings, SQLException refusal) {
-    if (String.valueOf(refusal.getSQLState()).startsWith(WRONG_USER)) {
+    if (String.valueOf(refusal.getSQLState()).startsWith(INVALID_AUTHORIZATION)) {
       return new ProgramException(
           ExitCode.CONFIGURATION,
           "the database "
               + settings
               + " refuses the user or the password ("
-              + line(refusal.getMessage())
+              + firstLine(refusal.getMessage())
               + "); check --db-user and LANEKEEPER_DB_PASSWORD",
           refusal);
     }
     return unavailable(settings, reason(refusal).orElse(null), refusal);
   }
 
-  /** For a URL that no driver takes. */
+  /** Returns the error for a URL that no driver accepts. */
   static ProgramException notUnderstood(DatabaseSettings settings, RuntimeException refusal) {
     return new ProgramException(
         ExitCode.CONFIGURATION,
         "the database "
             + settings
             + " cannot be opened ("
-            + line(refusal.getMessage())
+            + firstLine(refusal.getMessage())
             + "); correct --db",
         refusal);
   }
@@ -77,13 +77,13 @@ public final class DatabaseFailure {
         "the database "
             + settings
             + " cannot be reached ("
-            + line(reason)
+            + firstLine(reason)
             + "); is it running? check --db",
         failure);
   }
 
-  /** Drivers put the whole URL into what they say. */
-  private static String line(@Nullable String reason) {
+  /** Returns the first line with passwords masked, because drivers include the URL in messages. */
+  private static String firstLine(@Nullable String reason) {
     return reason == null
         ? "no reason given"
         : Passwords.masked(reason.lines().findFirst().orElse(reason));

@@ -67,17 +67,18 @@ public final class DatabaseOptions {
   private Duration idleInTransactionTimeout = Duration.ofSeconds(60);
 
   /**
-   * The settings, with the password of the environment.
+   * Returns the settings, with the password from the environment.
    *
-   * @param poolSize connections at most
-   * @throws ProgramException when a time-out is no time at all, which would be for ever, or when
-   *     the database has no such schema
+   * @param poolSize the maximum number of connections
+   * @throws ProgramException if the schema is invalid or a timeout is out of range; zero would
+   *     disable the timeout
    */
   public DatabaseSettings settings(int poolSize, Map<String, String> environment) {
     new Problems()
-        .collect(() -> requireTime("--lock-timeout", lockTimeout))
-        .collect(() -> requireTime("--statement-timeout", statementTimeout))
-        .collect(() -> requireTime("--idle-in-transaction-timeout", idleInTransactionTimeout))
+        .collect(() -> requireValidTimeout("--lock-timeout", lockTimeout))
+        .collect(() -> requireValidTimeout("--statement-timeout", statementTimeout))
+        .collect(
+            () -> requireValidTimeout("--idle-in-transaction-timeout", idleInTransactionTimeout))
         .collect(this::schema)
         .collect(() -> Secret.DB_PASSWORD.read(environment))
         .throwIfAny();
@@ -101,7 +102,7 @@ public final class DatabaseOptions {
     return Optional.ofNullable(schema).map(SchemaName::new);
   }
 
-  private static void requireTime(String option, Duration timeout) {
+  private static void requireValidTimeout(String option, Duration timeout) {
     if (timeout.toMillis() < 1 || timeout.toMillis() > Integer.MAX_VALUE) {
       throw new ProgramException(
           ExitCode.USAGE,
@@ -132,7 +133,7 @@ public final class DatabaseOptions {
         + (schema == null ? "" : " --schema " + ShellWord.of(schema));
   }
 
-  /** Whether the database is this process's own file. */
+  /** Returns whether the URL names an embedded database. */
   public boolean isEmbedded() {
     return Engine.ofUrl(url).filter(engine -> engine.connector().isEmbedded()).isPresent();
   }

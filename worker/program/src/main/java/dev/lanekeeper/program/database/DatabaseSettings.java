@@ -6,19 +6,17 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * How to reach the database. Immutable.
+ * The connection settings of a database. Immutable.
  *
- * @param url a JDBC URL of a supported database; credentials should stand beside it, and are never
- *     printed where they stand in it
- * @param schema the schema of Lanekeeper's tables; empty for the first one of the user's search
- *     path
- * @param user the database user, where one is needed
- * @param password the user's password, asked for with each new connection; never printed
- * @param poolSize connections at most
- * @param lockTimeout how long a statement waits for a row that another worker holds
- * @param statementTimeout how long a statement may take; zero for as long as it needs
- * @param idleInTransactionTimeout how long a transaction may be open without a statement; zero for
- *     as long as it likes
+ * @param url a JDBC URL; credentials belong in the other components, and are masked if the URL has
+ *     any
+ * @param schema the schema of Lanekeeper's tables; empty for the first in the user's search path
+ * @param user the database user, if one is needed
+ * @param password supplies the password for each new connection; never printed
+ * @param poolSize the maximum number of connections
+ * @param lockTimeout how long a statement waits for a locked row
+ * @param statementTimeout how long a statement may take; zero for no limit
+ * @param idleInTransactionTimeout how long a transaction may be idle; zero for no limit
  */
 public record DatabaseSettings(
     String url,
@@ -29,7 +27,7 @@ public record DatabaseSettings(
     Duration lockTimeout,
     Duration statementTimeout,
     Duration idleInTransactionTimeout) {
-  private static final Duration LEAST_SOCKET_MARGIN = Duration.ofSeconds(1);
+  private static final Duration MIN_SOCKET_MARGIN = Duration.ofSeconds(1);
 
   /** Settings without a schema, and with a password that stays the same. */
   public DatabaseSettings(
@@ -52,27 +50,26 @@ public record DatabaseSettings(
   }
 
   /**
-   * How long to wait for an answer of the database, in whole seconds: a third longer than a
-   * statement may take, so that a database that can still report its own timeout does so, and one
-   * that has stalled frees the thread all the same. Zero where a statement may take forever.
+   * Returns the socket timeout in whole seconds, or zero if statements have no limit. It is a third
+   * longer than the statement timeout, so that a working database reports its own timeout first,
+   * and a stalled one still releases the thread.
    */
   public Duration socketTimeout() {
     if (statementTimeout.isZero()) {
       return Duration.ZERO;
     }
     Duration third = statementTimeout.dividedBy(3);
-    Duration margin = third.compareTo(LEAST_SOCKET_MARGIN) > 0 ? third : LEAST_SOCKET_MARGIN;
+    Duration margin = third.compareTo(MIN_SOCKET_MARGIN) > 0 ? third : MIN_SOCKET_MARGIN;
     return Duration.ofSeconds(statementTimeout.plus(margin).plusMillis(999).toSeconds());
   }
 
-  /** The same database, for statements that take as long as they need. */
+  /** Returns a copy without the statement and idle timeouts. */
   DatabaseSettings withoutTimeLimits() {
     return new DatabaseSettings(
         url, schema, user, password, poolSize, lockTimeout, Duration.ZERO, Duration.ZERO);
   }
 
-  /** The same settings with another URL. */
-  DatabaseSettings through(String otherUrl) {
+  DatabaseSettings withUrl(String otherUrl) {
     return new DatabaseSettings(
         otherUrl,
         schema,
@@ -84,7 +81,7 @@ public record DatabaseSettings(
         idleInTransactionTimeout);
   }
 
-  /** Without a password, and without the token of an embedded server. */
+  /** Describes the database without its password or the token of an embedded server. */
   @Override
   public String toString() {
     return (url.startsWith("jdbc:h2:tcp:") ? "of the running worker" : Passwords.masked(url))

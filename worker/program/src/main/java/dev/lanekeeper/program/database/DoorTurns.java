@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The functions with which other processes take and release the one transaction of an embedded
- * database. H2 stores their SQL names together with the names of this class and its methods in the
- * database, so none of these names may change. Thread-safe; public for H2 alone.
+ * SQL functions with which other processes acquire and release the transaction lock of an embedded
+ * database. H2 stores their SQL names and the names of this class and its methods in the database,
+ * so none of these may change. Thread-safe; public only for H2.
  */
 public final class DoorTurns {
   private static final Map<String, SerialConnections> BY_TOKEN = new ConcurrentHashMap<>();
@@ -39,13 +39,13 @@ public final class DoorTurns {
     BY_TOKEN.remove(token);
   }
 
-  /** Waits for the transaction; false when it does not get free, or the server is closed. */
+  /** Acquires the transaction lock. Returns false on timeout, or if the server is closed. */
   public static boolean take(Connection caller, String token) throws SQLException {
     SerialConnections connections = BY_TOKEN.get(token);
     return connections != null && connections.lockFor(session(caller));
   }
 
-  /** Gives the transaction back, after commit or rollback. */
+  /** Releases the transaction lock after a commit or rollback. */
   public static boolean end(Connection caller, String token) throws SQLException {
     SerialConnections connections = BY_TOKEN.get(token);
     if (connections != null) {

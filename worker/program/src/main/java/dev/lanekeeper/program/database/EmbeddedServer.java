@@ -26,13 +26,13 @@ import java.util.regex.Pattern;
 import org.h2.tools.Server;
 
 /**
- * Lets operators into an embedded H2 database while its worker runs: the worker that has the file
- * open serves it on a free port of the loopback address, to those who know a random token. Port and
- * token are in an access file beside the database that only its owner can read (ops/adr/0005).
+ * Gives operator commands access to an embedded H2 database while its worker runs. The worker
+ * serves it on a free loopback port, protected by a random token. Port and token are in an access
+ * file next to the database, which only its owner can read (ops/adr/0005).
  */
 public final class EmbeddedServer implements AutoCloseable {
   private static final int TOKEN_BYTES = 32;
-  private static final int PROBE_MILLIS = 1000;
+  private static final int PROBE_TIMEOUT_MILLIS = 1000;
   private static final String TCP_PREFIX = "jdbc:h2:tcp://127.0.0.1:";
   private static final Pattern URL =
       Pattern.compile(
@@ -50,9 +50,9 @@ public final class EmbeddedServer implements AutoCloseable {
   }
 
   /**
-   * Serves the database file that this process has open; empty for a database in memory.
+   * Serves the database file that this process has open; returns empty for an in-memory database.
    *
-   * @throws ProgramException when the port or the file cannot be had
+   * @throws ProgramException if the port or the access file cannot be opened
    */
   static Optional<EmbeddedServer> start(HikariDataSource pool, SerialConnections connections) {
     return H2Url.path(pool.getJdbcUrl()).map(database -> start(database, pool, connections));
@@ -91,7 +91,7 @@ public final class EmbeddedServer implements AutoCloseable {
         .flatMap(EmbeddedServer::read);
   }
 
-  /** The token in the URL of such a server. */
+  /** Returns the token if the URL points to an embedded server. */
   static Optional<String> token(String url) {
     Matcher matcher = URL.matcher(url);
     return matcher.matches() ? Optional.of(matcher.group(1)) : Optional.empty();
@@ -101,8 +101,10 @@ public final class EmbeddedServer implements AutoCloseable {
     try {
       List<String> lines = Files.readAllLines(accessFile, UTF_8);
       int port = Integer.parseInt(lines.get(0));
-      // The file of a worker that was killed is still there, and nobody answers at its port.
-      return answers(port) ? Optional.of(TCP_PREFIX + port + "/" + lines.get(1)) : Optional.empty();
+      // A killed worker leaves a stale access file behind.
+      return isListening(port)
+          ? Optional.of(TCP_PREFIX + port + "/" + lines.get(1))
+          : Optional.empty();
     } catch (IOException | IndexOutOfBoundsException | NumberFormatException unreadable) {
       throw new ProgramException(
           ExitCode.IO,
@@ -113,9 +115,10 @@ public final class EmbeddedServer implements AutoCloseable {
     }
   }
 
-  private static boolean answers(int port) {
+  private static boolean isListening(int port) {
     try (Socket socket = new Socket()) {
-      socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), PROBE_MILLIS);
+      socket.connect(
+          new InetSocketAddress(InetAddress.getLoopbackAddress(), port), PROBE_TIMEOUT_MILLIS);
       return true;
     } catch (IOException refused) {
       return false;

@@ -8,7 +8,7 @@ import java.util.Optional;
 public enum Engine {
   H2(new H2Connector(), "common", "h2"),
   POSTGRESQL(new PostgresConnector(), "common", "postgresql"),
-  /** Also MySQL. It has none of the column types in {@code common}. */
+  /** MariaDB and MySQL. They lack the column types that the {@code common} migrations use. */
   MARIADB(new MariaDbConnector(), "mariadb");
 
   private final Connector connector;
@@ -29,7 +29,7 @@ public enum Engine {
     return Optional.empty();
   }
 
-  /** Where the migrations of this engine stand on the class path. */
+  /** Returns the class path locations of this engine's migrations. */
   public List<String> migrations() {
     return migrations;
   }

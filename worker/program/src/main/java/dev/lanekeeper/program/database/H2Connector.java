@@ -37,7 +37,7 @@ final class H2Connector implements Connector {
   public void check(DatabaseSettings settings) {
     // H2 would serve the database on every interface; it reads this once, when its classes load.
     System.setProperty("h2.bindAddress", "127.0.0.1");
-    if (H2Url.isOfServer(settings.url()) && EmbeddedServer.token(settings.url()).isEmpty()) {
+    if (H2Url.isServerUrl(settings.url()) && EmbeddedServer.token(settings.url()).isEmpty()) {
       throw new ProgramException(
           ExitCode.CONFIGURATION,
           "--db \""
@@ -45,7 +45,7 @@ final class H2Connector implements Connector {
               + "\": an H2 server may keep half a transaction when it is killed. For several"
               + " processes, use jdbc:postgresql://HOST/DATABASE, for one jdbc:h2:file:FILE");
     }
-    file(settings.url()).filter(Files::exists).ifPresent(H2File::requireWhole);
+    file(settings.url()).filter(Files::exists).ifPresent(H2File::requireNotTruncated);
   }
 
   @Override
@@ -63,11 +63,11 @@ final class H2Connector implements Connector {
   @Override
   public Optional<ConnectionFactory> transactions(
       HikariDataSource pool, DatabaseSettings settings) {
-    Duration longest = settings.idleInTransactionTimeout();
+    Duration timeout = settings.idleInTransactionTimeout();
     return Optional.of(
         EmbeddedServer.token(settings.url())
             .<ConnectionFactory>map(token -> new RemoteTransactionLock(pool, token))
-            .orElseGet(() -> new SerialConnections(pool, longest, longest, System::nanoTime)));
+            .orElseGet(() -> new SerialConnections(pool, timeout, timeout, System::nanoTime)));
   }
 
   @Override
@@ -107,7 +107,7 @@ final class H2Connector implements Connector {
 
   @Override
   public DatabaseSettings shared(DatabaseSettings settings) {
-    return EmbeddedServer.find(settings.url()).map(settings::through).orElse(settings);
+    return EmbeddedServer.find(settings.url()).map(settings::withUrl).orElse(settings);
   }
 
   @Override
@@ -121,9 +121,9 @@ final class H2Connector implements Connector {
   }
 
   /**
-   * H2 would wait for the connection of a handler, here and again when the process ends. What is
-   * committed is in its file already, as after a kill. The handler has the one transaction, so this
-   * takes a connection beside it.
+   * Shuts H2 down, because it would wait for a handler's connection both on close and on exit. As
+   * after a kill, committed data is already in the file. Bypasses the transaction lock, which the
+   * handler holds.
    */
   @Override
   public void abortTransactions(HikariDataSource pool) {

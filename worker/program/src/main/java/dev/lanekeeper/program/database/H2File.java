@@ -14,20 +14,21 @@ import java.util.regex.Pattern;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * The file of an embedded database. H2 opens one that was cut off as if it were new, or as it was
- * some commits ago; an inbox that forgets applies messages again. Seen with H2 2.3: 0 and 8192
- * bytes are opened as an empty database. A file that its process had open when it was cut off does
- * not say how long it was: it is refused when no table is left, but a cut behind some commits stays
- * unseen.
+ * Detects truncated H2 files. H2 opens such a file as a new database or at an earlier commit, and
+ * an inbox that has lost rows applies messages again. H2 2.3 opens files of 0 and 8192 bytes as
+ * empty.
+ *
+ * <p>A file that was not closed cleanly does not record its length. It is rejected if no table is
+ * left, but the loss of only some commits cannot be detected.
  */
 final class H2File {
-  /** Two copies of the header, and the blocks that it counts, are of this size. */
-  private static final int BLOCK = 4096;
+  /** The size in bytes of a block, and of each of the two copies of the header. */
+  private static final int BLOCK_SIZE = 4096;
 
-  /** Only what was closed in order says for certain where its last block is. */
+  /** The header's last block is reliable only if the file was closed cleanly. */
   private static final Pattern LAST_BLOCK = Pattern.compile(",block:([0-9a-f]{1,15}),.*clean:1,");
 
-  private static final String TABLES =
+  private static final String COUNT_TABLES =
       """
       select count(*)
         from information_schema.tables
@@ -39,17 +40,18 @@ final class H2File {
   private H2File() {}
 
   /**
-   * Checks that a file holds something, and is as long as its header says.
+   * Checks that a file is not empty and is as long as its header says. Does not modify it.
    *
-   * @throws ProgramException when it is cut off; it is left as it is
+   * @throws ProgramException if the file is truncated
    */
-  static void requireWhole(Path file) {
+  static void requireNotTruncated(Path file) {
     try (InputStream in = Files.newInputStream(file)) {
       long length = Files.size(file);
-      String header = new String(in.readNBytes(BLOCK), ISO_8859_1);
+      String header = new String(in.readNBytes(BLOCK_SIZE), ISO_8859_1);
       Matcher lastBlock = LAST_BLOCK.matcher(header);
-      boolean cutOff = lastBlock.find() && Long.parseLong(lastBlock.group(1), 16) * BLOCK >= length;
-      if (length <= 2 * BLOCK || cutOff) {
+      boolean truncated =
+          lastBlock.find() && Long.parseLong(lastBlock.group(1), 16) * BLOCK_SIZE >= length;
+      if (length <= 2 * BLOCK_SIZE || truncated) {
         throw damaged(file, "it was cut off at " + length + " bytes");
       }
     } catch (IOException failure) {
@@ -58,18 +60,19 @@ final class H2File {
   }
 
   /**
-   * Checks that a database whose file was there before it was opened holds a table.
+   * Checks that an existing database has at least one table.
    *
-   * @throws ProgramException when it is empty
+   * @throws ProgramException if it has none
    */
   static void requireTables(Path file, Jdbi jdbi) {
-    int tables = jdbi.withHandle(handle -> handle.createQuery(TABLES).mapTo(Integer.class).one());
+    int tables =
+        jdbi.withHandle(handle -> handle.createQuery(COUNT_TABLES).mapTo(Integer.class).one());
     if (tables == 0) {
       throw damaged(file, "it has no tables any more");
     }
   }
 
-  private static ProgramException damaged(Path file, String how) {
+  private static ProgramException damaged(Path file, String reason) {
     return new ProgramException(
         ExitCode.IO,
         String.format(
@@ -78,6 +81,6 @@ final class H2File {
                 + " because with an empty database every message would be applied again. Delete"
                 + " it only if it never contained data",
             file,
-            how));
+            reason));
   }
 }

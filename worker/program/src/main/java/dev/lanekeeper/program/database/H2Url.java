@@ -13,8 +13,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the URL of an H2 database says, and the settings that it needs to keep Lanekeeper's
- * guarantees.
+ * Parses H2 URLs, and adds the settings that Lanekeeper's guarantees depend on.
  *
  * <p>{@code WRITE_DELAY=0}: by default H2 writes commits up to half a second late, so that a killed
  * process forgets what it acknowledged (worker/design.md, G3). {@code MODE=PostgreSQL}: the same
@@ -25,7 +24,7 @@ final class H2Url {
   static final String PREFIX = "jdbc:h2:";
 
   private static final Pattern SERVER = Pattern.compile("^jdbc:h2:(?:tcp|ssl):");
-  private static final String[] NEEDED = {
+  private static final String[] REQUIRED_SETTINGS = {
     "WRITE_DELAY=0", "MODE=PostgreSQL", "DB_CLOSE_ON_EXIT=FALSE"
   };
 
@@ -34,16 +33,16 @@ final class H2Url {
   private H2Url() {}
 
   /**
-   * Returns the URL with what is needed.
+   * Returns the URL with the required settings.
    *
-   * @throws ProgramException when the URL asks for the contrary
+   * @throws ProgramException if the URL contradicts one of them
    */
   static String durable(String url) {
     if (url.startsWith("jdbc:h2:tcp:")) {
-      return url; // The process that has the file open has settled this.
+      return url; // The process that serves the file has already applied the settings.
     }
     StringBuilder durable = new StringBuilder(url);
-    for (String needed : NEEDED) {
+    for (String needed : REQUIRED_SETTINGS) {
       String name = needed.substring(0, needed.indexOf('=') + 1);
       int found = url.toUpperCase(Locale.ROOT).indexOf(";" + name);
       if (found < 0) {
@@ -60,8 +59,8 @@ final class H2Url {
     return durable.toString();
   }
 
-  /** Whether a server of H2 has the database open. */
-  static boolean isOfServer(String url) {
+  /** Returns whether the URL points to an H2 server. */
+  static boolean isServerUrl(String url) {
     return SERVER.matcher(url).find();
   }
 
@@ -71,10 +70,11 @@ final class H2Url {
   }
 
   /**
-   * The same without the extension, as H2 wants it named; empty for other databases.
+   * Returns the path of an embedded database without its extension, as H2 expects it; empty for
+   * other databases.
    *
-   * @throws ProgramException when the locale cannot represent its name, so that H2 cannot open it,
-   *     or would create another one elsewhere
+   * @throws ProgramException if the locale cannot represent the path, so that H2 would fail or
+   *     create a database elsewhere
    */
   static Optional<Path> path(String url) {
     String rest = url.startsWith(PREFIX) ? url.substring(PREFIX.length()) : "tcp:";
@@ -91,13 +91,13 @@ final class H2Url {
       if (!lost || Files.exists(Path.of(file + EXTENSION))) {
         return Optional.of(database.toAbsolutePath().normalize());
       }
-      throw unnameable(file, null);
+      throw unrepresentablePath(file, null);
     } catch (InvalidPathException refused) {
-      throw unnameable(file, refused);
+      throw unrepresentablePath(file, refused);
     }
   }
 
-  private static ProgramException unnameable(String file, @Nullable Exception refused) {
+  private static ProgramException unrepresentablePath(String file, @Nullable Exception refused) {
     return new ProgramException(
         ExitCode.CONFIGURATION,
         "the H2 database "

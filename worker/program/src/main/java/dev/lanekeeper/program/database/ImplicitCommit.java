@@ -18,7 +18,7 @@ final class ImplicitCommit {
 
   private ImplicitCommit() {}
 
-  static boolean isIn(String sql) {
+  static boolean isCausedBy(String sql) {
     return COMMITTING.matcher(COMMENTS.matcher(sql).replaceFirst("")).matches();
   }
 }

@@ -11,9 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The driver names the machine's time zone to PostgreSQL while it connects, and cannot be told
- * another one. A server that does not know the name refuses the connection: the two have their own
- * lists, and {@code Europe/Kyiv} was {@code Europe/Kiev} until 2022. Thread-safe.
+ * Works around time zone names that PostgreSQL does not know. The driver always sends the JVM's
+ * default zone, and the server refuses the connection if the name is not in its own list. For
+ * example, {@code Europe/Kyiv} was {@code Europe/Kiev} until 2022. Thread-safe.
  */
 final class MachineTimeZone {
   private static final Logger log = LoggerFactory.getLogger(MachineTimeZone.class);
@@ -27,26 +27,26 @@ final class MachineTimeZone {
   }
 
   /**
-   * Connects; where the server does not know the time zone, this process takes another name for it
-   * from then on, and UTC where there is none.
+   * Connects. If the server does not know the time zone, changes the JVM's default to an alias of
+   * it, or to UTC if no alias works.
    */
   static Connection connect(Login login) throws SQLException {
     try {
       return login.connect();
     } catch (SQLException refusal) {
-      if (!isUnknown(refusal)) {
+      if (!isUnknownTimeZone(refusal)) {
         throw refusal;
       }
-      return connectWithAnother(login, refusal);
+      return connectWithAlias(login, refusal);
     }
   }
 
-  private static boolean isUnknown(SQLException refusal) {
+  private static boolean isUnknownTimeZone(SQLException refusal) {
     return INVALID_PARAMETER_VALUE.equals(refusal.getSQLState())
         && String.valueOf(refusal.getMessage()).contains("TimeZone");
   }
 
-  private static synchronized Connection connectWithAnother(Login login, SQLException refusal)
+  private static synchronized Connection connectWithAlias(Login login, SQLException refusal)
       throws SQLException {
     TimeZone machine = TimeZone.getDefault();
     SQLException last = refusal;
@@ -63,7 +63,7 @@ final class MachineTimeZone {
         return connection;
       } catch (SQLException alsoRefused) {
         last = alsoRefused;
-        if (!isUnknown(alsoRefused)) {
+        if (!isUnknownTimeZone(alsoRefused)) {
           break;
         }
       }
@@ -72,7 +72,9 @@ final class MachineTimeZone {
     throw last;
   }
 
-  /** First the present one, which another thread may have set meanwhile. */
+  /**
+   * Returns the names to try. The current name is first, as another thread may just have set it.
+   */
   private static List<String> names(TimeZone zone) {
     ZoneRules rules = zone.toZoneId().getRules();
     Stream<String> others =

@@ -20,14 +20,14 @@ import org.jdbi.v3.core.statement.SqlStatements;
 /** MariaDB and MySQL; {@link MariaDbDataSource} makes their connections. */
 final class MariaDbConnector implements Connector {
   private static final Pattern URL = Pattern.compile("^jdbc:(mariadb|mysql):.*", Pattern.DOTALL);
-  private static final Pattern COUNTS_CHANGES =
+  private static final Pattern USE_AFFECTED_ROWS =
       Pattern.compile("[?&]useAffectedRows=(?!false\\b)", Pattern.CASE_INSENSITIVE);
   private static final Pattern VERSION = Pattern.compile("(\\d+)\\.(\\d+)\\.(\\d+)");
   private static final int UNKNOWN_DATABASE = 1049;
   private static final int OPTION_PREVENTS_STATEMENT = 1290;
   private static final int READ_ONLY_MODE = 1836;
 
-  /** MySQL ends sessions that are idle for as long as a transaction may be. */
+  /** Needed because on MySQL, the idle timeout for transactions also ends idle pooled sessions. */
   private static final Duration KEEP_ALIVE = Duration.ofSeconds(30);
 
   @Override
@@ -37,7 +37,7 @@ final class MariaDbConnector implements Connector {
 
   @Override
   public void check(DatabaseSettings settings) {
-    if (COUNTS_CHANGES.matcher(settings.url()).find()) {
+    if (USE_AFFECTED_ROWS.matcher(settings.url()).find()) {
       throw new ProgramException(
           ExitCode.CONFIGURATION,
           "--db \""
@@ -49,7 +49,7 @@ final class MariaDbConnector implements Connector {
 
   @Override
   public void configure(HikariConfig pool, DatabaseSettings settings) {
-    pool.setJdbcUrl(settings.url()); // For whoever looks at the pool.
+    pool.setJdbcUrl(settings.url()); // Informational; the data source makes the connections.
     pool.setDataSource(new MariaDbDataSource(settings));
     pool.setKeepaliveTime(KEEP_ALIVE.toMillis());
     pool.setExceptionOverride(new ReplicaEviction());
@@ -58,11 +58,11 @@ final class MariaDbConnector implements Connector {
   @Override
   public void configure(Jdbi jdbi, DatabaseSettings settings) {
     jdbi.getConfig(SqlStatements.class)
-        .setTemplateEngine(new MariaDbSpelling(settings.schema().map(SchemaName::name)));
+        .setTemplateEngine(new MariaDbTranslator(settings.schema().map(SchemaName::name)));
     jdbi.registerArgument(new TimeArguments());
   }
 
-  /** An older server would fail at the first {@code skip locked}. */
+  /** Rejects old servers, which would fail at the first {@code skip locked}. */
   @Override
   public void requireUsable(DatabaseSettings settings, Jdbi jdbi) {
     String version =
@@ -105,13 +105,15 @@ final class MariaDbConnector implements Connector {
         : Optional.empty();
   }
 
-  /** A handler's change of the schema would commit the inbox row before the handler has ended. */
+  /**
+   * Detects statements such as DDL, which would commit the inbox row before the handler returns.
+   */
   @Override
   public boolean commitsImplicitly(String sql) {
-    return ImplicitCommit.isIn(sql);
+    return ImplicitCommit.isCausedBy(sql);
   }
 
-  /** Lets go of a connection whose server has become a replica, like {@link PostgresConnector}. */
+  /** Evicts a connection whose server has become a replica, like {@link PostgresConnector}. */
   private static final class ReplicaEviction implements SQLExceptionOverride {
     @java.lang.Override // The interface has an Override of its own.
     public Override adjudicate(SQLException failure) {

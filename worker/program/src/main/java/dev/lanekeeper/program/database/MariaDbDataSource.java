@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.Properties;
 
 /**
- * Makes connections to MariaDB and MySQL, with a session in UTC that is bounded in time.
+ * Creates connections to MariaDB and MySQL, with sessions that use UTC and have timeouts.
  * Thread-safe.
  *
  * <p>MariaDB's driver also connects to MySQL. A {@code jdbc:mysql:} URL takes MySQL's own driver if
@@ -19,7 +19,7 @@ import java.util.Properties;
 final class MariaDbDataSource extends SettingsDataSource {
   private static final String MYSQL = "jdbc:mysql:";
 
-  /** One year, which is the longest that the servers take. */
+  /** One year, the maximum that the servers accept. */
   private static final Duration NO_LIMIT = Duration.ofDays(365);
 
   MariaDbDataSource(DatabaseSettings settings) {
@@ -55,7 +55,7 @@ final class MariaDbDataSource extends SettingsDataSource {
         .connect(url.replaceFirst("^" + MYSQL, "jdbc:mariadb:"), properties());
   }
 
-  /** The URL wins over these. */
+  /** Returns the driver properties. Parameters in the URL override them. */
   private Properties properties() throws SQLException {
     Properties properties = credentials();
     String millis = Long.toString(LOGIN_TIMEOUT.toMillis());
@@ -84,13 +84,16 @@ final class MariaDbDataSource extends SettingsDataSource {
             : seconds(settings.idleInTransactionTimeout()));
   }
 
-  /** MySQL limits only queries, and only sessions that are idle in or between transactions. */
+  /**
+   * Returns MySQL's session settings. Its statement timeout covers only queries, and its idle
+   * timeout also applies between transactions.
+   */
   private String mySqlSession() {
     return String.format(
         Locale.ROOT,
         "set session innodb_lock_wait_timeout = %1$d, lock_wait_timeout = %1$d,"
             + " max_execution_time = %2$d, wait_timeout = %3$d"
-            + " /*!80000 , information_schema_stats_expiry = 0 */", // Else sizes are a day old.
+            + " /*!80000 , information_schema_stats_expiry = 0 */", // Avoids day-old table sizes.
         seconds(settings.lockTimeout()),
         settings.statementTimeout().toMillis(),
         seconds(
@@ -99,7 +102,7 @@ final class MariaDbDataSource extends SettingsDataSource {
                 : settings.idleInTransactionTimeout()));
   }
 
-  /** At least one: zero is no limit, or none at all. */
+  /** Rounds up to at least one second, because zero means either no limit or no waiting. */
   private static long seconds(Duration time) {
     return Math.max(1, time.plusMillis(999).toSeconds());
   }

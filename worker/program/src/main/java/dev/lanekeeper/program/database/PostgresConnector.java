@@ -22,7 +22,7 @@ final class PostgresConnector implements Connector {
     return url.startsWith("jdbc:postgresql:");
   }
 
-  /** The driver would take user and password for a part of the host's name, and print it. */
+  /** Rejects credentials before the host, which the driver would print as part of the host name. */
   @Override
   public void check(DatabaseSettings settings) {
     if (USER_BEFORE_HOST.matcher(settings.url()).find()) {
@@ -37,7 +37,7 @@ final class PostgresConnector implements Connector {
 
   @Override
   public void configure(HikariConfig pool, DatabaseSettings settings) {
-    pool.setJdbcUrl(settings.url()); // For administrators who look at the pool.
+    pool.setJdbcUrl(settings.url()); // Informational; the data source makes the connections.
     pool.setDataSource(new PostgresDataSource(settings));
     pool.setExceptionOverride(new StandbyEviction());
   }
@@ -64,8 +64,8 @@ final class PostgresConnector implements Connector {
   }
 
   /**
-   * Lets go of a connection whose server has become a standby: it stays open, and the address may
-   * lead to the new primary already.
+   * Evicts a connection whose server has become a standby. The connection would stay open, although
+   * the address may already point to the new primary.
    */
   private static final class StandbyEviction implements SQLExceptionOverride {
     @java.lang.Override // The interface has an Override of its own.

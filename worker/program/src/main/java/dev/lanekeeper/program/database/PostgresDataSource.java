@@ -8,10 +8,9 @@ import java.util.Properties;
 import org.postgresql.Driver;
 
 /**
- * Makes connections to PostgreSQL: with the password of the moment, to the first server of the URL
- * that answers, and with a session in UTC that is bounded in time and finds Lanekeeper's schema.
- * These are set by statements, since a pooler such as PgBouncer refuses or forgets parameters of
- * the connection. Thread-safe.
+ * Creates connections to the first reachable PostgreSQL server of the URL, with the current
+ * password. Sets UTC, timeouts and the search path with statements, because poolers such as
+ * PgBouncer reject or drop connection parameters. Thread-safe.
  */
 final class PostgresDataSource extends SettingsDataSource {
   private final Driver driver = new Driver();
@@ -44,7 +43,9 @@ final class PostgresDataSource extends SettingsDataSource {
     }
   }
 
-  /** Text, since the driver ignores numbers. The URL wins over these. */
+  /**
+   * Returns the driver properties, which the URL overrides. The driver ignores non-string values.
+   */
   private Properties properties() throws SQLException {
     Properties properties = credentials();
     String seconds = Long.toString(LOGIN_TIMEOUT.toSeconds());
@@ -52,8 +53,8 @@ final class PostgresDataSource extends SettingsDataSource {
     properties.setProperty("tcpKeepAlive", "true");
     properties.setProperty("connectTimeout", seconds);
     properties.setProperty("socketTimeout", seconds);
-    if (SeveralHosts.areIn(settings.url())) {
-      SeveralHosts.prepare(properties);
+    if (MultiHostSocketFactory.hasMultipleHosts(settings.url())) {
+      MultiHostSocketFactory.prepare(properties);
     }
     return properties;
   }

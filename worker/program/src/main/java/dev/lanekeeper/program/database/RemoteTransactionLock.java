@@ -8,16 +8,14 @@ import javax.sql.DataSource;
 import org.jdbi.v3.core.ConnectionFactory;
 
 /**
- * Connections to an embedded database that another process has open. Each holds that process's one
- * transaction while it is lent out. Thread-safe.
+ * Provides connections to an embedded database that another process serves. Each connection holds
+ * that process's transaction lock until it is closed. Thread-safe.
  */
 final class RemoteTransactionLock implements ConnectionFactory {
   private final DataSource pool;
   private final String token;
 
-  /**
-   * @param token lets this process in
-   */
+  /** Creates a factory that authenticates with the token of the {@link EmbeddedServer}. */
   RemoteTransactionLock(DataSource pool, String token) {
     this.pool = pool;
     this.token = token;
@@ -28,7 +26,7 @@ final class RemoteTransactionLock implements ConnectionFactory {
     Connection connection = pool.getConnection();
     try {
       if (!call(connection, "select lanekeeper_take_turn(?)")) {
-        throw SerialConnections.isBusy();
+        throw SerialConnections.lockTimeoutException();
       }
       return connection;
     } catch (SQLException | RuntimeException failure) {

@@ -12,7 +12,9 @@ public record SchemaName(String name) {
   private static final int MAX_BYTES = 63;
 
   /**
-   * @throws ProgramException when PostgreSQL has no schema of this name
+   * Validates the name.
+   *
+   * @throws ProgramException if PostgreSQL does not allow it
    */
   public SchemaName {
     if (name.isBlank() || name.startsWith("pg_") || name.getBytes(UTF_8).length > MAX_BYTES) {

@@ -8,15 +8,15 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.config.JdbiConfig;
 
 /**
- * Where PostgreSQL looks for tables whose name has no schema. Lanekeeper's statements look into its
- * own schema first, a handler's statements into those of the application: both may have a table of
- * the same name. Without a schema of its own there is one path for all, and this does nothing.
+ * Switches PostgreSQL's search path, because Lanekeeper and the application may have tables of the
+ * same name. Lanekeeper's statements search its own schema first, and a handler's statements search
+ * the application's schemas first. Does nothing if no schema is configured.
  *
- * <p>A function sets the path and not {@code set search_path}, at which the driver would forget its
- * prepared statements. Held by a {@code Jdbi}; not changed once it is open.
+ * <p>Uses {@code set_config}, because {@code set search_path} makes the driver discard its prepared
+ * statements. An instance belongs to a {@code Jdbi} and does not change after the database is open.
  */
 public final class SearchPath implements JdbiConfig<SearchPath> {
-  private static final String OPEN =
+  private static final String INITIALIZE =
       """
       select set_config('search_path',
                         concat_ws(', ', ?,
@@ -25,7 +25,7 @@ public final class SearchPath implements JdbiConfig<SearchPath> {
                         false)
       """;
 
-  private static final String OURS =
+  private static final String LANEKEEPER_FIRST =
       """
       select set_config('search_path',
                         concat_ws(', ', :schema,
@@ -33,7 +33,7 @@ public final class SearchPath implements JdbiConfig<SearchPath> {
                         true)
       """;
 
-  private static final String APPLICATION =
+  private static final String APPLICATION_FIRST =
       """
       select set_config('search_path',
                         concat_ws(', ', nullif(current_setting('lanekeeper.application_path'), ''),
@@ -43,14 +43,14 @@ public final class SearchPath implements JdbiConfig<SearchPath> {
 
   private Optional<SchemaName> schema = Optional.empty();
 
-  /** What is done with the path of the application. */
+  /** Work that runs with the application's search path. */
   public interface Work<T, X extends Exception> {
     T run() throws X;
   }
 
-  /** Makes a new session look into the schema first. */
+  /** Puts the schema first in the search path of a new session. */
   static void open(Connection connection, SchemaName schema) throws SQLException {
-    try (PreparedStatement statement = connection.prepareStatement(OPEN)) {
+    try (PreparedStatement statement = connection.prepareStatement(INITIALIZE)) {
       statement.setString(1, schema.identifier());
       statement.execute();
     }
@@ -61,22 +61,22 @@ public final class SearchPath implements JdbiConfig<SearchPath> {
   }
 
   /**
-   * Does something as the application would, whose tables come first.
+   * Runs work with the application's schemas first in the search path.
    *
-   * @param handle in a transaction, which is rolled back when the work throws
+   * @param handle a handle with an open transaction, which the caller rolls back if the work throws
    */
   public static <T, X extends Exception> T asApplication(Handle handle, Work<T, X> work) throws X {
-    if (MariaDbSpelling.isUsedBy(handle)) {
-      return MariaDbSpelling.without(handle, work);
+    if (MariaDbTranslator.isUsedBy(handle)) {
+      return MariaDbTranslator.untranslated(handle, work);
     }
     Optional<SchemaName> own = handle.getConfig(SearchPath.class).schema;
     if (own.isEmpty()) {
       return work.run();
     }
-    set(handle, APPLICATION, own.get());
+    set(handle, APPLICATION_FIRST, own.get());
     T result = work.run();
     if (handle.isInTransaction()) {
-      set(handle, OURS, own.get());
+      set(handle, LANEKEEPER_FIRST, own.get());
     }
     return result;
   }

@@ -16,17 +16,16 @@ import org.jdbi.v3.core.ConnectionFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lends out one connection at a time, so that no transaction of an embedded H2 writes while another
- * one is stored. H2 stores a commit by taking the roots of its maps one after the other, whatever
- * other threads write meanwhile; a process that is killed then leaves parts of their transactions
- * in the file (https://github.com/h2database/h2database/issues/2080, comment of 2019-08-21;
- * ops/adr/0008). Other processes get the transaction from the same lock as this process's own
- * threads. Thread-safe.
+ * Hands out one connection at a time, so that no transaction of an embedded H2 writes while another
+ * commits. H2 stores a commit by reading the roots of its maps one by one, regardless of concurrent
+ * writes, so a kill can leave partial transactions in the file
+ * (https://github.com/h2database/h2database/issues/2080, comment of 2019-08-21; ops/adr/0008).
+ * Other processes use the same lock as local threads. Thread-safe.
  */
 final class SerialConnections implements ConnectionFactory {
-  private static final long CHECK_MILLIS = 100;
+  private static final long CHECK_INTERVAL_MILLIS = 100;
 
-  /** Between two statements for so many milliseconds. */
+  /** Queries whether a session has been idle for the given number of milliseconds. */
   private static final String IS_IDLE =
       """
       select sleep_since < dateadd(millisecond, -%d, current_timestamp)
@@ -37,8 +36,8 @@ final class SerialConnections implements ConnectionFactory {
 
   private final DataSource pool;
   private final Duration timeout;
-  private final Duration longestIdle;
-  private final String isIdle;
+  private final Duration idleTimeout;
+  private final String idleQuery;
   private final LongSupplier nanoTime;
   private final Semaphore lock = new Semaphore(1, true);
   private final AtomicReference<@Nullable RemoteHolder> remote = new AtomicReference<>();
@@ -47,31 +46,33 @@ final class SerialConnections implements ConnectionFactory {
   private record RemoteHolder(int session, long since) {}
 
   /**
-   * @param pool has two connections at least: one to watch other processes with
-   * @param timeout how long to wait for the transaction
-   * @param longestIdle how long another process may have the transaction without a statement before
-   *     its session is ended
+   * Creates the factory.
+   *
+   * @param pool a pool of at least two connections, one of which monitors other processes
+   * @param timeout how long to wait for the lock
+   * @param idleTimeout how long another process may hold the lock without a statement before its
+   *     session is ended
    * @param nanoTime a monotonic clock, in nanoseconds
    */
   SerialConnections(
-      DataSource pool, Duration timeout, Duration longestIdle, LongSupplier nanoTime) {
+      DataSource pool, Duration timeout, Duration idleTimeout, LongSupplier nanoTime) {
     this.pool = pool;
     this.nanoTime = nanoTime;
     this.timeout = timeout;
-    this.longestIdle = longestIdle;
-    this.isIdle = String.format(Locale.ROOT, IS_IDLE, longestIdle.toMillis());
+    this.idleTimeout = idleTimeout;
+    this.idleQuery = String.format(Locale.ROOT, IS_IDLE, idleTimeout.toMillis());
   }
 
   /**
    * {@inheritDoc}
    *
-   * @throws SQLTransientConnectionException without a cause when the transaction does not get free
-   *     in time, as from an exhausted pool
+   * @throws SQLTransientConnectionException if waiting for the lock times out; it has no cause,
+   *     like that of an exhausted pool
    */
   @Override
   public Connection openConnection() throws SQLException {
-    if (!await()) {
-      throw isBusy();
+    if (!acquire()) {
+      throw lockTimeoutException();
     }
     try {
       return pool.getConnection();
@@ -90,20 +91,16 @@ final class SerialConnections implements ConnectionFactory {
     }
   }
 
-  /** Says that the transaction did not get free in time. */
-  static SQLTransientConnectionException isBusy() {
+  /** Returns the exception for a timeout while waiting for the lock. */
+  static SQLTransientConnectionException lockTimeoutException() {
     return new SQLTransientConnectionException(
         "the embedded database runs one transaction at a time, and the earlier ones did not end"
             + " in time");
   }
 
-  /**
-   * Takes the lock for a session of another process.
-   *
-   * @return whether it got free in time
-   */
+  /** Acquires the lock for a session of another process, and returns false on timeout. */
   boolean lockFor(int session) throws SQLException {
-    boolean locked = await();
+    boolean locked = acquire();
     if (locked) {
       remote.set(new RemoteHolder(session, nanoTime.getAsLong()));
     }
@@ -124,10 +121,10 @@ final class SerialConnections implements ConnectionFactory {
     }
   }
 
-  private boolean await() throws SQLException {
+  private boolean acquire() throws SQLException {
     long start = nanoTime.getAsLong();
     try {
-      while (!lock.tryAcquire(CHECK_MILLIS, TimeUnit.MILLISECONDS)) {
+      while (!lock.tryAcquire(CHECK_INTERVAL_MILLIS, TimeUnit.MILLISECONDS)) {
         releaseDeadHolder();
         if (nanoTime.getAsLong() - start > timeout.toNanos()) {
           return false;
@@ -141,31 +138,31 @@ final class SerialConnections implements ConnectionFactory {
     }
   }
 
-  /** A process that died releases nothing, and one that hangs does not either. */
+  /** Releases the lock if the process that holds it has died or hangs. */
   private void releaseDeadHolder() throws SQLException {
     RemoteHolder current = remote.get();
     if (current == null) {
       return;
     }
     try (Connection connection = pool.getConnection()) {
-      if (nanoTime.getAsLong() - current.since() > longestIdle.toNanos()
-          && ask(connection, isIdle, current.session())) {
-        ask(connection, "select abort_session(?)", current.session());
+      if (nanoTime.getAsLong() - current.since() > idleTimeout.toNanos()
+          && queryBoolean(connection, idleQuery, current.session())) {
+        queryBoolean(connection, "select abort_session(?)", current.session());
       }
-      // H2 strikes a session off this list after it has rolled back.
-      String known = "select true from information_schema.sessions where session_id = ?";
-      if (!ask(connection, known, current.session())) {
+      // H2 removes a session from this table only after rolling it back.
+      String existsQuery = "select true from information_schema.sessions where session_id = ?";
+      if (!queryBoolean(connection, existsQuery, current.session())) {
         release(current);
       }
     }
   }
 
-  private static boolean ask(Connection connection, String question, int session)
+  private static boolean queryBoolean(Connection connection, String sql, int session)
       throws SQLException {
-    try (PreparedStatement statement = connection.prepareStatement(question)) {
+    try (PreparedStatement statement = connection.prepareStatement(sql)) {
       statement.setInt(1, session);
-      try (ResultSet answer = statement.executeQuery()) {
-        return answer.next() && answer.getBoolean(1);
+      try (ResultSet result = statement.executeQuery()) {
+        return result.next() && result.getBoolean(1);
       }
     }
   }

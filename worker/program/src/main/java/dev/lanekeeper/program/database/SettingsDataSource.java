@@ -12,11 +12,11 @@ import java.util.logging.Logger;
 import javax.sql.DataSource;
 
 /**
- * Makes each connection to a server as the settings say, with the password of the moment.
+ * Creates server connections from {@link DatabaseSettings}, reading the password each time.
  * Implementations are thread-safe.
  */
 abstract class SettingsDataSource implements DataSource {
-  /** Also for the answers to the login; a server that drops packets gives none. */
+  /** Limits both connecting and logging in, because a server that drops packets never responds. */
   static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(5);
 
   final DatabaseSettings settings;
@@ -25,13 +25,13 @@ abstract class SettingsDataSource implements DataSource {
     this.settings = settings;
   }
 
-  /** User and password, as drivers take them. */
+  /** Returns the user and password as driver properties. */
   Properties credentials() throws SQLException {
     Properties properties = new Properties();
     settings.user().ifPresent(user -> properties.setProperty("user", user));
     try {
       settings.password().get().ifPresent(text -> properties.setProperty("password", text));
-    } catch (ProgramException unreadable) { // Its file may be about to be replaced.
+    } catch (ProgramException unreadable) { // The password file may be in rotation.
       throw new SQLNonTransientConnectionException(unreadable.getMessage(), "08001", unreadable);
     }
     return properties;
@@ -44,7 +44,7 @@ abstract class SettingsDataSource implements DataSource {
 
   @Override
   public void setLoginTimeout(int seconds) {
-    // The pool's own would cover all servers of the URL together.
+    // Ignored, because the pool's timeout would be shared by all servers of the URL.
   }
 
   @Override

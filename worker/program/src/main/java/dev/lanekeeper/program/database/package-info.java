@@ -1,4 +1,4 @@
-/** The way to the database: where it is, and an open pool of connections. */
+/** Database settings, connection pools, and the differences between the supported databases. */
 @NullMarked
 package dev.lanekeeper.program.database;
 

@@ -8,9 +8,9 @@ public final class Completion {
   private Completion() {}
 
   /**
-   * The command line.
+   * Builds the command.
    *
-   * @param program how the program is called in the examples
+   * @param program the name of the program in the examples
    */
   public static CommandLine line(String program) {
     CommandLine line = new CommandLine(new GenerateCompletion());

@@ -13,29 +13,31 @@ import picocli.CommandLine.Model.UsageMessageSpec;
  * URLs and addresses, which then cannot be copied. Stateless.
  */
 public final class HelpText {
-  private static final int WIDEST = 120;
-  private static final int UNWRAPPED = 5_000;
+  private static final int MAX_WIDTH = 120;
+  private static final int UNLIMITED_WIDTH = 5_000;
   private static final Pattern COLOR = Pattern.compile("\u001b\\[[0-9;]*m");
 
-  /** Up to the last column of a line: an option, or whatever has two spaces after it. */
+  /**
+   * Matches the text before a line's last column: an option, or anything followed by two spaces.
+   */
   private static final Pattern BEFORE_LAST_COLUMN =
       Pattern.compile("^ {2}(?:-\\w, | {4})--\\S+ +|^(?:.*\\S)?\\s{2,}(?=\\S)");
 
-  /** Not between "Default:" and its value. */
+  /** Matches the spaces at which a line may break. "Default:" stays with its value. */
   private static final Pattern BREAK = Pattern.compile("(?<!Default:) ");
 
   private HelpText() {}
 
-  /** As wide as the terminal, up to 120 columns. */
+  /** Returns the help text, wrapped at the terminal's width or at 120 columns if that is less. */
   public static String of(CommandLine command) {
-    return of(command, Math.min(command.getCommandSpec().usageMessage().width(), WIDEST));
+    return of(command, Math.min(command.getCommandSpec().usageMessage().width(), MAX_WIDTH));
   }
 
   /** The text in lines of {@code width} characters at most. */
   public static String of(CommandLine command, int width) {
     UsageMessageSpec usage = command.getCommandSpec().usageMessage();
     usage.autoWidth(false);
-    usage.width(UNWRAPPED);
+    usage.width(UNLIMITED_WIDTH);
     usage.sectionKeys(commandsBeforeOptions(usage.sectionKeys()));
     return command
         .setHelpFactory(SectionedHelp::new)
@@ -79,7 +81,7 @@ public final class HelpText {
     return text.toString();
   }
 
-  /** Of what is seen. */
+  /** Returns the visible length, without color codes. */
   private static int length(String text) {
     return COLOR.matcher(text).replaceAll("").length();
   }

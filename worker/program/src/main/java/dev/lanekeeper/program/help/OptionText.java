@@ -5,11 +5,10 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * What an option says of itself, taken from its description: sentences, of which the last may be
- * {@code Default: ....}
+ * An option's description, split from its optional last sentence, which starts with "Default:".
  *
- * @param meaning what it does, and when to change it
- * @param defaultValue its default, in words where it is worked out
+ * @param meaning what the option does, and when to change it
+ * @param defaultValue the default, or a description of it if it is computed
  */
 public record OptionText(String meaning, String defaultValue) {
   private static final Pattern WITH_DEFAULT = Pattern.compile("(.*) Default: (.*)\\.");
@@ -21,10 +20,10 @@ public record OptionText(String meaning, String defaultValue) {
     String value = option.defaultValue();
     return new OptionText(
         hasDefault ? parts.group(1) : description,
-        value != null ? value : hasDefault ? parts.group(2) : without(option));
+        value != null ? value : hasDefault ? parts.group(2) : implicitDefault(option));
   }
 
-  private static String without(OptionSpec option) {
+  private static String implicitDefault(OptionSpec option) {
     return option.typeInfo().isBoolean() ? "off" : "none";
   }
 }

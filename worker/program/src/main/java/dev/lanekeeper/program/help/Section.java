@@ -6,7 +6,7 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /** The headings of the options in a help text, in the order in which they are shown. */
 public enum Section {
-  /** Of the command itself. */
+  /** Options specific to one command. */
   OPTIONS("Options"),
   INPUT_FILES("Input files"),
   OTHER_DATA("Data other than ledgers"),
@@ -18,9 +18,9 @@ public enum Section {
   HTTP_HANDLER("HTTP handler"),
   MONITORING("Monitoring"),
   PROCESS("Process"),
-  /** Whatever they concern. */
+  /** Rarely needed options on any subject. */
   RARE("Rarely needed"),
-  /** Of every command; these are no settings. */
+  /** Options that all commands have. They do not count as settings. */
   GENERAL("General");
 
   private final String title;
@@ -33,7 +33,7 @@ public enum Section {
     return title;
   }
 
-  /** The section that an option's field, or else the class around it, names. */
+  /** Returns the section from the annotation on the option's field, or else on its class. */
   public static Section of(OptionSpec option) {
     if (!(option.userObject() instanceof Field field)) {
       return OPTIONS;

@@ -8,7 +8,7 @@ public final class ByteText {
 
   private ByteText() {}
 
-  /** In units of a thousand. */
+  /** Formats a size in decimal units. */
   public static String of(long bytes) {
     if (bytes < 1000) {
       return bytes + " B";

@@ -4,9 +4,7 @@ package dev.lanekeeper.program.output;
 public final class CountText {
   private CountText() {}
 
-  /**
-   * @param noun in the singular; its plural has an s
-   */
+  /** Formats a count with a singular noun, to which an "s" is added for the plural. */
   public static String of(long number, String noun) {
     return number + " " + noun + (number == 1 ? "" : "s");
   }

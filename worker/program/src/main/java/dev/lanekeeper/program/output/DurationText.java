@@ -9,7 +9,7 @@ public final class DurationText {
 
   private DurationText() {}
 
-  /** The two largest units at most; what is smaller is cut off. */
+  /** Formats a duration, truncated to its two largest units. */
   public static String of(Duration duration) {
     if (duration.isNegative()) {
       return "-" + of(duration.negated());

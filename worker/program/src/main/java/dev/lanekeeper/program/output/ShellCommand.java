@@ -6,11 +6,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A command line to show to a person, who can paste it into a POSIX shell whatever ids and file
- * names it holds. Immutable.
+ * A command line that a user can paste into a POSIX shell, whatever IDs and file names it contains.
+ * Immutable.
  *
  * @param words the command and its options, quoted
- * @param operands what follows the options, as it is
+ * @param operands the positional arguments, not yet quoted
  */
 public record ShellCommand(List<String> words, List<String> operands) {
   public ShellCommand {
@@ -19,26 +19,26 @@ public record ShellCommand(List<String> words, List<String> operands) {
   }
 
   /**
-   * A command without options yet.
+   * Creates a command without options.
    *
-   * @param command shown as it stands, such as {@code worker.jar groups redrive}
+   * @param command text that is not quoted, such as {@code worker.jar groups redrive}
    */
   public static ShellCommand of(String command) {
     return new ShellCommand(List.of(command), List.of());
   }
 
-  /** The same command with an option, whose value may begin with a hyphen. */
+  /** Returns a copy with an additional option, whose value may begin with a hyphen. */
   public ShellCommand option(String name, String value) {
     String separator = value.startsWith("-") ? "=" : " ";
     return new ShellCommand(with(words, name + separator + ShellWord.of(value)), operands);
   }
 
-  /** The same command with words as they stand, such as a flag; nothing for an empty text. */
+  /** Returns a copy with the flags appended verbatim. Ignores an empty string. */
   public ShellCommand flags(String flags) {
     return flags.isEmpty() ? this : new ShellCommand(with(words, flags), operands);
   }
 
-  /** The same command with an operand, such as an id or a file; these stand last. */
+  /** Returns a copy with an additional operand, such as an ID or a file. Operands come last. */
   public ShellCommand operand(String operand) {
     return new ShellCommand(words, with(operands, operand));
   }
@@ -49,7 +49,7 @@ public record ShellCommand(List<String> words, List<String> operands) {
     return longer;
   }
 
-  /** The command line. An operand that begins with a hyphen would pass for an option. */
+  /** Returns the command line, with {@code --} before the operands if one looks like an option. */
   @Override
   public String toString() {
     boolean hyphen = operands.stream().anyMatch(operand -> operand.startsWith("-"));

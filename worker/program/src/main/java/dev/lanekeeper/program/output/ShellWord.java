@@ -24,7 +24,7 @@ public final class ShellWord {
         : "'" + text.replace("'", "'\\''") + "'";
   }
 
-  /** A terminal would act on a control character that is pasted, and a line has to stay one. */
+  /** Escapes control characters, which a terminal would interpret or which would break the line. */
   private static String withEscapes(String text) {
     StringBuilder word = new StringBuilder("$'");
     for (byte each : text.getBytes(UTF_8)) {

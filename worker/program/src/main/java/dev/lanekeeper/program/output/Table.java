@@ -10,9 +10,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Rows under named columns: aligned text for people, an array of objects for programs. Numbers
- * stand to the right; a decimal becomes a JSON text, since many readers of JSON take a number for a
- * double. Not thread-safe.
+ * A table that prints as aligned text or as a JSON array of objects. Numbers are right-aligned.
+ * Decimals become JSON strings, because many JSON parsers read numbers as doubles. Not thread-safe.
  */
 public final class Table {
   private final List<String> columns;
@@ -25,7 +24,7 @@ public final class Table {
   /**
    * Adds a row.
    *
-   * @param values as many as there are columns; texts, whole numbers, booleans or decimals
+   * @param values one string, integer, boolean or decimal per column
    */
   public Table row(Object... values) {
     if (values.length != columns.size()) {
@@ -35,7 +34,6 @@ public final class Table {
     return this;
   }
 
-  /** Writes it. */
   public void print(PrintWriter out, OutputFormat format) {
     switch (format) {
       case TABLE -> text(out);

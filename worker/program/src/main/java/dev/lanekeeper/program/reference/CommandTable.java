@@ -43,7 +43,7 @@ public final class CommandTable {
     return commands;
   }
 
-  /** The words behind the program's name. */
+  /** Returns the qualified name of a command without the program's name. */
   static String name(CommandSpec command) {
     String qualified = command.qualifiedName();
     return qualified.substring(qualified.indexOf(' ') + 1);

@@ -14,10 +14,10 @@ import picocli.CommandLine.Option;
 
 /** The options of a program's commands as Markdown, from picocli's model. Stateless. */
 public final class OptionTable {
-  private static final Set<String> OF_EVERY_COMMAND =
+  private static final Set<String> COMMON_OPTIONS =
       Set.of("--config", "--help", "--verbose", "--version");
 
-  private record Row(String name, String byDefault, String meaning) {}
+  private record Row(String name, String defaultValue, String meaning) {}
 
   private OptionTable() {}
 
@@ -32,7 +32,7 @@ public final class OptionTable {
     for (CommandSpec command : CommandTable.commands(program)) {
       for (OptionSpec option : command.options()) {
         if (!option.hidden()
-            && !OF_EVERY_COMMAND.contains(option.longestName())
+            && !COMMON_OPTIONS.contains(option.longestName())
             && !except.contains(option.longestName())) {
           rows.computeIfAbsent(option.longestName(), name -> new LinkedHashMap<>())
               .computeIfAbsent(row(option), row -> new ArrayList<>())
@@ -41,14 +41,14 @@ public final class OptionTable {
       }
     }
     MarkdownTable table = new MarkdownTable("option", "default", "meaning", "commands");
-    for (Map<Row, List<String>> ofOneName : rows.values()) {
-      ofOneName.forEach(
-          (row, names) -> table.row(row.name(), row.byDefault(), row.meaning(), names(names)));
+    for (Map<Row, List<String>> variants : rows.values()) {
+      variants.forEach(
+          (row, names) -> table.row(row.name(), row.defaultValue(), row.meaning(), names(names)));
     }
     return table.toString();
   }
 
-  /** {@code config} takes the options of another command, which is named already. */
+  /** Lists the commands. Omits {@code config} where it only repeats another command's option. */
   private static String names(List<String> commands) {
     List<String> others = commands.stream().filter(it -> !it.startsWith("config ")).toList();
     return "`" + String.join("`, `", others.isEmpty() ? commands : others) + "`";
@@ -60,11 +60,11 @@ public final class OptionTable {
     OptionText text = OptionText.of(option);
     String value =
         option.defaultValue() == null ? text.defaultValue() : "`" + text.defaultValue() + "`";
-    return new Row(name + negated, isOfThisMachine(option) ? "" : value, text.meaning());
+    return new Row(name + negated, hasMachineSpecificDefault(option) ? "" : value, text.meaning());
   }
 
-  /** Such as {@code ${sys:user.name}}, which picocli has replaced in the model. */
-  private static boolean isOfThisMachine(OptionSpec option) {
+  /** Returns whether the default is interpolated, as {@code ${sys:user.name}} is. */
+  private static boolean hasMachineSpecificDefault(OptionSpec option) {
     return option.userObject() instanceof Field field
         && field.getAnnotation(Option.class).defaultValue().startsWith("${");
   }

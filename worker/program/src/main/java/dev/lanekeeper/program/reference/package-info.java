@@ -1,4 +1,4 @@
-/** The reference pages of the manual, generated from what the programs say of themselves. */
+/** Generates the manual's reference pages from the programs' command models. */
 @NullMarked
 package dev.lanekeeper.program.reference;
 

@@ -2,14 +2,14 @@ package dev.lanekeeper.program.settings;
 
 import java.util.Map;
 
-/** A command whose settings can be wrong although each was understood. */
+/** A command that validates its settings after they have been parsed. */
 public interface Checked {
 
   /**
-   * Collects what is out of its bounds or contradicts something else; touches nothing outside this
-   * process but files that hold secrets.
+   * Collects values that are out of range or contradict each other. Does no I/O except to read
+   * secret files.
    *
-   * @param environment where the secrets are
+   * @param environment the environment variables, which provide the secrets
    */
   void check(Problems problems, Map<String, String> environment);
 }

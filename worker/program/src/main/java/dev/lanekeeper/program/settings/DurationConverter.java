@@ -24,9 +24,9 @@ public final class DurationConverter implements ITypeConverter<Duration> {
           "d", ChronoUnit.DAYS);
 
   /**
-   * Reads a duration of zero or more.
+   * Parses a non-negative duration.
    *
-   * @throws TypeConversionException when the text is none
+   * @throws TypeConversionException if the text is not such a duration
    */
   @Override
   public Duration convert(String text) {
@@ -40,7 +40,7 @@ public final class DurationConverter implements ITypeConverter<Duration> {
         return duration;
       }
     } catch (DateTimeParseException | ArithmeticException notADuration) {
-      // Told below, with what would be one.
+      // Reported below, with valid examples.
     }
     throw new TypeConversionException(
         "'" + text + "' is not a duration; write 500ms, 5s, 2m, 1h, 7d or PT1M30S");

@@ -3,14 +3,13 @@ package dev.lanekeeper.program.settings;
 import java.util.regex.Pattern;
 
 /**
- * Keeps passwords that somebody has written into a URL out of what is printed: {@code
- * //user:password@host}, {@code ?password=}, {@code ;PASSWORD=}, {@code ?token=} and their like.
- * Masks too much rather than too little: all that follows such a word in its line, since no two
- * drivers agree where a value ends. Stateless.
+ * Masks credentials in URLs before they are printed, such as {@code //user:password@host}, {@code
+ * ?password=}, {@code ;PASSWORD=} and {@code ?token=}. Masks the whole rest of the line after such
+ * a parameter, because drivers disagree on where a value ends. Stateless.
  */
 public final class Passwords {
-  private static final Pattern BEFORE_THE_HOST = Pattern.compile("(//[^/?\\s:@]*):[^\\s?]*@");
-  private static final Pattern BEHIND_ITS_NAME =
+  private static final Pattern USER_INFO = Pattern.compile("(//[^/?\\s:@]*):[^\\s?]*@");
+  private static final Pattern SECRET_PARAMETER =
       Pattern.compile(
           "(?i)((?:password|passwd|pwd|secret|token|api[-_]?key|signature)\\w*\\s*=)(?!\\*\\*\\*).*");
 
@@ -18,7 +17,7 @@ public final class Passwords {
 
   /** The text with three asterisks in place of each password. */
   public static String masked(String text) {
-    String behind = BEFORE_THE_HOST.matcher(text).replaceAll("$1:***@");
-    return BEHIND_ITS_NAME.matcher(behind).replaceAll("$1***");
+    String withoutUserInfo = USER_INFO.matcher(text).replaceAll("$1:***@");
+    return SECRET_PARAMETER.matcher(withoutUserInfo).replaceAll("$1***");
   }
 }

@@ -6,18 +6,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/**
- * Collects what is wrong with settings, so that a person is told all of it at once. Not
- * thread-safe.
- */
+/** Collects problems with settings, so that all can be reported at once. Not thread-safe. */
 public final class Problems {
   private final List<ProgramException> found = new ArrayList<>();
 
-  /**
-   * Runs a check, and keeps what it finds.
-   *
-   * @param check throws a {@link ProgramException} where settings are wrong
-   */
+  /** Runs a check, and records the {@link ProgramException} that it may throw. */
   public Problems collect(Runnable check) {
     try {
       check.run();
@@ -27,11 +20,11 @@ public final class Problems {
     return this;
   }
 
-  /** Keeps a problem where something does not hold. */
-  public Problems require(boolean holds, String message) {
+  /** Records a usage error if the condition is false. */
+  public Problems require(boolean condition, String message) {
     return collect(
         () -> {
-          if (!holds) {
+          if (!condition) {
             throw new ProgramException(ExitCode.USAGE, message);
           }
         });
@@ -42,10 +35,9 @@ public final class Problems {
   }
 
   /**
-   * Tells of all problems, one a line.
+   * Reports all recorded problems, one per line.
    *
-   * @throws ProgramException when there are any; a wrong command line counts for more than wrong
-   *     settings
+   * @throws ProgramException if there are any; the exit code of a usage error takes precedence
    */
   public void throwIfAny() {
     if (found.size() == 1) {

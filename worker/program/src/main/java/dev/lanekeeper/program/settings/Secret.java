@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What is never an option, which every user of a machine could see, never in the file of settings,
- * and never printed. It comes from a variable, or from the file that the variable with {@code
- * _FILE} behind names.
+ * A credential, read from an environment variable or from the file named by that variable with the
+ * suffix {@code _FILE}. It is never printed, and cannot be given in the settings file or as an
+ * option, which all users of the machine could see.
  */
 public enum Secret {
   ACCESS_KEY,
@@ -22,7 +22,7 @@ public enum Secret {
 
   private static final String MASK = "***";
 
-  /** The variable that holds it; with {@code _FILE} behind, the one that names its file. */
+  /** Returns the name of the environment variable, without the suffix {@code _FILE}. */
   public String variable() {
     return "LANEKEEPER_" + name();
   }
@@ -36,7 +36,7 @@ public enum Secret {
     return read(environment, variable());
   }
 
-  /** That it is set, and where; never what it is. */
+  /** Returns the secret's origin with a masked value, or empty if it is not set. */
   Optional<Setting> masked(Map<String, String> environment) {
     for (String variable : new String[] {variable(), variable() + "_FILE"}) {
       if (!environment.getOrDefault(variable, "").isEmpty()) {
@@ -46,7 +46,7 @@ public enum Secret {
     return Optional.empty();
   }
 
-  /** How an option of its name would be called. */
+  /** Returns the name in the spelling of a setting, such as {@code db-password}. */
   String settingName() {
     return SettingNames.ofVariable(variable());
   }

@@ -40,7 +40,9 @@ public record SecretFile(String option, Path file) {
     }
   }
 
-  /** Without a cause, whose text may show a part of the secret. */
+  /**
+   * Returns the error for an unusable file. It has no cause, which could reveal part of the secret.
+   */
   public ProgramException unusable(String why) {
     return new ProgramException(
         ExitCode.CONFIGURATION,

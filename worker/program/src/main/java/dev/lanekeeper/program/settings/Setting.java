@@ -1,10 +1,10 @@
 package dev.lanekeeper.program.settings;
 
 /**
- * A value that was set elsewhere than on the command line. Immutable.
+ * A value from the environment or the settings file. Immutable.
  *
  * @param name the option's name without its dashes
- * @param value as it was written, never empty
- * @param origin where it was written, for a person
+ * @param value the value as written; never empty
+ * @param origin a description of where the value was set
  */
 public record Setting(String name, String value, String origin) {}

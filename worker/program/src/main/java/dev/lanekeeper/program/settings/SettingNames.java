@@ -18,36 +18,36 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Names of settings in their spellings, and what was probably meant by a name that is none.
+ * Converts between the names of settings and of environment variables, and detects misspellings.
  * Stateless.
  *
- * <p>Variables are shared: the environment of a worker may have those of a producer-tool, and a
- * Kubernetes service called lanekeeper makes some of its own. So only a variable that is nearly one
- * of this program's settings, and exactly none of either program's, is taken for a mistake.
+ * <p>The environment is shared: a worker may see the producer tool's variables, and Kubernetes adds
+ * some for a service called lanekeeper. A variable is therefore reported only if it resembles a
+ * setting of this program and matches no setting of either program.
  */
 public final class SettingNames {
   private static final String PREFIX = "LANEKEEPER_";
   private static final String CONFIG = "config";
-  private static final String FILE = "-file";
+  private static final String FILE_SUFFIX = "-file";
 
-  /** What Kubernetes sets for each of its services, in their order: host, port, address. */
-  private static final String OF_KUBERNETES = "(.*-)?(service-host|service-port|port)(-.*)?";
+  /** Matches the host, port and address variables that Kubernetes sets for each service. */
+  private static final String KUBERNETES_VARIABLE = "(.*-)?(service-host|service-port|port)(-.*)?";
 
-  private static final String ADDRESS_OF_KUBERNETES = "(tcp|udp|sctp)://.*";
+  private static final String KUBERNETES_ADDRESS = "(tcp|udp|sctp)://.*";
 
   private SettingNames() {}
 
-  /** {@code LANEKEEPER_MAX_ATTEMPTS} of {@code max-attempts}. */
+  /** Converts {@code max-attempts} to {@code LANEKEEPER_MAX_ATTEMPTS}. */
   static String variable(String name) {
     return PREFIX + name.toUpperCase(Locale.ROOT).replace('-', '_');
   }
 
-  /** {@code max-attempts} of {@code LANEKEEPER_MAX_ATTEMPTS}. */
+  /** Converts {@code LANEKEEPER_MAX_ATTEMPTS} to {@code max-attempts}. */
   static String ofVariable(String variable) {
     return variable.substring(PREFIX.length()).toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** The settings of all programs, as they are listed beside this class. */
+  /** Returns the setting names of all programs, from the resource {@code names.txt}. */
   public static Set<String> ofAllPrograms() {
     try (InputStream list = SettingNames.class.getResourceAsStream("names.txt")) {
       return list == null
@@ -60,7 +60,7 @@ public final class SettingNames {
     }
   }
 
-  /** What is wrong with a key of the file; empty when it is a setting. */
+  /** Returns the problem with a key in the settings file, or empty if the key is valid. */
   static Optional<String> problemOfKey(String key, Collection<String> known) {
     if (known.contains(key)) {
       return Optional.empty();
@@ -80,8 +80,8 @@ public final class SettingNames {
   }
 
   /**
-   * The variables without those that Kubernetes makes for its services and that are spelled like a
-   * setting: of a service called lanekeeper-http, {@code LANEKEEPER_HTTP_PORT=tcp://10.0.0.1:80}.
+   * Removes Kubernetes service variables that collide with settings, such as {@code
+   * LANEKEEPER_HTTP_PORT=tcp://10.0.0.1:80} for a service called lanekeeper-http.
    */
   static Map<String, String> withoutServices(Map<String, String> environment) {
     Map<String, String> others = new HashMap<>(environment);
@@ -90,30 +90,30 @@ public final class SettingNames {
         .removeIf(
             variable ->
                 variable.getKey().startsWith(PREFIX)
-                    && ofVariable(variable.getKey()).matches(OF_KUBERNETES)
-                    && variable.getValue().matches(ADDRESS_OF_KUBERNETES));
+                    && ofVariable(variable.getKey()).matches(KUBERNETES_VARIABLE)
+                    && variable.getValue().matches(KUBERNETES_ADDRESS));
     return others;
   }
 
   /**
-   * The variables that are nearly settings, each with the one that was probably meant.
+   * Returns an error with a suggestion for each misspelled variable.
    *
-   * @param known the settings of this program; asked only if there is a variable of no program
+   * @param known supplies this program's settings; called only if there is an unknown variable
    */
   static List<String> problemsOfVariables(
       Map<String, String> environment, Supplier<Set<String>> known) {
     Set<String> shared = new TreeSet<>(Set.of(CONFIG));
     for (Secret secret : Secret.values()) {
       shared.add(secret.settingName());
-      shared.add(secret.settingName() + FILE);
+      shared.add(secret.settingName() + FILE_SUFFIX);
     }
-    Set<String> fine = new TreeSet<>(ofAllPrograms());
-    fine.addAll(shared);
+    Set<String> valid = new TreeSet<>(ofAllPrograms());
+    valid.addAll(shared);
     List<String> unknown =
         environment.keySet().stream()
             .filter(variable -> variable.startsWith(PREFIX))
-            .filter(variable -> !fine.contains(ofVariable(variable)))
-            .filter(variable -> !ofVariable(variable).matches(OF_KUBERNETES))
+            .filter(variable -> !valid.contains(ofVariable(variable)))
+            .filter(variable -> !ofVariable(variable).matches(KUBERNETES_VARIABLE))
             .sorted()
             .toList();
     if (unknown.isEmpty()) {
@@ -128,9 +128,12 @@ public final class SettingNames {
         Suggestion.nearest(name, candidates)
             .map(SettingNames::variable)
             .map(
-                meant ->
+                suggestion ->
                     String.format(
-                        Locale.ROOT, "unknown variable '%s'; did you mean '%s'?", variable, meant))
+                        Locale.ROOT,
+                        "unknown variable '%s'; did you mean '%s'?",
+                        variable,
+                        suggestion))
             .ifPresent(problems::add);
       }
     }

@@ -22,9 +22,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * What was set in the environment and in the {@code --config} file, as defaults for picocli: a flag
- * wins over the environment, the environment over the file, the file over an option's own default.
- * Immutable and thread-safe.
+ * Provides the values from the environment and the {@code --config} file as picocli defaults. The
+ * precedence is flag, environment, file, and then the option's own default. Immutable and
+ * thread-safe.
  *
  * <p>{@code --max-attempts} is {@code LANEKEEPER_MAX_ATTEMPTS} in the environment and {@code
  * max-attempts} in the file; a repeatable option takes its values separated as its {@code split}
@@ -54,11 +54,10 @@ public final class Settings implements IDefaultValueProvider {
   }
 
   /**
-   * Reads the settings of a program. What is wrong with them is kept as {@link #problems}.
+   * Loads the settings of a program. Errors are recorded in {@link #problems}, not thrown.
    *
-   * @param root makes the command whose options, and whose subcommands' options, can be set; asked
-   *     only if there are names to compare
-   * @param arguments looked through for {@code --config} only
+   * @param root supplies the top-level command; called only if there are names to validate
+   * @param arguments the command line, which is searched only for {@code --config}
    */
   public static Settings load(
       Supplier<CommandSpec> root, Map<String, String> variables, String... arguments) {
@@ -96,7 +95,7 @@ public final class Settings implements IDefaultValueProvider {
     return new PropertiesConfigSource(prefixed, path.toString(), FILE_ORDINAL);
   }
 
-  /** What is wrong before a single value is read: unknown names, a file that cannot be read. */
+  /** Returns the problems found while loading: unknown names, or an unreadable file. */
   public List<String> problems() {
     return problems;
   }
@@ -111,7 +110,7 @@ public final class Settings implements IDefaultValueProvider {
     return environment;
   }
 
-  /** What the environment or the file says for an option. */
+  /** Returns the option's value from the environment or the file. */
   public Optional<Setting> find(OptionSpec option) {
     return SettableOptions.nameOf(option).flatMap(this::find);
   }
@@ -132,7 +131,7 @@ public final class Settings implements IDefaultValueProvider {
 
   @Override
   public @Nullable String defaultValue(ArgSpec argument) {
-    // Picocli interpolates defaults; what a person wrote stands as it is.
+    // Escapes "$", because picocli interpolates defaults and the user's value must stay literal.
     return argument instanceof OptionSpec option
         ? find(option).map(setting -> setting.value().replace("$", "$$")).orElse(null)
         : null;

@@ -23,7 +23,7 @@ final class SettingsFile {
 
   private SettingsFile() {}
 
-  /** The file that the command line names, else the environment. */
+  /** Returns the file named on the command line, or else in the environment. */
   static Optional<Path> named(Map<String, String> environment, String... arguments) {
     String flag = flag(List.of(arguments));
     String name = flag == null ? environment.getOrDefault(VARIABLE, "") : flag;
@@ -34,7 +34,7 @@ final class SettingsFile {
     }
   }
 
-  /** Read before picocli parses the rest, since the file's values are the rest's defaults. */
+  /** Finds the value of {@code --config} before parsing, because the file provides the defaults. */
   private static @Nullable String flag(List<String> arguments) {
     int end = arguments.contains("--") ? arguments.indexOf("--") : arguments.size();
     for (int i = 0; i < end; i++) {
@@ -77,7 +77,7 @@ final class SettingsFile {
         cause);
   }
 
-  /** Refuses a key that stands twice, of which Properties would silently keep the last. */
+  /** Rejects duplicate keys, of which Properties would silently keep the last. */
   private static final class UniqueProperties extends Properties {
     private static final long serialVersionUID = 1L;
 

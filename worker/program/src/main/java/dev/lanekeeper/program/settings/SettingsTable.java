@@ -31,7 +31,7 @@ public final class SettingsTable {
     return text.toString();
   }
 
-  /** Whether it is a setting of a program; the others belong to a single command line. */
+  /** Returns whether the option configures the program, as opposed to a single invocation. */
   public static boolean isSetting(OptionSpec option) {
     return Section.of(option) != Section.GENERAL;
   }

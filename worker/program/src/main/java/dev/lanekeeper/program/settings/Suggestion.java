@@ -15,8 +15,8 @@ public final class Suggestion {
   }
 
   /**
-   * Returns the candidate that begins like the word, or that at most a third of the letters set
-   * apart from it.
+   * Returns the closest candidate that starts with the word, or differs from it in at most a third
+   * of the letters.
    */
   public static Optional<String> nearest(String word, Collection<String> candidates) {
     return candidates.stream()
@@ -35,8 +35,7 @@ public final class Suggestion {
   }
 
   /**
-   * How many letters must be put in, left out, changed or swapped with their neighbour, whatever
-   * their case.
+   * Returns the case-insensitive edit distance, counting a swap of adjacent letters as one edit.
    */
   private static int distance(String one, String other) {
     String first = lower(one);

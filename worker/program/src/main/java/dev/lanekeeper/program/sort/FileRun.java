@@ -5,9 +5,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 
-/** Sorted rows that lie in a part of a file. Reads a few at a time. For one thread. */
+/** A sorted run in a region of a file, read through a small buffer. Not thread-safe. */
 final class FileRun implements Run {
-  private static final int ROWS_AT_A_TIME = 256;
+  private static final int BUFFER_ROWS = 256;
 
   private final FileChannel file;
   private final long begin;
@@ -24,9 +24,9 @@ final class FileRun implements Run {
     this.width = width;
   }
 
-  void begin() {
+  void rewind() {
     position = begin;
-    buffer = ByteBuffer.allocate(ROWS_AT_A_TIME * width * Long.BYTES).limit(0);
+    buffer = ByteBuffer.allocate(BUFFER_ROWS * width * Long.BYTES).limit(0);
     advance();
   }
 

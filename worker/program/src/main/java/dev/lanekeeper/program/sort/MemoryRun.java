@@ -1,6 +1,6 @@
 package dev.lanekeeper.program.sort;
 
-/** The rows that are still in memory. For one thread. */
+/** A sorted run in memory. Not thread-safe. */
 final class MemoryRun implements Run {
   private final long[][] rows;
   private final int size;

@@ -2,12 +2,12 @@ package dev.lanekeeper.program.sort;
 
 import java.util.Arrays;
 
-/** Sorted rows, one after the other; compared by the row that it stands at. For one thread. */
+/** A cursor over sorted rows. Cursors are compared by their current rows. Not thread-safe. */
 interface Run extends Comparable<Run> {
-  /** Whether it stands at a row. */
+  /** Returns whether there is a current row. */
   boolean hasRow();
 
-  /** The row that it stands at. */
+  /** Returns the current row. */
   long[] head();
 
   void advance();

@@ -5,11 +5,11 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 
 /**
- * Rows of whole numbers, sorted, however many there are: what does not fit into memory lies in one
- * temporary file, which goes when this is closed. For one thread.
+ * An external merge sort for rows of {@code long} values. Rows that do not fit into memory spill to
+ * a temporary file, which is deleted on close. Not thread-safe.
  */
 public final class SortedRows implements AutoCloseable {
-  /** Some 7 MB, with what Java needs for each row beside its numbers. */
+  /** About 7 MB, including the array overhead of each row. */
   private static final int NUMBERS_IN_MEMORY = 600_000;
 
   private final int width;
@@ -18,9 +18,7 @@ public final class SortedRows implements AutoCloseable {
   private long count;
   private Optional<SpilledRuns> spilled = Optional.empty();
 
-  /**
-   * @param width numbers of a row
-   */
+  /** Creates an empty collection of rows with {@code width} values each. */
   public SortedRows(int width) {
     this(width, NUMBERS_IN_MEMORY / width);
   }
@@ -30,13 +28,13 @@ public final class SortedRows implements AutoCloseable {
     this.rows = new long[rowsInMemory][];
   }
 
-  /** Takes each row in its turn. */
+  /** Consumes rows in sorted order. */
   public interface Receiver {
     void take(long[] row);
   }
 
   /**
-   * Adds a row, which nobody may change afterwards.
+   * Adds a row, which the caller must not modify afterwards.
    *
    * @throws dev.lanekeeper.program.ProgramException when the temporary file cannot be written
    */
@@ -60,10 +58,7 @@ public final class SortedRows implements AutoCloseable {
     return count;
   }
 
-  /**
-   * Gives out all rows, the smallest first number at the front; of equal ones the second, and so
-   * on.
-   */
+  /** Passes all rows to the receiver in ascending lexicographic order. */
   public void forEach(Receiver receiver) {
     sort();
     if (spilled.isEmpty()) {

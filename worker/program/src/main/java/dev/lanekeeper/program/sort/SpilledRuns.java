@@ -11,9 +11,9 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Sorted runs of rows, one behind the other in a temporary file. For one thread. */
+/** Sorted runs, stored consecutively in a temporary file. Not thread-safe. */
 final class SpilledRuns implements AutoCloseable {
-  private static final int ROWS_AT_A_TIME = 512;
+  private static final int BUFFER_ROWS = 512;
 
   private final int width;
   private final FileChannel file;
@@ -39,7 +39,7 @@ final class SpilledRuns implements AutoCloseable {
     }
   }
 
-  /** Writes the first rows, which are sorted, as a run. */
+  /** Writes the first {@code size} rows, which must be sorted, as a new run. */
   void add(long[][] rows, int size) {
     ByteBuffer buffer = buffer();
     try {
@@ -60,7 +60,7 @@ final class SpilledRuns implements AutoCloseable {
   }
 
   private ByteBuffer buffer() {
-    return ByteBuffer.allocate(ROWS_AT_A_TIME * width * Long.BYTES);
+    return ByteBuffer.allocate(BUFFER_ROWS * width * Long.BYTES);
   }
 
   private void flush(ByteBuffer buffer) throws IOException {
@@ -71,9 +71,9 @@ final class SpilledRuns implements AutoCloseable {
     buffer.clear();
   }
 
-  /** The runs, each from its beginning. */
+  /** Returns all runs, rewound to their first rows. */
   List<FileRun> runs() {
-    runs.forEach(FileRun::begin);
+    runs.forEach(FileRun::rewind);
     return runs;
   }
 

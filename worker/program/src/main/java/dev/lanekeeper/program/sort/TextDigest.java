@@ -7,8 +7,8 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /**
- * Two numbers that stand for texts wherever the texts themselves would take too much room: 128 bits
- * of SHA-256, so that two different ones are never taken for the same. For one thread.
+ * Hashes strings to two {@code long} values, for use where the strings would take too much space.
+ * These are 128 bits of SHA-256, so collisions are negligible. Not thread-safe.
  */
 public final class TextDigest {
   private final MessageDigest digest;
@@ -21,7 +21,7 @@ public final class TextDigest {
     }
   }
 
-  /** The two numbers for these texts, in this order. */
+  /** Returns the hash of a sequence of strings. */
   public long[] of(String... texts) {
     for (String text : texts) {
       byte[] bytes = text.getBytes(UTF_8);

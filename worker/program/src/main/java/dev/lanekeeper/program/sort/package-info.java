@@ -1,4 +1,4 @@
-/** Sorting more than memory holds. */
+/** External sorting of data that does not fit into memory. */
 @NullMarked
 package dev.lanekeeper.program.sort;
 

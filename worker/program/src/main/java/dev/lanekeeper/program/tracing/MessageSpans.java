@@ -14,12 +14,12 @@ import java.time.Instant;
 import java.util.Map;
 
 /**
- * Spans of messages, with the names and attributes of OpenTelemetry's semantic conventions for
- * messaging, for RocketMQ and for CloudEvents. Group and ids are attributes of spans, which cost
- * nothing when they are many, and never labels of metrics. Immutable and thread-safe.
+ * Creates spans that follow OpenTelemetry's semantic conventions for messaging, RocketMQ and
+ * CloudEvents. Groups and IDs are span attributes, where high cardinality is harmless, unlike in
+ * metric labels. Immutable and thread-safe.
  */
 public final class MessageSpans {
-  /** No spans. Who asks {@link #areOn} first pays nothing for them. */
+  /** Disables tracing. Callers avoid all overhead by checking {@link #isEnabled} first. */
   public static final MessageSpans OFF = new MessageSpans(OpenTelemetry.noop(), false);
 
   private static final AttributeKey<String> SYSTEM = stringKey("messaging.system");
@@ -36,27 +36,27 @@ public final class MessageSpans {
       stringKey("messaging.rocketmq.message.type");
   private static final AttributeKey<String> ERROR_TYPE = stringKey("error.type");
 
-  private static final Map<String, AttributeKey<String>> OF_PROPERTIES =
+  private static final Map<String, AttributeKey<String>> ATTRIBUTE_BY_PROPERTY =
       Map.of(
           "CE_id", stringKey("cloudevents.event_id"),
           "CE_source", stringKey("cloudevents.event_source"),
           "CE_type", stringKey("cloudevents.event_type"));
 
   private final Tracer tracer;
-  private final boolean on;
+  private final boolean enabled;
 
-  private MessageSpans(OpenTelemetry telemetry, boolean on) {
+  private MessageSpans(OpenTelemetry telemetry, boolean enabled) {
     this.tracer = telemetry.getTracer("dev.lanekeeper");
-    this.on = on;
+    this.enabled = enabled;
   }
 
-  /** Spans that go to wherever this is set up for. */
+  /** Returns an instance that exports its spans through the given OpenTelemetry. */
   public static MessageSpans of(OpenTelemetry telemetry) {
     return new MessageSpans(telemetry, true);
   }
 
-  public boolean areOn() {
-    return on;
+  public boolean isEnabled() {
+    return enabled;
   }
 
   /** Begins a span now. */
@@ -64,8 +64,8 @@ public final class MessageSpans {
     return builder(operation, parent, message).startSpan();
   }
 
-  /** A span that has begun before it was known for which message. */
-  public Span since(Instant begin, Operation operation, Context parent, TracedMessage message) {
+  /** Starts a span at an earlier time, for work that began before the message was known. */
+  public Span beginAt(Instant begin, Operation operation, Context parent, TracedMessage message) {
     return builder(operation, parent, message).setStartTimestamp(begin).startSpan();
   }
 
@@ -84,7 +84,7 @@ public final class MessageSpans {
             .setAttribute(BODY_SIZE, (long) message.bodyBytes());
     message.consumerGroup().ifPresent(group -> builder.setAttribute(CONSUMER_GROUP, group));
     message.messageId().ifPresent(id -> builder.setAttribute(MESSAGE_ID, id));
-    OF_PROPERTIES.forEach(
+    ATTRIBUTE_BY_PROPERTY.forEach(
         (property, attribute) -> {
           String value = message.properties().get(property);
           if (value != null) {
@@ -94,20 +94,21 @@ public final class MessageSpans {
     return builder;
   }
 
-  /** The broker has given the message an id. */
-  public static void stored(Span span, String messageId) {
+  /** Records the message ID that the broker assigned. */
+  public static void recordMessageId(Span span, String messageId) {
     span.setAttribute(MESSAGE_ID, messageId);
   }
 
   /**
-   * What the span is of has failed. Tracing must not, so a failure that cannot tell itself is none.
+   * Marks the span as failed. Tolerates an exception whose own methods throw, because tracing must
+   * not break processing.
    */
-  public static void failed(Span span, Throwable failure) {
+  public static void recordFailure(Span span, Throwable failure) {
     span.setAttribute(ERROR_TYPE, failure.getClass().getName()).setStatus(StatusCode.ERROR);
     try {
       span.recordException(failure);
-    } catch (RuntimeException | LinkageError | StackOverflowError untold) {
-      span.setAttribute("lanekeeper.untold", untold.getClass().getName());
+    } catch (RuntimeException | LinkageError | StackOverflowError unprintable) {
+      span.setAttribute("lanekeeper.untold", unprintable.getClass().getName());
     }
   }
 }

@@ -3,15 +3,15 @@ package dev.lanekeeper.program.tracing;
 import io.opentelemetry.api.trace.SpanKind;
 import java.util.Locale;
 
-/** What is done with a message, as the messaging conventions of OpenTelemetry tell it apart. */
+/** The operation types of OpenTelemetry's messaging conventions. */
 public enum Operation {
-  /** It is given to the broker, which once was called publish. */
+  /** Sending a message to the broker; called "publish" in older conventions. */
   SEND(SpanKind.PRODUCER),
-  /** It is taken from the broker. */
+  /** Receiving a message from the broker. */
   RECEIVE(SpanKind.CLIENT),
-  /** Its handler runs, and its fate is decided. */
+  /** Running the handler and deciding the message's outcome. */
   PROCESS(SpanKind.CONSUMER),
-  /** The broker is told what became of it. */
+  /** Reporting the outcome to the broker. */
   SETTLE(SpanKind.CLIENT);
 
   private final SpanKind kind;

@@ -20,7 +20,7 @@ public final class SendSpan {
     this.properties = properties;
   }
 
-  /** Begins it now. */
+  /** Starts the span. */
   public static SendSpan begin(MessageSpans spans, TracedMessage message) {
     Context own = TraceContext.of(message.properties());
     Span span = spans.begin(Operation.SEND, own, message);
@@ -29,19 +29,19 @@ public final class SendSpan {
         span, hasOwn ? Map.of() : TraceContext.properties(Context.root().with(span)));
   }
 
-  /** What the message gets in addition; it is no part of what identifies a message. */
+  /** Returns the trace properties to add to the message. They do not affect its identity. */
   public Map<String, String> properties() {
     return properties;
   }
 
-  /** The broker has stored it under this id, or the failure says why that is not known. */
+  /** Ends the span with the broker's message ID, or with the failure of the send. */
   public void end(@Nullable String messageId, @Nullable Throwable failure) {
     if (messageId != null) {
-      MessageSpans.stored(span, messageId);
+      MessageSpans.recordMessageId(span, messageId);
     }
     if (failure != null) {
       Throwable cause = failure instanceof CompletionException ? failure.getCause() : null;
-      MessageSpans.failed(span, cause == null ? failure : cause);
+      MessageSpans.recordFailure(span, cause == null ? failure : cause);
     }
     span.end();
   }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * the distributed tracing extension of CloudEvents and W3C Trace Context name them. Stateless.
  */
 public final class TraceContext {
-  /** Some producers write CloudEvents extensions with it. */
+  /** The prefix that some producers put before CloudEvents extensions. */
   private static final String EXTENSION_PREFIX = "CE_";
 
   private static final W3CTraceContextPropagator W3C = W3CTraceContextPropagator.getInstance();
@@ -38,12 +38,12 @@ public final class TraceContext {
 
   private TraceContext() {}
 
-  /** The context that a message carries; the root where it has none, or none that can be read. */
+  /** Extracts a message's trace context. Returns the root context if it is missing or invalid. */
   public static Context of(Map<String, String> properties) {
     return W3C.extract(Context.root(), properties, PROPERTIES);
   }
 
-  /** The properties that carry a context on; none where there is no span in it. */
+  /** Returns the properties that propagate a context; empty if the context has no span. */
   public static Map<String, String> properties(Context context) {
     if (!Span.fromContext(context).getSpanContext().isValid()) {
       return Map.of();

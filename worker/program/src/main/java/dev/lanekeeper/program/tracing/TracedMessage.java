@@ -4,11 +4,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a span says of its message. Immutable.
+ * The message attributes recorded in a span. Immutable.
  *
- * @param consumerGroup for whom it is received
- * @param messageId RocketMQ's id, once it has one
- * @param bodyBytes the length of its body
+ * @param consumerGroup the receiving consumer group; empty when sending
+ * @param messageId RocketMQ's ID, if already assigned
+ * @param bodyBytes the length of the body
  */
 public record TracedMessage(
     String topic,

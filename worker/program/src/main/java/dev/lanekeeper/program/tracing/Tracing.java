@@ -18,9 +18,9 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.bridge.SLF4JBridgeHandler;
 
 /**
- * The tracing of one program from its start to its end: off, unless a variable of OpenTelemetry
- * asks for it, and then as these variables say
- * (https://opentelemetry.io/docs/languages/sdk-configuration/). Thread-safe.
+ * Owns the OpenTelemetry SDK of a program. Tracing is off unless the standard environment variables
+ * enable and configure it (https://opentelemetry.io/docs/languages/sdk-configuration/).
+ * Thread-safe.
  */
 public final class Tracing implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(Tracing.class);
@@ -32,51 +32,51 @@ public final class Tracing implements AutoCloseable {
   private static final Pattern VALUE = Pattern.compile("=.*", Pattern.DOTALL);
 
   /** Metrics are Prometheus's, and logs go to standard error, whatever the variables say. */
-  private static final Map<String, String> NOTHING_ELSE =
+  private static final Map<String, String> TRACES_ONLY =
       Map.of("otel.metrics.exporter", "none", "otel.logs.exporter", "none");
 
-  /** Of a text of an attribute, such as a failure's, in characters. */
-  private static final String LONGEST_TEXT = "4000";
+  /** The maximum number of characters in an attribute, such as an error message. */
+  private static final String MAX_ATTRIBUTE_LENGTH = "4000";
 
-  /** Kept, since the JDK forgets what was set of a logger that nobody keeps. */
+  /** A strong reference, because the JDK discards unreferenced loggers with their configuration. */
   private static final java.util.logging.Logger SDK_LOG =
       java.util.logging.Logger.getLogger("io.opentelemetry");
 
   private final Optional<OpenTelemetrySdk> sdk;
-  private final Duration lastSpans;
+  private final Duration flushTimeout;
   private final MessageSpans spans;
 
-  private Tracing(Optional<OpenTelemetrySdk> sdk, Duration lastSpans) {
+  private Tracing(Optional<OpenTelemetrySdk> sdk, Duration flushTimeout) {
     this.sdk = sdk;
-    this.lastSpans = lastSpans;
+    this.flushTimeout = flushTimeout;
     this.spans = sdk.map(MessageSpans::of).orElse(MessageSpans.OFF);
   }
 
   /**
-   * Starts tracing if it is asked for.
+   * Starts tracing if the environment enables it.
    *
-   * @param service the name of the program, unless a variable gives another
-   * @param lastSpans how long the last spans may take to go out: nobody waits longer for a
-   *     collector that is away
-   * @throws ProgramException when the variables contradict each other, or ask for what is not here
+   * @param service the default service name
+   * @param flushTimeout how long closing waits for the remaining spans to be exported
+   * @throws ProgramException if the variables are inconsistent or request an unsupported feature
    */
-  public static Tracing open(String service, Duration lastSpans, Map<String, String> environment) {
-    if (!isAskedFor(environment)) {
-      return new Tracing(Optional.empty(), lastSpans);
+  public static Tracing open(
+      String service, Duration flushTimeout, Map<String, String> environment) {
+    if (!isEnabled(environment)) {
+      return new Tracing(Optional.empty(), flushTimeout);
     }
-    logAsTheRestDoes();
+    redirectSdkLogToSlf4j();
     try {
       OpenTelemetrySdk sdk =
           AutoConfiguredOpenTelemetrySdk.builder()
               .addPropertiesSupplier(() -> properties(service, environment))
-              .addPropertiesCustomizer(config -> NOTHING_ELSE)
+              .addPropertiesCustomizer(config -> TRACES_ONLY)
               .disableShutdownHook()
               .build()
               .getOpenTelemetrySdk();
       log.info("tracing is on, because OTEL_ variables are set");
-      return new Tracing(Optional.of(sdk), lastSpans);
+      return new Tracing(Optional.of(sdk), flushTimeout);
     } catch (ConfigurationException wrong) {
-      // No cause, and no value, which may be the key of the collector.
+      // Omits the cause and the value, which may contain the collector's API key.
       throw new ProgramException(
           ExitCode.CONFIGURATION,
           "tracing: "
@@ -86,15 +86,15 @@ public final class Tracing implements AutoCloseable {
     }
   }
 
-  private static void logAsTheRestDoes() {
+  private static void redirectSdkLogToSlf4j() {
     if (SDK_LOG.getUseParentHandlers()) {
       SDK_LOG.setUseParentHandlers(false);
       SDK_LOG.addHandler(new SLF4JBridgeHandler());
     }
   }
 
-  /** Whether the variables name where spans go, and do not say none. */
-  static boolean isAskedFor(Map<String, String> environment) {
+  /** Returns whether the variables name an exporter or endpoint, and do not disable tracing. */
+  static boolean isEnabled(Map<String, String> environment) {
     String exporter = environment.getOrDefault(EXPORTER, "").strip();
     if ("true".equalsIgnoreCase(environment.getOrDefault(DISABLED, "").strip())
         || "none".equals(exporter)) {
@@ -105,10 +105,10 @@ public final class Tracing implements AutoCloseable {
             .anyMatch(name -> !environment.getOrDefault(name, "").isBlank());
   }
 
-  /** Variables come before these, so what is here is a default. */
+  /** Returns the SDK's properties: Lanekeeper's defaults, overridden by the environment. */
   static Map<String, String> properties(String service, Map<String, String> environment) {
     Map<String, String> properties = new HashMap<>();
-    properties.put("otel.attribute.value.length.limit", LONGEST_TEXT);
+    properties.put("otel.attribute.value.length.limit", MAX_ATTRIBUTE_LENGTH);
     properties.put("otel.exporter.otlp.protocol", "http/protobuf");
     if (!environment.getOrDefault(RESOURCE, "").contains("service.name=")) {
       properties.put("otel.service.name", service);
@@ -126,9 +126,9 @@ public final class Tracing implements AutoCloseable {
     return spans;
   }
 
-  /** Sends the last spans, if that can be done soon. */
+  /** Exports the remaining spans, waiting at most for the flush timeout. */
   @Override
   public void close() {
-    sdk.ifPresent(open -> open.shutdown().join(lastSpans.toMillis(), TimeUnit.MILLISECONDS));
+    sdk.ifPresent(open -> open.shutdown().join(flushTimeout.toMillis(), TimeUnit.MILLISECONDS));
   }
 }

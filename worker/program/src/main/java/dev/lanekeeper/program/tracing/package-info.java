@@ -1,4 +1,4 @@
-/** Traces: the spans of messages, and the way of their context through messages. */
+/** Message spans, and the propagation of trace context through message properties. */
 @NullMarked
 package dev.lanekeeper.program.tracing;
 

@@ -42,7 +42,7 @@ class TracingTest {
   void spansThatAreOffAreNoneAndAddNothingToAMessage() {
     SendSpan span = SendSpan.begin(MessageSpans.OFF, MESSAGE);
     span.end("id", null);
-    assertThat(MessageSpans.OFF.areOn()).isFalse();
+    assertThat(MessageSpans.OFF.isEnabled()).isFalse();
     assertThat(span.properties()).isEmpty();
   }
 
@@ -122,7 +122,7 @@ class TracingTest {
             "OTEL_METRICS_EXPORTER", "prometheus",
             "OTEL_LOGS_EXPORTER", "console");
     try (Tracing tracing = Tracing.open("tests", SOON, environment)) {
-      assertThat(tracing.spans().areOn()).isTrue();
+      assertThat(tracing.spans().isEnabled()).isTrue();
     }
   }
 

@@ -12,14 +12,14 @@ import org.jdbi.v3.core.statement.StatementContext;
 import org.jdbi.v3.core.statement.TemplateEngine;
 
 /**
- * Lets MariaDB and MySQL understand the statements of Lanekeeper, which PostgreSQL and H2 take as
- * they are: a few words are spelled in another way. Handlers' statements stay as they are written.
- * Jdbi keeps the result for each statement. Immutable.
+ * Translates Lanekeeper's statements, which are written for PostgreSQL and H2, to the syntax of
+ * MariaDB and MySQL. Handlers' statements are not translated. Jdbi caches each translation.
+ * Immutable.
  */
-final class MariaDbSpelling implements TemplateEngine.Parsing {
-  private static final TemplateEngine.Parsing NAMES = new DefinedAttributeTemplateEngine();
+final class MariaDbTranslator implements TemplateEngine.Parsing {
+  private static final TemplateEngine.Parsing DEFAULT_ENGINE = new DefinedAttributeTemplateEngine();
 
-  /** Where a statement names a table without saying where it is. */
+  /** Matches the position before an unqualified table name. */
   private static final Pattern TABLE =
       Pattern.compile("\\b((?:from|join|into|(?<!for |key )update)\\s+)(?=[a-z_]+\\b(?!\\.))");
 
@@ -30,10 +30,10 @@ final class MariaDbSpelling implements TemplateEngine.Parsing {
 
   private static final Pattern SECONDS = Pattern.compile("(:?\\w+) \\* interval '1' second");
 
-  /** Without digits it has none, and neither has what is stored. */
+  /** Without an explicit precision, {@code current_timestamp} has no fractional seconds. */
   private static final Pattern NOW = Pattern.compile("\\bcurrent_timestamp\\b(?!\\()");
 
-  private static final Pattern FIRST = Pattern.compile("\\bfetch first (\\S+) rows? only\\b");
+  private static final Pattern FETCH_FIRST = Pattern.compile("\\bfetch first (\\S+) rows? only\\b");
 
   private static final Pattern OFFSET = Pattern.compile("\\boffset ([:\\w]+) rows limit ([:\\w]+)");
 
@@ -47,23 +47,23 @@ final class MariaDbSpelling implements TemplateEngine.Parsing {
           Pattern.DOTALL);
 
   /**
-   * Asked for each row that is found in the order of an index. MySQL would rather read all rows
-   * first, and sort them; MariaDB takes the hint for a comment.
+   * These subqueries should run per row of an index scan. Without a hint, MySQL reads and sorts all
+   * rows first. MariaDB treats the hint as a comment.
    */
   private static final Pattern NOT_EXISTS = Pattern.compile("\\bnot exists \\(select\\b");
 
   private static final Pattern CURRENT_SCHEMA = Pattern.compile("\\bcurrent_schema\\b");
 
-  /** With the dot behind it, for a replacement. */
+  /** The quoted schema followed by a dot, escaped as a regex replacement. */
   private final Optional<String> schema;
 
-  /** An expression for its name, for a replacement. */
+  /** An SQL expression for the schema's name, escaped as a regex replacement. */
   private final String schemaName;
 
   /**
    * @param schema the database with Lanekeeper's tables; empty for that of the connection
    */
-  MariaDbSpelling(Optional<String> schema) {
+  MariaDbTranslator(Optional<String> schema) {
     this.schema =
         schema.map(name -> Matcher.quoteReplacement('`' + name.replace("`", "``") + "`."));
     this.schemaName =
@@ -74,40 +74,42 @@ final class MariaDbSpelling implements TemplateEngine.Parsing {
 
   @Override
   public Optional<Function<StatementContext, String>> parse(String sql, ConfigRegistry config) {
-    return NAMES.parse(spell(sql), config);
+    return DEFAULT_ENGINE.parse(translate(sql), config);
   }
 
-  String spell(String sql) {
-    String spelled =
+  String translate(String sql) {
+    String translated =
         IF_ABSENT
             .matcher(sql)
             .replaceAll("insert into $1$2$3$4on duplicate key update $1.$3 = $1.$3");
-    spelled = CAST.matcher(spelled).replaceAll("$1");
-    spelled = SECONDS.matcher(spelled).replaceAll("interval $1 second");
-    spelled = NOW.matcher(spelled).replaceAll("current_timestamp(6)");
-    spelled = FIRST.matcher(spelled).replaceAll("limit $1");
-    spelled = OFFSET.matcher(spelled).replaceAll("limit $2 offset $1");
-    spelled = NULLS_FIRST.matcher(spelled).replaceAll("");
-    spelled = NOT_EXISTS.matcher(spelled).replaceAll("not exists (select /*+ no_semijoin() */");
+    translated = CAST.matcher(translated).replaceAll("$1");
+    translated = SECONDS.matcher(translated).replaceAll("interval $1 second");
+    translated = NOW.matcher(translated).replaceAll("current_timestamp(6)");
+    translated = FETCH_FIRST.matcher(translated).replaceAll("limit $1");
+    translated = OFFSET.matcher(translated).replaceAll("limit $2 offset $1");
+    translated = NULLS_FIRST.matcher(translated).replaceAll("");
+    translated =
+        NOT_EXISTS.matcher(translated).replaceAll("not exists (select /*+ no_semijoin() */");
     if (schema.isPresent()) {
-      spelled = TABLE.matcher(spelled).replaceAll("$1" + schema.get());
+      translated = TABLE.matcher(translated).replaceAll("$1" + schema.get());
     }
-    return CURRENT_SCHEMA.matcher(spelled).replaceAll(schemaName);
+    return CURRENT_SCHEMA.matcher(translated).replaceAll(schemaName);
   }
 
   static boolean isUsedBy(Handle handle) {
-    return handle.getConfig(SqlStatements.class).getTemplateEngine() instanceof MariaDbSpelling;
+    return handle.getConfig(SqlStatements.class).getTemplateEngine() instanceof MariaDbTranslator;
   }
 
   /**
-   * Lets a handler run its statements as they are written.
+   * Runs a handler's work with translation turned off.
    *
-   * @param handle in a transaction
+   * @param handle a handle with an open transaction
    */
-  static <T, X extends Exception> T without(Handle handle, SearchPath.Work<T, X> work) throws X {
+  static <T, X extends Exception> T untranslated(Handle handle, SearchPath.Work<T, X> work)
+      throws X {
     SqlStatements statements = handle.getConfig(SqlStatements.class);
     TemplateEngine before = statements.getTemplateEngine();
-    statements.setTemplateEngine(NAMES);
+    statements.setTemplateEngine(DEFAULT_ENGINE);
     try {
       return work.run();
     } finally {

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class MariaDbSpellingTest {
+class MariaDbTranslatorTest {
 
   @ParameterizedTest
   @CsvSource(
@@ -24,14 +24,14 @@ class MariaDbSpellingTest {
         "where not exists (select 1 | where not exists (select /*+ no_semijoin() */ 1",
       })
   void wordsOfPostgresqlAreSpelledInAnotherWay(String written, String spelled) {
-    assertThat(new MariaDbSpelling(Optional.empty()).spell(written)).isEqualTo(spelled);
+    assertThat(new MariaDbTranslator(Optional.empty()).translate(written)).isEqualTo(spelled);
   }
 
   @Test
   void tablesAreInTheDatabaseThatWasAskedFor() {
     assertThat(
-            new MariaDbSpelling(Optional.of("a`$b"))
-                .spell(
+            new MariaDbTranslator(Optional.of("a`$b"))
+                .translate(
                     "select current_schema from inbox join effect on true where exists (select 1 from"
                         + " information_schema.tables) for update skip locked"))
         .isEqualTo(
@@ -65,6 +65,6 @@ class MariaDbSpellingTest {
         "select 1 | false"
       })
   void statementsThatCommitAreKnown(String sql, boolean commits) {
-    assertThat(ImplicitCommit.isIn(sql)).isEqualTo(commits);
+    assertThat(ImplicitCommit.isCausedBy(sql)).isEqualTo(commits);
   }
 }
