@@ -14,11 +14,11 @@ import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
 /**
- * A handler from jars of its own, called with their class loader as the thread's context: by that
- * libraries find their own parts, and not the worker's. In the database it finds the tables of the
- * application in the same way. Thread-safe.
+ * Wraps a handler from a user's jars. Sets their class loader as the context class loader, so that
+ * libraries load their own classes instead of the worker's. Also switches to the application's
+ * database search path. Thread-safe.
  */
-@SuppressWarnings("try") // Its close throws what the handler's own throws.
+@SuppressWarnings("try") // close() propagates whatever the handler throws.
 final class ContextHandler implements EffectHandler, AutoCloseable {
   private final MessageHandler handler;
   private final ClassLoader classLoader;
@@ -29,48 +29,48 @@ final class ContextHandler implements EffectHandler, AutoCloseable {
   }
 
   static ContextHandler create(HandlerProvider provider, ClassLoader classLoader) throws Exception {
-    MessageHandler handler = within(classLoader, provider::create);
+    MessageHandler handler = withClassLoader(classLoader, provider::create);
     return new ContextHandler(requireNonNull(handler, "create() returned null"), classLoader);
   }
 
   @Override
   public Optional<String> handle(Message message, Handle handle) throws Exception {
-    return within(
+    return withClassLoader(
         classLoader, () -> SearchPath.asApplication(handle, () -> handler.handle(message, handle)));
   }
 
   @Override
   public boolean hasEffect(Message message) {
     return handler instanceof EffectHandler effects
-        && within(classLoader, () -> effects.hasEffect(message));
+        && withClassLoader(classLoader, () -> effects.hasEffect(message));
   }
 
   @Override
   public Optional<String> call(Message message, IdempotencyKey key) throws Exception {
-    return within(classLoader, () -> effects().call(message, key));
+    return withClassLoader(classLoader, () -> effects().call(message, key));
   }
 
   @Override
   public Reconciliation reconcile(Message message, IdempotencyKey key) throws Exception {
-    return within(classLoader, () -> effects().reconcile(message, key));
+    return withClassLoader(classLoader, () -> effects().reconcile(message, key));
   }
 
   @Override
   public Optional<String> settle(Message message, Optional<String> result, Handle handle)
       throws Exception {
-    return within(
+    return withClassLoader(
         classLoader,
         () -> SearchPath.asApplication(handle, () -> effects().settle(message, result, handle)));
   }
 
   @Override
   public Duration longestCall(Message message) {
-    return within(classLoader, () -> effects().longestCall(message));
+    return withClassLoader(classLoader, () -> effects().longestCall(message));
   }
 
   @Override
   public boolean mayCallAgain(Message message) {
-    return within(classLoader, () -> effects().mayCallAgain(message));
+    return withClassLoader(classLoader, () -> effects().mayCallAgain(message));
   }
 
   private EffectHandler effects() {
@@ -79,22 +79,22 @@ final class ContextHandler implements EffectHandler, AutoCloseable {
 
   @Override
   public Optional<String> messageGroupOf(Message message) {
-    return within(classLoader, () -> handler.messageGroupOf(message));
+    return withClassLoader(classLoader, () -> handler.messageGroupOf(message));
   }
 
   @Override
   public boolean canShareTransactions() {
-    return within(classLoader, handler::canShareTransactions);
+    return withClassLoader(classLoader, handler::canShareTransactions);
   }
 
   @Override
   public boolean isIdempotent() {
-    return within(classLoader, handler::isIdempotent);
+    return withClassLoader(classLoader, handler::isIdempotent);
   }
 
   @Override
   public void repeated(Message message, String result) throws Exception {
-    within(
+    withClassLoader(
         classLoader,
         () -> {
           handler.repeated(message, result);
@@ -105,7 +105,7 @@ final class ContextHandler implements EffectHandler, AutoCloseable {
   @Override
   public void close() throws Exception {
     if (handler instanceof AutoCloseable closeable) {
-      within(
+      withClassLoader(
           classLoader,
           () -> {
             closeable.close();
@@ -115,16 +115,16 @@ final class ContextHandler implements EffectHandler, AutoCloseable {
   }
 
   private interface Call<T, X extends Exception> {
-    T make() throws X;
+    T run() throws X;
   }
 
-  private static <T, X extends Exception> T within(ClassLoader classLoader, Call<T, X> call)
-      throws X {
+  private static <T, X extends Exception> T withClassLoader(
+      ClassLoader classLoader, Call<T, X> call) throws X {
     Thread thread = Thread.currentThread();
     ClassLoader before = thread.getContextClassLoader();
     thread.setContextClassLoader(classLoader);
     try {
-      return call.make();
+      return call.run();
     } finally {
       thread.setContextClassLoader(before);
     }

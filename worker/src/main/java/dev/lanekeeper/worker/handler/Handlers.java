@@ -17,73 +17,72 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The handlers that this process works with: looked for among those that are built in and in the
- * jars of others, chosen by name, open until this is closed. The one who opens it closes it, after
- * the last message. Not thread-safe; the handler is.
+ * The handlers of this process, selected by name from the built-in ones and the user's jars. The
+ * owner must close this object after the last message. Not thread-safe, but {@link #handler}
+ * returns a thread-safe handler.
  */
 public final class Handlers implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(Handlers.class);
-  private static final Duration LONGEST_CLOSE = Duration.ofSeconds(5);
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
   private final List<URLClassLoader> classLoaders = new ArrayList<>();
-  private final Map<Found, MessageHandler> chosen = new LinkedHashMap<>();
+  private final Map<HandlerCandidate, MessageHandler> chosen = new LinkedHashMap<>();
   private final MessageHandler handler;
 
   /**
-   * Finds, chooses and makes them.
+   * Discovers, selects and creates the handlers.
    *
-   * @param builtIn those that the worker brings along
-   * @param paths folders of jars, or jars; each has a class loader of its own
-   * @param names those to be used, at least one; a name twice counts once
-   * @throws dev.lanekeeper.program.ProgramException when something about it is wrong, for the
-   *     person who started the process
+   * @param builtIn the worker's own handlers
+   * @param paths jars or folders of jars, each of which gets its own class loader
+   * @param names the handlers to use; at least one, and duplicates are ignored
+   * @throws dev.lanekeeper.program.ProgramException if a path, name or handler is invalid
    */
   public Handlers(List<HandlerProvider> builtIn, List<Path> paths, List<String> names) {
     try {
-      Search search = new Search(builtIn);
-      ClassLoader shared = new SharedClasses(Handlers.class.getClassLoader());
+      HandlerDiscovery discovery = new HandlerDiscovery(builtIn);
+      ClassLoader shared = new SharedClassLoader(Handlers.class.getClassLoader());
       for (Path path : paths) {
         JarSet jars = JarSet.of(path);
         URLClassLoader classLoader = jars.classLoader(shared);
         classLoaders.add(classLoader);
-        search.add(jars, classLoader);
+        discovery.add(jars, classLoader);
       }
-      List<Found> found = names.stream().distinct().map(search::choose).toList();
-      found.forEach(one -> chosen.put(one, one.create()));
-      this.handler = chosen.size() == 1 ? only() : RoutedHandler.of(chosen);
-    } catch (RuntimeException wrong) {
+      List<HandlerCandidate> found = names.stream().distinct().map(discovery::choose).toList();
+      found.forEach(candidate -> chosen.put(candidate, candidate.create()));
+      this.handler = chosen.size() == 1 ? singleHandler() : RoutedHandler.of(chosen);
+    } catch (RuntimeException failure) {
       close();
-      throw wrong;
+      throw failure;
     }
   }
 
-  private MessageHandler only() {
+  private MessageHandler singleHandler() {
     return chosen.values().iterator().next();
   }
 
-  /** One handler for every message: the one that was named, or the one that routes to several. */
+  /** Returns the only selected handler, or a router if several were selected. */
   public MessageHandler handler() {
     return handler;
   }
 
-  /** Which they are and where they come from, for people. */
+  /** Describes the selected handlers and their origins. */
   public String description() {
     return chosen.entrySet().stream()
         .map(entry -> entry.getKey().label(entry.getValue().isIdempotent() ? ", idempotent" : ""))
         .collect(Collectors.joining(", "));
   }
 
-  /** Closes the handlers that can be closed, and then lets go of their jars. */
+  /** Closes the handlers that are {@link AutoCloseable}, and then their class loaders. */
   @Override
   public void close() {
     chosen.forEach(
         (found, handler) -> {
           if (handler instanceof AutoCloseable closeable
-              && !BoundedClose.close(() -> close(found, closeable), LONGEST_CLOSE)) {
+              && !BoundedClose.close(() -> close(found, closeable), CLOSE_TIMEOUT)) {
             log.warn(
                 "{} did not close within {}; the worker does not wait for it",
                 found,
-                DurationText.of(LONGEST_CLOSE));
+                DurationText.of(CLOSE_TIMEOUT));
           }
         });
     for (URLClassLoader classLoader : classLoaders) {
@@ -95,7 +94,7 @@ public final class Handlers implements AutoCloseable {
     }
   }
 
-  private static void close(Found found, AutoCloseable closeable) {
+  private static void close(HandlerCandidate found, AutoCloseable closeable) {
     try {
       closeable.close();
       log.info("{} is closed", found);

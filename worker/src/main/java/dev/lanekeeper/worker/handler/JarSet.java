@@ -14,7 +14,7 @@ import java.util.jar.JarFile;
 import java.util.stream.Stream;
 
 /**
- * Jars that see each other: one jar, or all jars of one folder. Immutable.
+ * Jars that share a class loader: one jar, or all jars of one folder. Immutable.
  *
  * @param origin the jar or the folder, as it was named
  * @param jars at least one, sorted by name
@@ -22,25 +22,25 @@ import java.util.stream.Stream;
 record JarSet(Path origin, List<Path> jars) {
 
   /**
-   * Looks at what was named.
+   * Lists and validates the jars at a path.
    *
    * @throws ProgramException when there is no such jar, or no jar in the folder
    */
   static JarSet of(Path origin) {
     if (!Files.exists(origin)) {
-      throw wrong(origin, "there is no such file or folder");
+      throw invalidPath(origin, "there is no such file or folder");
     }
     try {
       List<Path> jars = Files.isDirectory(origin) ? jarsIn(origin) : List.of(origin);
       if (jars.isEmpty()) {
-        throw wrong(origin, "no .jar file is in this folder");
+        throw invalidPath(origin, "no .jar file is in this folder");
       }
       for (Path jar : jars) {
-        new JarFile(jar.toFile()).close(); // A class loader takes a broken jar for an empty one.
+        new JarFile(jar.toFile()).close(); // A class loader would silently ignore a corrupt jar.
       }
       return new JarSet(origin, jars);
     } catch (IOException unreadable) {
-      throw wrong(origin, "it cannot be read as a jar: " + unreadable.getMessage());
+      throw invalidPath(origin, "it cannot be read as a jar: " + unreadable.getMessage());
     }
   }
 
@@ -54,7 +54,7 @@ record JarSet(Path origin, List<Path> jars) {
     }
   }
 
-  /** A class loader of these jars alone, besides what is shared. */
+  /** Creates a class loader that sees only these jars and the shared classes. */
   URLClassLoader classLoader(ClassLoader shared) {
     return new URLClassLoader(
         "handlers in " + origin, jars.stream().map(JarSet::url).toArray(URL[]::new), shared);
@@ -68,7 +68,8 @@ record JarSet(Path origin, List<Path> jars) {
     }
   }
 
-  private static ProgramException wrong(Path origin, String what) {
-    return new ProgramException(ExitCode.CONFIGURATION, "--handlers-path " + origin + ": " + what);
+  private static ProgramException invalidPath(Path origin, String reason) {
+    return new ProgramException(
+        ExitCode.CONFIGURATION, "--handlers-path " + origin + ": " + reason);
   }
 }

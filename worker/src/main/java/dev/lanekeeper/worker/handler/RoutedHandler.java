@@ -27,28 +27,29 @@ final class RoutedHandler implements EffectHandler {
   }
 
   /**
-   * Checks that the declared types leave no doubt.
+   * Creates a router in which each type has exactly one handler.
    *
    * @throws ProgramException when two handlers declare one type, or one declares none
    */
-  static RoutedHandler of(Map<Found, MessageHandler> handlers) {
+  static RoutedHandler of(Map<HandlerCandidate, MessageHandler> handlers) {
     Map<String, MessageHandler> byType = new TreeMap<>();
-    Map<String, Found> owners = new TreeMap<>();
+    Map<String, HandlerCandidate> owners = new TreeMap<>();
     handlers.forEach(
-        (found, handler) -> {
-          if (found.types().isEmpty()) {
-            throw wrong(found + " declares no types, so it can only be named alone");
+        (candidate, handler) -> {
+          if (candidate.types().isEmpty()) {
+            throw configurationError(
+                candidate + " declares no types, so it can only be named alone");
           }
-          for (String type : found.types()) {
-            Found other = owners.putIfAbsent(type, found);
+          for (String type : candidate.types()) {
+            HandlerCandidate other = owners.putIfAbsent(type, candidate);
             if (other != null) {
-              throw wrong(
+              throw configurationError(
                   String.format(
                       Locale.ROOT,
                       "type %s: both %s and %s handle it; name one of them",
                       type,
                       other,
-                      found));
+                      candidate));
             }
             byType.put(type, handler);
           }
@@ -56,8 +57,8 @@ final class RoutedHandler implements EffectHandler {
     return new RoutedHandler(byType);
   }
 
-  private static ProgramException wrong(String what) {
-    return new ProgramException(ExitCode.CONFIGURATION, "--handler: " + what);
+  private static ProgramException configurationError(String reason) {
+    return new ProgramException(ExitCode.CONFIGURATION, "--handler: " + reason);
   }
 
   @Override
@@ -105,13 +106,11 @@ final class RoutedHandler implements EffectHandler {
     return handlerOf(message).messageGroupOf(message);
   }
 
-  /** Whether all of them can. */
   @Override
   public boolean canShareTransactions() {
     return byType.values().stream().allMatch(MessageHandler::canShareTransactions);
   }
 
-  /** Whether all of them are. */
   @Override
   public boolean isIdempotent() {
     return byType.values().stream().allMatch(MessageHandler::isIdempotent);

@@ -1,4 +1,4 @@
-/** The handlers of a worker: found, chosen, routed to and closed. */
+/** Discovers, creates and closes handlers, and routes messages to them. */
 @NullMarked
 package dev.lanekeeper.worker.handler;
 

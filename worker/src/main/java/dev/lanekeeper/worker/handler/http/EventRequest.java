@@ -21,18 +21,18 @@ import org.apache.hc.core5.http.Method;
 import org.apache.hc.core5.http.message.BasicHttpRequest;
 
 /**
- * A message as an HTTP request: the HTTP binding of CloudEvents 1.0 in binary mode, with the body
- * as it was sent. Immutable and thread-safe.
+ * Builds HTTP requests with the CloudEvents 1.0 HTTP binding in binary mode. The body is passed on
+ * unchanged. Immutable and thread-safe.
  *
- * <p>What comes from the message gets into a header only percent-encoded (section 3.1.3.2 of the
- * binding) or when it has the form that the header wants, so no message can add a header.
+ * <p>Values from a message are percent-encoded (section 3.1.3.2 of the binding) or validated before
+ * they enter a header, so a message cannot inject headers.
  */
 final class EventRequest {
   private static final String PREFIX = "ce-";
   private static final String ATTRIBUTE = "[a-z0-9]{1,64}";
 
-  /** Those that have a meaning here, or are no {@code ce-} header in the binding. */
-  private static final Set<String> NOT_CARRIED =
+  /** Attributes that this class sets itself, or that have no {@code ce-} header in the binding. */
+  private static final Set<String> RESERVED_ATTRIBUTES =
       Set.of(
           "specversion",
           "id",
@@ -48,8 +48,8 @@ final class EventRequest {
       "[0-9a-f]{2}-[0-9a-f]{32}-[0-9a-f]{16}-[0-9a-f]{2}(-[!-~]{1,200})?";
   private static final String TRACE_STATE = "[ -~]{1,512}";
   private static final String MEDIA_TYPE = "[!-~]+/[!-~]+( *;[ -~]*)?";
-  private static final String ANY_BYTES = "application/octet-stream";
-  private static final String UNTYPED = "dev.lanekeeper.message.v1";
+  private static final String DEFAULT_CONTENT_TYPE = "application/octet-stream";
+  private static final String DEFAULT_TYPE = "dev.lanekeeper.message.v1";
 
   private final Optional<Signature> signature;
   private final Supplier<Instant> wallClock;
@@ -59,7 +59,7 @@ final class EventRequest {
     this.wallClock = wallClock;
   }
 
-  /** Without its body, which is that of the message. */
+  /** Returns the request line and headers. The caller sends the message's body. */
   HttpRequest of(URI target, Message message, IdempotencyKey key) {
     HttpRequest request = new BasicHttpRequest(Method.POST, target);
     request.addHeader("Content-Type", contentType(message));
@@ -67,22 +67,22 @@ final class EventRequest {
     request.addHeader("Idempotency-Key", key.quoted());
     attributes(message).forEach((name, value) -> request.addHeader(PREFIX + name, encoded(value)));
     trace(message).forEach(request::addHeader);
-    signature.ifPresent(signs -> signs.sign(request, key, wallClock.get(), message.body()));
+    signature.ifPresent(signer -> signer.sign(request, key, wallClock.get(), message.body()));
     return request;
   }
 
-  /** Of the span that is current, or else as the message carries it. */
+  /** Returns the trace headers of the current span, or else those of the message. */
   private static Map<String, String> trace(Message message) {
     Map<String, String> trace = new TreeMap<>(TraceContext.properties(Context.current()));
-    trace.computeIfPresent("tracestate", (name, state) -> fits(state) ? state : null);
-    return trace.isEmpty() ? carried(message) : trace;
+    trace.computeIfPresent("tracestate", (name, state) -> isValidTraceState(state) ? state : null);
+    return trace.isEmpty() ? messageTraceHeaders(message) : trace;
   }
 
-  private static boolean fits(String traceState) {
+  private static boolean isValidTraceState(String traceState) {
     return traceState.matches(TRACE_STATE);
   }
 
-  private static Map<String, String> carried(Message message) {
+  private static Map<String, String> messageTraceHeaders(Message message) {
     Map<String, String> carried = new TreeMap<>();
     message
         .traceParent()
@@ -92,14 +92,17 @@ final class EventRequest {
               carried.put("traceparent", trace);
               message
                   .property("tracestate")
-                  .filter(EventRequest::fits)
+                  .filter(EventRequest::isValidTraceState)
                   .ifPresent(state -> carried.put("tracestate", state));
             });
     return carried;
   }
 
   private static String contentType(Message message) {
-    return message.contentType().filter(type -> type.matches(MEDIA_TYPE)).orElse(ANY_BYTES);
+    return message
+        .contentType()
+        .filter(type -> type.matches(MEDIA_TYPE))
+        .orElse(DEFAULT_CONTENT_TYPE);
   }
 
   private static Map<String, String> attributes(Message message) {
@@ -108,12 +111,12 @@ final class EventRequest {
         .sequence()
         .ifPresent(sequence -> attributes.put(MessageAttributes.SEQUENCE, Long.toString(sequence)));
     if (message.properties().containsKey(MessageAttributes.SPEC_VERSION)) {
-      attributes.putAll(carriedAttributes(message.properties()));
+      attributes.putAll(extensionAttributes(message.properties()));
     }
     attributes.put("specversion", "1.0");
     attributes.put("id", message.dedupKey().id());
     attributes.put("source", message.dedupKey().source());
-    attributes.put("type", message.type().isEmpty() ? UNTYPED : message.type());
+    attributes.put("type", message.type().isEmpty() ? DEFAULT_TYPE : message.type());
     attributes.put(MessageAttributes.PARTITION_KEY, message.messageGroup());
     message.subject().ifPresent(subject -> attributes.put("subject", subject));
     message
@@ -123,15 +126,15 @@ final class EventRequest {
     return attributes;
   }
 
-  /** Of two properties for one attribute, the one with the prefix is surely of the CloudEvent. */
-  private static Map<String, String> carriedAttributes(Map<String, String> properties) {
+  /** Returns the extension attributes. A prefixed property overrides one without the prefix. */
+  private static Map<String, String> extensionAttributes(Map<String, String> properties) {
     Map<String, String> carried = new TreeMap<>();
     properties.forEach(
         (property, value) -> {
           boolean isPrefixed = property.startsWith(MessageAttributes.PREFIX);
           String name =
               isPrefixed ? property.substring(MessageAttributes.PREFIX.length()) : property;
-          if (!name.matches(ATTRIBUTE) || NOT_CARRIED.contains(name) || value.isEmpty()) {
+          if (!name.matches(ATTRIBUTE) || RESERVED_ATTRIBUTES.contains(name) || value.isEmpty()) {
             return;
           }
           if (isPrefixed) {

@@ -21,72 +21,66 @@ import org.apache.hc.core5.http.protocol.HttpContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request and its answer, whose body is read up to a limit: the status has decided by then, so
- * one that breaks off or stalls is what was read of it. Thread-safe.
+ * One request and its response. The status alone decides the outcome, so a body that is too long,
+ * ends early or stalls is truncated without an error. Thread-safe.
  */
 final class Exchange implements AsyncResponseConsumer<Void> {
   private enum Stage {
     CONNECTING,
     SENT,
-    GIVEN_UP
+    CANCELLED
   }
 
   private final int limit;
   private final AtomicReference<Stage> stage = new AtomicReference<>(Stage.CONNECTING);
   private final CompletableFuture<HttpResponse> head = new CompletableFuture<>();
-  private final CompletableFuture<Boolean> isWhole = new CompletableFuture<>();
+  private final CompletableFuture<Boolean> bodyComplete = new CompletableFuture<>();
   private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
   private volatile @Nullable AsyncExecRuntime connection;
-  private @Nullable FutureCallback<Void> end;
+  private @Nullable FutureCallback<Void> completionCallback;
 
-  /**
-   * @param limit of the body, in bytes
-   */
+  /** Creates an exchange that reads at most {@code limit} bytes of the response body. */
   Exchange(int limit) {
     this.limit = limit;
   }
 
-  /**
-   * Whether the request may be sent; it is sent now.
-   *
-   * @param connected where it is sent
-   */
+  /** Marks the request as sent on this connection. Returns false if it was already cancelled. */
   boolean begin(AsyncExecRuntime connected) {
     connection = connected;
     return stage.compareAndSet(Stage.CONNECTING, Stage.SENT);
   }
 
-  /** Returns whether nothing was sent; then nothing will be. */
-  boolean giveUp() {
-    return stage.compareAndSet(Stage.CONNECTING, Stage.GIVEN_UP);
+  /** Cancels the request if it has not been sent, and returns whether this call cancelled it. */
+  boolean cancelIfUnsent() {
+    return stage.compareAndSet(Stage.CONNECTING, Stage.CANCELLED);
   }
 
   /**
-   * Closes the connection, whatever is still on its way. Cancelling the client's future would not
-   * do: it can miss a connection that was made while the request was being handed over.
+   * Closes the connection, even during a transfer. Cancelling the client's future is not enough,
+   * because it can miss a connection established while the request was being submitted.
    */
   void disconnect() {
-    if (!giveUp() && connection != null) {
+    if (!cancelIfUnsent() && connection != null) {
       connection.discardEndpoint();
     }
   }
 
-  /** Waits for the head of the answer. */
+  /** Waits for the status and headers of the response. */
   HttpResponse head(Duration timeout)
       throws ExecutionException, TimeoutException, InterruptedException {
     return head.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
   }
 
-  /** Waits for the rest, and returns what came in time. */
-  Body body(Duration timeout) throws InterruptedException {
+  /** Waits for the body, and returns the part that arrived within the timeout. */
+  ResponseBody body(Duration timeout) throws InterruptedException {
     boolean whole;
     try {
-      whole = isWhole.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+      whole = bodyComplete.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException | ExecutionException stalled) {
       whole = false;
     }
     synchronized (bytes) {
-      return new Body(bytes.toByteArray(), whole);
+      return new ResponseBody(bytes.toByteArray(), whole);
     }
   }
 
@@ -99,7 +93,7 @@ final class Exchange implements AsyncResponseConsumer<Void> {
       @Nullable EntityDetails entity,
       HttpContext context,
       FutureCallback<Void> callback) {
-    end = callback;
+    completionCallback = callback;
     head.complete(response);
     if (entity == null) {
       streamEnd(null);
@@ -120,23 +114,23 @@ final class Exchange implements AsyncResponseConsumer<Void> {
       bytes.write(part, 0, part.length);
       if (!fits) {
         source.position(source.limit());
-        isWhole.complete(false);
+        bodyComplete.complete(false);
       }
     }
   }
 
   @Override
   public void streamEnd(@Nullable List<? extends Header> trailers) {
-    isWhole.complete(true);
-    if (end != null) {
-      end.completed(null);
+    bodyComplete.complete(true);
+    if (completionCallback != null) {
+      completionCallback.completed(null);
     }
   }
 
   @Override
   public void failed(Exception cause) {
     head.completeExceptionally(cause);
-    isWhole.complete(false);
+    bodyComplete.complete(false);
   }
 
   @Override

@@ -38,7 +38,7 @@ final class HttpDate {
     return Optional.empty();
   }
 
-  /** A year that would be more than 50 years ahead is the last one with these digits. */
+  /** Returns the RFC 850 format, in which a two-digit year is at most 50 years in the future. */
   private static DateTimeFormatter rfc850(Instant now) {
     int firstYear = now.atZone(ZoneOffset.UTC).getYear() + YEARS_AHEAD - 99;
     return new DateTimeFormatterBuilder()

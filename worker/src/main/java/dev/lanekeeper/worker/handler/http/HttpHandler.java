@@ -21,40 +21,45 @@ import org.apache.hc.core5.http.HttpRequest;
 import org.apache.hc.core5.http.HttpResponse;
 
 /**
- * Posts each message to an endpoint, which tells repeats by the {@code Idempotency-Key}: an answer
- * that got lost is asked for again with the same key. What an answer means stands in {@link
- * Answer}. Thread-safe.
+ * Posts each message to an endpoint, which recognizes duplicates by the {@code Idempotency-Key}. If
+ * a response is lost, the request is repeated with the same key. {@link EndpointResponse}
+ * interprets the responses. Thread-safe.
  */
 public final class HttpHandler implements EffectHandler, AutoCloseable {
-  private static final int MOST_REDIRECTS = 3;
+  private static final int MAX_REDIRECTS = 3;
 
   private final HttpSettings settings;
   private final LongSupplier nanoTime;
   private final Supplier<Instant> wallClock;
   private final EventRequest requests;
-  private final Targets targets;
-  private final Connections connections;
+  private final AddressPolicy addressPolicy;
+  private final HttpTransport transport;
 
   /**
-   * @param targets which addresses may be called
+   * Creates the handler.
+   *
+   * @param addressPolicy decides which addresses may be called
    * @param nanoTime a monotonic clock, in nanoseconds
-   * @param wallClock what those who are called compare their own with
+   * @param wallClock the clock for times that are exchanged with the endpoint
    * @throws dev.lanekeeper.program.ProgramException when the endpoint may not be called
    */
   HttpHandler(
-      HttpSettings settings, Targets targets, LongSupplier nanoTime, Supplier<Instant> wallClock) {
+      HttpSettings settings,
+      AddressPolicy addressPolicy,
+      LongSupplier nanoTime,
+      Supplier<Instant> wallClock) {
     this.settings = settings;
     this.nanoTime = nanoTime;
     this.wallClock = wallClock;
     this.requests = new EventRequest(settings.signature(), wallClock);
-    this.targets = targets;
-    targets.requireAllowedAtStart(settings.url());
+    this.addressPolicy = addressPolicy;
+    addressPolicy.requireAllowedAtStart(settings.url());
     // Without a proxy: the address that is checked is the one that is called.
-    this.connections = new Connections(shorter(settings));
+    this.transport = new HttpTransport(effectiveConnectTimeout(settings));
   }
 
-  /** Nobody waits longer for a connection than for the answer. */
-  private static Duration shorter(HttpSettings settings) {
+  /** Returns the connect timeout, limited to the response timeout. */
+  private static Duration effectiveConnectTimeout(HttpSettings settings) {
     Duration connect = settings.connectTimeout();
     Duration response = settings.responseTimeout();
     return connect.compareTo(response) < 0 ? connect : response;
@@ -62,27 +67,28 @@ public final class HttpHandler implements EffectHandler, AutoCloseable {
 
   @Override
   public Optional<String> call(Message message, IdempotencyKey key) throws InterruptedException {
-    long end = nanoTime.getAsLong() + settings.responseTimeout().toNanos();
+    long deadline = nanoTime.getAsLong() + settings.responseTimeout().toNanos();
     URI target = settings.url();
     for (int redirects = 0; ; redirects++) {
-      targets.requireAllowed(target);
-      Duration left = Duration.ofNanos(end - nanoTime.getAsLong());
-      if (left.isNegative() || left.isZero()) {
-        throw late(redirects);
+      addressPolicy.requireAllowed(target);
+      Duration remaining = Duration.ofNanos(deadline - nanoTime.getAsLong());
+      if (remaining.isNegative() || remaining.isZero()) {
+        throw deadlineExceeded(redirects);
       }
-      Answer answer = send(target, requests.of(target, message, key), message.body(), left);
+      EndpointResponse answer =
+          send(target, requests.of(target, message, key), message.body(), remaining);
       if (!answer.isRedirect()) {
         return answer.result();
       }
-      if (redirects == MOST_REDIRECTS) {
+      if (redirects == MAX_REDIRECTS) {
         throw new TryAgainException(answer + ", after " + redirects + " redirects", null, null);
       }
-      target = answer.redirectedTo();
+      target = answer.redirectTarget();
     }
   }
 
-  /** Nothing was sent where it would have been late: looking a name up has no timeout. */
-  private TryAgainException late(int redirects) {
+  /** Returns the error for a deadline that passed before sending. DNS lookups have no timeout. */
+  private TryAgainException deadlineExceeded(int redirects) {
     String host = settings.url().getHost();
     Duration limit = settings.responseTimeout();
     return redirects == 0
@@ -91,14 +97,14 @@ public final class HttpHandler implements EffectHandler, AutoCloseable {
             host + " redirected for longer than " + DurationText.of(limit), null, null);
   }
 
-  private Answer send(URI target, HttpRequest request, byte[] body, Duration left)
+  private EndpointResponse send(URI target, HttpRequest request, byte[] body, Duration remaining)
       throws InterruptedException {
     Exchange exchange = new Exchange(settings.resultLimit());
-    connections.send(request, body, exchange);
+    transport.send(request, body, exchange);
     try {
-      HttpResponse head = exchange.head(left);
-      Body answer = exchange.body(settings.responseTimeout());
-      return new Answer(target, head, answer, wallClock);
+      HttpResponse head = exchange.head(remaining);
+      ResponseBody answer = exchange.body(settings.responseTimeout());
+      return new EndpointResponse(target, head, answer, wallClock);
     } catch (TimeoutException late) {
       throw failure(exchange, " within " + DurationText.of(settings.responseTimeout()), late);
     } catch (ExecutionException broken) {
@@ -109,20 +115,20 @@ public final class HttpHandler implements EffectHandler, AutoCloseable {
     }
   }
 
-  private RuntimeException failure(Exchange exchange, String how, Throwable cause) {
+  private RuntimeException failure(Exchange exchange, String detail, Throwable cause) {
     String host = settings.url().getHost();
-    return exchange.giveUp()
-        ? new EnvironmentException(host + " cannot be reached" + how, cause)
-        : new UnknownOutcomeException(host + " did not answer" + how, null, cause);
+    return exchange.cancelIfUnsent()
+        ? new EnvironmentException(host + " cannot be reached" + detail, cause)
+        : new UnknownOutcomeException(host + " did not answer" + detail, null, cause);
   }
 
-  /** With the body, which may follow its headers for as long again. */
+  /** Returns twice the response timeout, which applies once to the headers and once to the body. */
   @Override
   public Duration longestCall(Message message) {
     return settings.responseTimeout().multipliedBy(2);
   }
 
-  /** By the contract of {@code Idempotency-Key}. */
+  /** Returns true, because the endpoint must honor {@code Idempotency-Key}. */
   @Override
   public boolean isIdempotent() {
     return true;
@@ -130,6 +136,6 @@ public final class HttpHandler implements EffectHandler, AutoCloseable {
 
   @Override
   public void close() {
-    connections.close();
+    transport.close();
   }
 }

@@ -8,10 +8,10 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Makes the HTTP handler known. Immutable.
+ * Provides the HTTP handler. Immutable.
  *
- * @param types those that go to it beside other handlers
- * @param settings read only when it is chosen
+ * @param types the message types routed to this handler if several handlers are used
+ * @param settings evaluated only if this handler is selected
  */
 public record HttpProvider(Set<String> types, Supplier<HttpSettings> settings)
     implements HandlerProvider {
@@ -29,8 +29,9 @@ public record HttpProvider(Set<String> types, Supplier<HttpSettings> settings)
 
   @Override
   public MessageHandler create() {
-    HttpSettings read = settings.get();
-    Targets targets = new Targets(read.allowPrivate(), InetAddress::getAllByName);
-    return new HttpHandler(read, targets, System::nanoTime, Instant::now);
+    HttpSettings resolved = settings.get();
+    AddressPolicy addressPolicy =
+        new AddressPolicy(resolved.allowPrivate(), InetAddress::getAllByName);
+    return new HttpHandler(resolved, addressPolicy, System::nanoTime, Instant::now);
   }
 }

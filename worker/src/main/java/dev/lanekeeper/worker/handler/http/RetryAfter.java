@@ -7,11 +7,13 @@ import java.util.function.Supplier;
 import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpResponse;
 
-/** When an endpoint wants to be asked again (RFC 9110, section 10.2.3). */
+/** Parses the {@code Retry-After} header (RFC 9110, section 10.2.3). */
 final class RetryAfter {
   private RetryAfter() {}
 
-  /** Seconds, or a date; empty when there is neither. */
+  /**
+   * Returns the delay, given as seconds or as a date; empty if the header is missing or invalid.
+   */
   static Optional<Duration> of(HttpResponse answer, Supplier<Instant> wallClock) {
     return Optional.ofNullable(answer.getFirstHeader("Retry-After"))
         .map(Header::getValue)

@@ -12,14 +12,14 @@ import javax.crypto.spec.SecretKeySpec;
 import org.apache.hc.core5.http.HttpRequest;
 
 /**
- * Signs requests as Standard Webhooks 1.0.0 has it, for which others have libraries: HMAC-SHA256
- * over id, time and body. The id is the idempotency key, which stands for the message. Immutable
- * and thread-safe.
+ * Signs requests according to Standard Webhooks 1.0.0, so that receivers can use existing
+ * libraries: HMAC-SHA256 over ID, timestamp and body. The ID is the message's idempotency key.
+ * Immutable and thread-safe.
  */
 public final class Signature {
   private static final String ALGORITHM = "HmacSHA256";
-  private static final String BASE64_SECRET = "whsec_";
-  private static final int SHORTEST = 24;
+  private static final String BASE64_PREFIX = "whsec_";
+  private static final int MIN_SECRET_BYTES = 24;
 
   private final SecretKeySpec secret;
 
@@ -28,19 +28,22 @@ public final class Signature {
   }
 
   /**
-   * Reads a secret: {@code whsec_} and base64, or any other text, whose bytes it then is.
+   * Parses a secret: {@code whsec_} followed by base64, or any other text, which is used as UTF-8.
    *
-   * @throws IllegalArgumentException when it is shorter than 24 bytes, or no base64
+   * @throws IllegalArgumentException if it is shorter than 24 bytes, or the base64 is invalid
    */
   public static Signature of(String text) {
     byte[] secret =
-        text.startsWith(BASE64_SECRET)
-            ? decoded(text.substring(BASE64_SECRET.length()))
+        text.startsWith(BASE64_PREFIX)
+            ? decoded(text.substring(BASE64_PREFIX.length()))
             : text.getBytes(UTF_8);
-    if (secret.length < SHORTEST) {
+    if (secret.length < MIN_SECRET_BYTES) {
       throw new IllegalArgumentException(
           String.format(
-              Locale.ROOT, "it has %d bytes; at least %d are needed", secret.length, SHORTEST));
+              Locale.ROOT,
+              "it has %d bytes; at least %d are needed",
+              secret.length,
+              MIN_SECRET_BYTES));
     }
     return new Signature(secret);
   }
@@ -48,7 +51,7 @@ public final class Signature {
   private static byte[] decoded(String base64) {
     try {
       return Base64.getDecoder().decode(base64);
-    } catch (IllegalArgumentException malformed) { // Which may show a part of the secret.
+    } catch (IllegalArgumentException malformed) { // The cause could reveal part of the secret.
       throw new IllegalArgumentException("the text after whsec_ is not base64");
     }
   }
@@ -58,10 +61,10 @@ public final class Signature {
     String time = Long.toString(now.getEpochSecond());
     request.addHeader("webhook-id", id);
     request.addHeader("webhook-timestamp", time);
-    request.addHeader("webhook-signature", "v1," + code(id + "." + time + ".", body));
+    request.addHeader("webhook-signature", "v1," + hmac(id + "." + time + ".", body));
   }
 
-  private String code(String head, byte[] body) {
+  private String hmac(String head, byte[] body) {
     try {
       Mac mac = Mac.getInstance(ALGORITHM);
       mac.init(secret);
@@ -72,7 +75,7 @@ public final class Signature {
     }
   }
 
-  /** Never the secret. */
+  /** Returns only the algorithm, to keep the secret out of logs. */
   @Override
   public String toString() {
     return ALGORITHM;

@@ -142,13 +142,13 @@ class HttpTimeoutsTest {
     AtomicLong now = new AtomicLong();
     try (Endpoint endpoint = new Endpoint()) {
       HttpSettings settings = settings(endpoint.url(), LONG, LONG);
-      Targets.Names slow =
+      AddressPolicy.Resolver slow =
           host -> {
             now.addAndGet(LONG.toNanos());
             return InetAddress.getAllByName(host);
           };
       fixture.callsOutside(
-          new HttpHandler(settings, new Targets(true, slow), now::get, Instant::now),
+          new HttpHandler(settings, new AddressPolicy(true, slow), now::get, Instant::now),
           OnUnknownEffect.AUTO);
       assertThat(fixture.process(sequenced("A", 1))).isInstanceOf(Outcome.TryAgain.class);
       assertThat(endpoint.requests()).isEmpty();
@@ -189,7 +189,7 @@ class HttpTimeoutsTest {
       URI url, Duration connectTimeout, Duration responseTimeout, LongSupplier nanoTime) {
     return new HttpHandler(
         settings(url, connectTimeout, responseTimeout),
-        new Targets(true, InetAddress::getAllByName),
+        new AddressPolicy(true, InetAddress::getAllByName),
         nanoTime,
         Instant::now);
   }

@@ -11,13 +11,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A handler that can be chosen. Immutable.
+ * A discovered handler that can be selected by name. Immutable.
  *
- * @param types what it declares to handle
- * @param origin where it was found, for people
- * @param classLoader that of its jars; empty for one that is built in
+ * @param types the message types that the handler declares
+ * @param origin a description of where the handler was found
+ * @param classLoader the class loader of its jars; empty for a built-in handler
  */
-record Found(
+record HandlerCandidate(
     String name,
     Set<String> types,
     String origin,
@@ -26,35 +26,36 @@ record Found(
   static final String BUILT_IN = "built in";
 
   /** The oldest version of the api that handlers may have been compiled against. */
-  static final int OLDEST_API = 1;
+  static final int MIN_API_VERSION = 1;
 
-  private static final String NAME = "[a-z0-9][a-z0-9-]{0,63}";
+  private static final String NAME_PATTERN = "[a-z0-9][a-z0-9-]{0,63}";
 
   /**
-   * Asks a provider who it is.
+   * Reads the name and types of a provider.
    *
-   * @throws IllegalStateException when the answer is none
+   * @throws IllegalStateException if the name is invalid
    */
-  static Found of(HandlerProvider provider, String origin, Optional<ClassLoader> classLoader) {
+  static HandlerCandidate of(
+      HandlerProvider provider, String origin, Optional<ClassLoader> classLoader) {
     String name = requireNonNull(provider.name(), "its name is null");
-    if (!name.matches(NAME)) {
+    if (!name.matches(NAME_PATTERN)) {
       throw new IllegalStateException(
           "its name is \"" + name + "\": lower-case letters, digits and dashes are expected");
     }
     Set<String> types = Set.copyOf(requireNonNull(provider.types(), "its types are null"));
-    return new Found(name, types, origin, provider, classLoader);
+    return new HandlerCandidate(name, types, origin, provider, classLoader);
   }
 
   /**
-   * Makes the handler.
+   * Creates the handler.
    *
-   * @throws ProgramException when it was compiled against another api, or says that it cannot work
+   * @throws ProgramException if its API version is unsupported, or its provider fails
    */
   MessageHandler create() {
     try {
       int version = provider.apiVersion();
-      if (version < OLDEST_API || version > HandlerProvider.API_VERSION) {
-        throw new ProgramException(ExitCode.CONFIGURATION, otherApi(version));
+      if (version < MIN_API_VERSION || version > HandlerProvider.API_VERSION) {
+        throw new ProgramException(ExitCode.CONFIGURATION, versionMismatchMessage(version));
       }
       if (classLoader.isEmpty()) {
         return requireNonNull(provider.create(), "create() returned null");
@@ -68,8 +69,8 @@ record Found(
     }
   }
 
-  private String otherApi(int version) {
-    String mend =
+  private String versionMismatchMessage(int version) {
+    String advice =
         version > HandlerProvider.API_VERSION
             ? "use the worker that it was built for, or build it with this worker's"
                 + " lanekeeper-api"
@@ -79,21 +80,22 @@ record Found(
         "%s was built against version %d of the api, and this worker takes %d to %d: %s",
         this,
         version,
-        OLDEST_API,
+        MIN_API_VERSION,
         HandlerProvider.API_VERSION,
-        mend);
+        advice);
   }
 
-  /** For lists: its name, and in brackets where it was found and what else is to be said. */
-  String label(String more) {
-    return String.format(Locale.ROOT, "%s (%s%s)", name, origin, more);
+  /** Returns the name, followed by the origin and a suffix in parentheses. */
+  String label(String suffix) {
+    return String.format(Locale.ROOT, "%s (%s%s)", name, origin, suffix);
   }
 
-  /** A failure in one line. */
+  /** Describes a failure in one line. */
   static String reason(Throwable failure) {
     String text = failure.getMessage();
-    String sufficient = text == null || failure instanceof LinkageError ? failure.toString() : text;
-    return sufficient.lines().findFirst().orElse("");
+    String description =
+        text == null || failure instanceof LinkageError ? failure.toString() : text;
+    return description.lines().findFirst().orElse("");
   }
 
   @Override

@@ -9,33 +9,33 @@ import java.net.UnknownHostException;
 import java.util.Locale;
 
 /**
- * Which addresses may be called: public ones, unless others are allowed. What counts is what the
- * host's name resolves to, all of it, and it is looked up again before every call; the JVM's cache
- * of names (30 s by default) hands the same answer to the connection. Thread-safe.
+ * Restricts calls to public addresses, unless private ones are allowed. Resolves the host before
+ * every call and checks all its addresses. The JVM's DNS cache (30 s by default) then gives the
+ * connection the same result. Thread-safe.
  */
-final class Targets {
+final class AddressPolicy {
 
-  /** Looks a host's name up. */
-  interface Names {
+  /** Resolves host names. */
+  interface Resolver {
     InetAddress[] addressesOf(String host) throws UnknownHostException;
   }
 
   private final boolean allowPrivate;
-  private final Names names;
+  private final Resolver resolver;
 
-  Targets(boolean allowPrivate, Names names) {
+  AddressPolicy(boolean allowPrivate, Resolver resolver) {
     this.allowPrivate = allowPrivate;
-    this.names = names;
+    this.resolver = resolver;
   }
 
   /**
-   * Looks before the first message; a name that cannot be resolved now may be later.
+   * Checks the target at startup. Ignores a failed lookup, which may succeed later.
    *
-   * @throws ProgramException when the host is not public, and only such are allowed
+   * @throws ProgramException if the host has an address that is not allowed
    */
   void requireAllowedAtStart(URI target) {
     try {
-      for (InetAddress address : names.addressesOf(target.getHost())) {
+      for (InetAddress address : resolver.addressesOf(target.getHost())) {
         if (!isAllowed(address)) {
           throw new ProgramException(ExitCode.CONFIGURATION, refusal(target, address));
         }
@@ -46,13 +46,13 @@ final class Targets {
   }
 
   /**
-   * Looks before a call.
+   * Checks the target before a call.
    *
    * @throws EnvironmentException when the host cannot be resolved, or is not public any more
    */
   void requireAllowed(URI target) {
     try {
-      for (InetAddress address : names.addressesOf(target.getHost())) {
+      for (InetAddress address : resolver.addressesOf(target.getHost())) {
         if (!isAllowed(address)) {
           throw new EnvironmentException(refusal(target, address));
         }
@@ -74,7 +74,7 @@ final class Targets {
     return allowPrivate || isPublic(address);
   }
 
-  /** By the registries of special-purpose addresses (RFC 6890), as far as they are not global. */
+  /** Returns false for special-purpose addresses that are not globally reachable (RFC 6890). */
   static boolean isPublic(InetAddress address) {
     if (address.isAnyLocalAddress()
         || address.isLoopbackAddress()
@@ -86,7 +86,7 @@ final class Targets {
     byte[] bytes = address.getAddress();
     return bytes.length == 4
         ? isPublic(bytes[0] & 0xff, bytes[1] & 0xff, bytes[2] & 0xff)
-        : (bytes[0] & 0xe0) == 0x20 && !isTunnel(bytes);
+        : (bytes[0] & 0xe0) == 0x20 && !isTunnelOrDocumentation(bytes);
   }
 
   private static boolean isPublic(int first, int second, int third) {
@@ -100,8 +100,8 @@ final class Targets {
     };
   }
 
-  /** Of the global ones (2000::/3), those that lead to an IPv4 address, and documentation. */
-  private static boolean isTunnel(byte[] bytes) {
+  /** Returns whether a global IPv6 address (2000::/3) tunnels to IPv4 or is for documentation. */
+  private static boolean isTunnelOrDocumentation(byte[] bytes) {
     int first = (bytes[0] & 0xff) << 8 | (bytes[1] & 0xff);
     int second = (bytes[2] & 0xff) << 8 | (bytes[3] & 0xff);
     return first == 0x2002 || (first == 0x2001 && (second == 0 || second == 0x0db8));

@@ -13,20 +13,22 @@ import java.util.function.Supplier;
 import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpResponse;
 
-/** What an endpoint answered, and what that means for the message (RFC 9110). Immutable. */
-final class Answer {
-  private static final int SHOWN = 500;
+/** Interprets an endpoint's response as the outcome of a message (RFC 9110). Immutable. */
+final class EndpointResponse {
+  private static final int MAX_DISPLAYED_LENGTH = 500;
 
-  /** A delay tells the worker that the endpoint is well, so that it goes on with other messages. */
-  private static final Duration STILL_RUNNING = Duration.ofSeconds(1);
+  /**
+   * An explicit delay marks the endpoint as healthy, so the worker continues with other messages.
+   */
+  private static final Duration CONFLICT_RETRY_DELAY = Duration.ofSeconds(1);
 
   private final URI target;
   private final HttpResponse head;
   private final int status;
-  private final Body body;
+  private final ResponseBody body;
   private final Supplier<Instant> wallClock;
 
-  Answer(URI target, HttpResponse head, Body body, Supplier<Instant> wallClock) {
+  EndpointResponse(URI target, HttpResponse head, ResponseBody body, Supplier<Instant> wallClock) {
     this.target = target;
     this.head = head;
     this.status = head.getCode();
@@ -34,24 +36,25 @@ final class Answer {
     this.wallClock = wallClock;
   }
 
-  /** Whether it asks for the same request elsewhere. */
+  /** Returns whether this is a redirect that preserves the method and body. */
   boolean isRedirect() {
     return status == 307 || status == 308;
   }
 
   /**
-   * Where it is to be sent instead.
+   * Returns the target of the redirect.
    *
-   * @throws TryAgainException when that is another host: messages go where they were told to
+   * @throws TryAgainException if the location is invalid or on another host; messages are sent only
+   *     to the configured host
    */
-  URI redirectedTo() {
+  URI redirectTarget() {
     URI other;
     String location =
         Optional.ofNullable(head.getFirstHeader("Location"))
             .map(Header::getValue)
             .map(String::strip)
             .orElse("");
-    if (location.isEmpty()) { // It would resolve to the folder of the target.
+    if (location.isEmpty()) { // An empty location would resolve to the target's folder.
       throw new TryAgainException(this + ", a redirect without a location", null, null);
     }
     try {
@@ -77,17 +80,18 @@ final class Answer {
   }
 
   /**
-   * What is kept of an answer that says that it happened. With 408, 425 and 429 the server says
-   * that it did not handle the request (RFC 9110, 15.5.9; RFC 8470, 5.2; RFC 6585, 4). A 503 says
-   * so only with {@code Retry-After}: gateways such as Envoy also send it, without that header,
-   * when the endpoint broke off during a request.
+   * Returns the result to store for a successful response.
    *
-   * @throws RejectedMessageException when it can never happen
-   * @throws EnvironmentException when the endpoint is busy or unwell: it did nothing, unless an
-   *     {@link UnknownOutcomeException} as the cause says that nobody knows
-   * @throws UnknownOutcomeException when the endpoint failed on the way, or what stands before it
-   *     has lost its answer, or it sends elsewhere for one: it may have done it or not
-   * @throws TryAgainException when it says that it did nothing, for another reason
+   * <p>Statuses 408, 425 and 429 mean that the request was not processed (RFC 9110, 15.5.9; RFC
+   * 8470, 5.2; RFC 6585, 4). A 503 means that only with {@code Retry-After}: gateways such as Envoy
+   * also send it, without the header, if the endpoint disconnects during a request.
+   *
+   * @throws RejectedMessageException if the request can never succeed
+   * @throws EnvironmentException if the endpoint is busy or unavailable; the request was not
+   *     processed, unless the cause is an {@link UnknownOutcomeException}
+   * @throws UnknownOutcomeException if the request may have been processed: the endpoint failed, a
+   *     gateway lost its response, or the response is another kind of redirect
+   * @throws TryAgainException if the request was not processed for another reason
    */
   Optional<String> result() {
     if (status / 100 == 2) {
@@ -97,13 +101,13 @@ final class Answer {
     if (status == 429 || status == 503 && delay != null) {
       throw new EnvironmentException(toString(), delay, null);
     }
-    UnknownOutcomeException mayHaveActed = new UnknownOutcomeException(toString(), delay, null);
+    UnknownOutcomeException unknownOutcome = new UnknownOutcomeException(toString(), delay, null);
     if (status == 503) {
-      throw new EnvironmentException(toString(), delay, mayHaveActed);
+      throw new EnvironmentException(toString(), delay, unknownOutcome);
     }
-    if (status == 409) { // Of the Idempotency-Key header: an equal request is still running.
+    if (status == 409) { // A request with the same Idempotency-Key is still running.
       throw new EnvironmentException(
-          toString(), delay == null ? STILL_RUNNING : delay, mayHaveActed);
+          toString(), delay == null ? CONFLICT_RETRY_DELAY : delay, unknownOutcome);
     }
     if (status == 408 || status == 425) {
       throw new TryAgainException(toString(), delay, null);
@@ -111,14 +115,17 @@ final class Answer {
     if (status / 100 == 4) {
       throw new RejectedMessageException(toString());
     }
-    throw mayHaveActed;
+    throw unknownOutcome;
   }
 
-  /** For people; without the query of the URL, which may hold a secret. */
+  /** Describes the response without the URL's query, which may contain a secret. */
   @Override
   public String toString() {
     String text = body.text().strip();
-    String shown = text.length() > SHOWN ? text.substring(0, SHOWN) + "..." : text;
+    String shown =
+        text.length() > MAX_DISPLAYED_LENGTH
+            ? text.substring(0, MAX_DISPLAYED_LENGTH) + "..."
+            : text;
     return String.format(
         Locale.ROOT,
         "%s://%s%s answered %d%s",

@@ -3,15 +3,14 @@ package dev.lanekeeper.worker.handler;
 import java.util.List;
 
 /**
- * What a handler's jars share with the worker: the JDK, the api, Jdbi and SLF4J. As the parent of
- * their class loader it hides everything else, so that a handler brings its own libraries, in
- * versions of its own. Thread-safe.
+ * The parent class loader of a handler's jars. Exposes only the JDK, the API, Jdbi and SLF4J, so
+ * that a handler can use its own versions of all other libraries. Thread-safe.
  */
-final class SharedClasses extends ClassLoader {
+final class SharedClassLoader extends ClassLoader {
   private static final List<String> PREFIXES =
       List.of("dev.lanekeeper.api.", "org.jdbi.v3.", "org.slf4j.");
 
-  /** Names Jackson, which is not shared. */
+  /** This package depends on Jackson, which is not shared. */
   private static final String NOT_SHARED = "dev.lanekeeper.api.internal.";
 
   static {
@@ -20,12 +19,12 @@ final class SharedClasses extends ClassLoader {
 
   private final ClassLoader worker;
 
-  SharedClasses(ClassLoader worker) {
+  SharedClassLoader(ClassLoader worker) {
     super("shared", getPlatformClassLoader());
     this.worker = worker;
   }
 
-  /** Called for what the JDK does not have. */
+  /** Loads a shared class. Called only for classes that the JDK does not provide. */
   @Override
   protected Class<?> findClass(String name) throws ClassNotFoundException {
     if (name.startsWith(NOT_SHARED) || PREFIXES.stream().noneMatch(name::startsWith)) {

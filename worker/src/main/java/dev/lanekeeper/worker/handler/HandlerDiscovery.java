@@ -13,23 +13,27 @@ import java.util.ServiceLoader;
 import java.util.stream.Collectors;
 
 /** Finds handlers, built in and in jars, and chooses among them by name. Not thread-safe. */
-final class Search {
-  private final List<Found> found = new ArrayList<>();
+final class HandlerDiscovery {
+  private final List<HandlerCandidate> candidates = new ArrayList<>();
 
-  Search(List<HandlerProvider> builtIn) {
-    builtIn.forEach(provider -> found.add(Found.of(provider, Found.BUILT_IN, Optional.empty())));
+  HandlerDiscovery(List<HandlerProvider> builtIn) {
+    builtIn.forEach(
+        provider ->
+            candidates.add(
+                HandlerCandidate.of(provider, HandlerCandidate.BUILT_IN, Optional.empty())));
   }
 
   /**
-   * Adds the handlers of some jars.
+   * Adds the handlers in the given jars.
    *
-   * @throws ProgramException when there is none, or one that is broken
+   * @throws ProgramException if the jars contain no handler, or one that cannot be loaded
    */
   void add(JarSet jars, ClassLoader classLoader) {
-    int before = found.size();
+    int before = candidates.size();
     try {
       for (HandlerProvider provider : ServiceLoader.load(HandlerProvider.class, classLoader)) {
-        found.add(Found.of(provider, jars.origin().toString(), Optional.of(classLoader)));
+        candidates.add(
+            HandlerCandidate.of(provider, jars.origin().toString(), Optional.of(classLoader)));
       }
     } catch (ServiceConfigurationError | LinkageError | RuntimeException broken) {
       throw new ProgramException(
@@ -41,7 +45,7 @@ final class Search {
               reason(broken)),
           broken);
     }
-    if (found.size() == before) {
+    if (candidates.size() == before) {
       throw new ProgramException(
           ExitCode.CONFIGURATION,
           String.format(
@@ -52,19 +56,21 @@ final class Search {
     }
   }
 
-  /** A service loader's own message names the class; what lies beneath it says what is wrong. */
+  /** Describes a failure with its cause, because ServiceLoader's message only names the class. */
   private static String reason(Throwable broken) {
     Throwable cause = broken.getCause();
-    return Found.reason(broken) + (cause == null ? "" : ": " + Found.reason(cause));
+    return HandlerCandidate.reason(broken)
+        + (cause == null ? "" : ": " + HandlerCandidate.reason(cause));
   }
 
   /**
-   * The handler of a name.
+   * Returns the handler with the given name.
    *
    * @throws ProgramException when there is none, or more than one
    */
-  Found choose(String name) {
-    List<Found> named = found.stream().filter(handler -> handler.name().equals(name)).toList();
+  HandlerCandidate choose(String name) {
+    List<HandlerCandidate> named =
+        candidates.stream().filter(handler -> handler.name().equals(name)).toList();
     if (named.isEmpty()) {
       throw new ProgramException(
           ExitCode.CONFIGURATION,
@@ -72,8 +78,9 @@ final class Search {
               Locale.ROOT,
               "--handler %s: there is no such handler; found: %s%s",
               name,
-              list(found),
-              Suggestion.didYouMean(name, found.stream().map(Found::name).toList())));
+              list(candidates),
+              Suggestion.didYouMean(
+                  name, candidates.stream().map(HandlerCandidate::name).toList())));
     }
     if (named.size() > 1) {
       throw new ProgramException(
@@ -87,7 +94,7 @@ final class Search {
     return named.get(0);
   }
 
-  static String list(List<Found> handlers) {
+  static String list(List<HandlerCandidate> handlers) {
     return handlers.stream().map(handler -> handler.label("")).collect(Collectors.joining(", "));
   }
 }

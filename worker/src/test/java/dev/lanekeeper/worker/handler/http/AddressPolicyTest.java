@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Loopback and private targets are called only with an explicit option. */
-class TargetsTest {
+class AddressPolicyTest {
   private static final String PUBLIC = "93.184.216.34";
   private static final String LOOPBACK = "127.0.0.1";
 
@@ -47,9 +47,9 @@ class TargetsTest {
   @ParameterizedTest
   @ValueSource(strings = {"http://127.0.0.1:1/", "http://localhost/", "http://[::1]/"})
   void addressThatIsNotPublicNeedsAFlag(String url) {
-    Targets.Names names = InetAddress::getAllByName;
+    AddressPolicy.Resolver names = InetAddress::getAllByName;
     assertRefusedAtStart(url, names);
-    new Targets(true, names).requireAllowed(URI.create(url));
+    new AddressPolicy(true, names).requireAllowed(URI.create(url));
   }
 
   @Test
@@ -58,7 +58,7 @@ class TargetsTest {
     assertRefusedAtStart("http://shop.example/", host -> addresses("10.1.2.3"));
   }
 
-  private static void assertRefusedAtStart(String url, Targets.Names names) {
+  private static void assertRefusedAtStart(String url, AddressPolicy.Resolver names) {
     assertThatThrownBy(() -> handler(URI.create(url), names))
         .isInstanceOfSatisfying(
             ProgramException.class,
@@ -108,20 +108,20 @@ class TargetsTest {
     assertThat(fixture.failures()).containsExactly(FailureClassifier.Kind.ENVIRONMENT);
   }
 
-  private void work(Targets.Names names) {
+  private void work(AddressPolicy.Resolver names) {
     fixture.callsOutside(handler(endpoint.url(), names), OnUnknownEffect.AUTO);
   }
 
-  private static HttpHandler handler(URI url, Targets.Names names) {
+  private static HttpHandler handler(URI url, AddressPolicy.Resolver names) {
     Duration enough = Duration.ofSeconds(20);
     return new HttpHandler(
         new HttpSettings(url, enough, enough, 100, Optional.empty(), false),
-        new Targets(false, names),
+        new AddressPolicy(false, names),
         System::nanoTime,
         Instant::now);
   }
 
-  private static Targets.Names oneAfterTheOther(String... addresses) {
+  private static AddressPolicy.Resolver oneAfterTheOther(String... addresses) {
     Queue<String> left = new ConcurrentLinkedQueue<>(List.of(addresses));
     return host -> addresses(left.remove());
   }
@@ -156,6 +156,6 @@ class TargetsTest {
     "::, false"
   })
   void publicAddressesAreTold(String address, boolean isPublic) throws Exception {
-    assertThat(Targets.isPublic(InetAddress.getByName(address))).isEqualTo(isPublic);
+    assertThat(AddressPolicy.isPublic(InetAddress.getByName(address))).isEqualTo(isPublic);
   }
 }

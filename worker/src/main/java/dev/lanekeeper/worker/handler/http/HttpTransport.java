@@ -24,18 +24,16 @@ import org.apache.hc.core5.io.CloseMode;
 import org.apache.hc.core5.util.Timeout;
 
 /**
- * Sends each request on a connection of its own. An endpoint may close an idle one while the next
- * request is on its way, and then nobody can tell whether that was read. Thread-safe.
+ * Sends each request on a new connection. An endpoint may close an idle connection while the next
+ * request is in transit, which would leave the outcome unknown. Thread-safe.
  */
-final class Connections implements AutoCloseable {
+final class HttpTransport implements AutoCloseable {
   private static final String EXCHANGE = Exchange.class.getName();
 
   private final CloseableHttpAsyncClient client;
 
-  /**
-   * @param connectTimeout for a connection, and again for its TLS handshake
-   */
-  Connections(Duration connectTimeout) {
+  /** Starts the client. The timeout applies separately to connecting and to the TLS handshake. */
+  HttpTransport(Duration connectTimeout) {
     Timeout timeout = Timeout.of(connectTimeout);
     this.client =
         HttpAsyncClients.custom()
@@ -53,7 +51,7 @@ final class Connections implements AutoCloseable {
                     .build())
             .setConnectionReuseStrategy((request, response, context) -> false)
             .addExecInterceptorBefore(
-                ChainElement.MAIN_TRANSPORT.name(), "begin", Connections::begin)
+                ChainElement.MAIN_TRANSPORT.name(), "begin", HttpTransport::begin)
             .disableAutomaticRetries()
             .disableRedirectHandling()
             .disableCookieManagement()
@@ -63,7 +61,7 @@ final class Connections implements AutoCloseable {
     client.start();
   }
 
-  /** Sends it; the exchange is told what becomes of it. */
+  /** Sends a request asynchronously, and reports its outcome to the exchange. */
   void send(HttpRequest request, byte[] body, Exchange exchange) {
     request.addHeader("Connection", "close");
     HttpClientContext context = HttpClientContext.create();
@@ -72,10 +70,10 @@ final class Connections implements AutoCloseable {
         new BasicRequestProducer(request, new BasicAsyncEntityProducer(body, null)),
         exchange,
         context,
-        new Outcome(exchange));
+        new FailureCallback(exchange));
   }
 
-  /** Called when the connection is there, and nothing has been sent on it. */
+  /** Runs after the connection is established and before anything is sent. */
   private static void begin(
       HttpRequest request,
       AsyncEntityProducer body,
@@ -94,7 +92,7 @@ final class Connections implements AutoCloseable {
     client.close(CloseMode.IMMEDIATE);
   }
 
-  private record Outcome(Exchange exchange) implements FutureCallback<Void> {
+  private record FailureCallback(Exchange exchange) implements FutureCallback<Void> {
     @Override
     public void completed(Void nothing) {}
 
