@@ -6,10 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.jdbi.v3.core.Handle;
 
-/**
- * Removes dead letters that an operator has closed, once that is long ago. Stateless and
- * thread-safe.
- */
+/** Deletes discarded dead letters after the retention period. Stateless and thread-safe. */
 final class ExpiredDeadLetters {
   private static final String FIND =
       """
@@ -33,8 +30,10 @@ final class ExpiredDeadLetters {
          and status = 'discarded'
       """;
 
-  /** Says that the message was not applied, which is of no use without the letter. */
-  private static final String DELETE_FATE =
+  /**
+   * The inbox row only records that the message was not applied, so it goes with the dead letter.
+   */
+  private static final String DELETE_INBOX_ROW =
       """
       delete from inbox
        where consumer_group = :consumer_group
@@ -48,7 +47,7 @@ final class ExpiredDeadLetters {
                             and held.event_id = inbox.event_id)
       """;
 
-  /** Removes a batch of those that were closed before, and returns how many it removed. */
+  /** Deletes one batch of dead letters discarded before the cutoff, and returns their number. */
   int purge(Handle handle, String consumerGroup, Instant before) {
     List<Map<String, Object>> letters =
         handle
@@ -58,7 +57,7 @@ final class ExpiredDeadLetters {
             .bind("batch", ExpiredRows.BATCH)
             .mapToMap()
             .list();
-    for (String delete : List.of(DELETE, DELETE_FATE)) {
+    for (String delete : List.of(DELETE, DELETE_INBOX_ROW)) {
       letters.forEach(
           letter ->
               handle

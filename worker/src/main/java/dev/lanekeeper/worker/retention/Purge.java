@@ -6,9 +6,9 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * Removes what is older than the retention, one small batch in a transaction of its own at a time,
- * by the database's clock. Never anything that is unsettled, held or an open dead letter; a group's
- * high-water mark goes on refusing what comes again (sql/README.md). Thread-safe.
+ * Deletes rows that are past their retention by the database's clock, one small batch per
+ * transaction. Never deletes unsettled or held messages, or open dead letters. A group's high-water
+ * mark still rejects duplicates afterwards (sql/README.md). Thread-safe.
  */
 public final class Purge {
   private final Jdbi jdbi;
@@ -18,9 +18,7 @@ public final class Purge {
   private final ExpiredRows expired = new ExpiredRows();
   private final ExpiredDeadLetters deadLetters = new ExpiredDeadLetters();
 
-  /**
-   * @param holder names this process, and no other
-   */
+  /** Creates a purge for the process that {@code holder} uniquely identifies. */
   public Purge(Jdbi jdbi, String consumerGroup, String holder, Retention retention) {
     this.jdbi = jdbi;
     this.consumerGroup = consumerGroup;
@@ -28,7 +26,7 @@ public final class Purge {
     this.lock = new PurgeLock(consumerGroup, holder);
   }
 
-  /** Removes the next batch; nothing when nothing is old enough, or another process does it. */
+  /** Deletes the next batch, unless nothing has expired or another process is purging. */
   public Purged next() {
     jdbi.useHandle(lock::prepare);
     int rows = batch(retention.inbox(), expired::purgeMessages);
@@ -54,7 +52,7 @@ public final class Purge {
   private int batch(Duration age, Batch batch) {
     return jdbi.inTransaction(
         handle ->
-            lock.take(handle)
+            lock.tryAcquire(handle)
                 .map(now -> batch.purge(handle, consumerGroup, now.minus(age)))
                 .orElse(0));
   }

@@ -6,13 +6,12 @@ import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Lets one process at a time remove the old rows of a consumer group. During a batch the lock on a
- * row keeps others away, and they leave at once; between two batches the name in it does, until it
- * is a minute old by the database's clock. It is a matter of economy: two at once would remove
- * nothing wrong. Stateless but for its name, and thread-safe.
+ * Lets one process at a time purge a consumer group. During a batch, a row lock makes other
+ * processes skip the purge. Between batches, the holder's name reserves it for one minute by the
+ * database's clock. This only avoids wasted work: concurrent purges would be correct. Thread-safe.
  */
 final class PurgeLock {
-  private static final Duration RESERVED = Duration.ofMinutes(1);
+  private static final Duration RESERVATION_TIMEOUT = Duration.ofMinutes(1);
 
   private static final String LOCK =
       """
@@ -49,9 +48,7 @@ final class PurgeLock {
   private final String consumerGroup;
   private final String holder;
 
-  /**
-   * @param holder names this process, and no other
-   */
+  /** Creates a lock for the process that {@code holder} uniquely identifies. */
   PurgeLock(String consumerGroup, String holder) {
     this.consumerGroup = consumerGroup;
     this.holder = holder;
@@ -60,19 +57,19 @@ final class PurgeLock {
   private record Row(String holder, Instant takenAt, Instant now) {}
 
   /**
-   * Takes the lock until the transaction ends.
+   * Acquires the lock until the transaction ends.
    *
-   * @return the database's time; empty when another process has it
+   * @return the database's current time, or empty if another process holds the lock
    */
-  Optional<Instant> take(Handle handle) {
-    Optional<Row> row = lock(handle).filter(this::isOurs);
+  Optional<Instant> tryAcquire(Handle handle) {
+    Optional<Row> row = lock(handle).filter(this::isAvailable);
     if (row.isPresent()) {
       write(handle, TAKE);
     }
     return row.map(Row::now);
   }
 
-  /** Sees to it that there is a row to lock. */
+  /** Creates the lock row if it does not exist. */
   void prepare(Handle handle) {
     boolean exists =
         handle
@@ -99,8 +96,9 @@ final class PurgeLock {
         .findOne();
   }
 
-  private boolean isOurs(Row row) {
-    return row.holder().equals(holder) || row.takenAt().isBefore(row.now().minus(RESERVED));
+  private boolean isAvailable(Row row) {
+    return row.holder().equals(holder)
+        || row.takenAt().isBefore(row.now().minus(RESERVATION_TIMEOUT));
   }
 
   private void write(Handle handle, String sql) {

@@ -1,12 +1,12 @@
 package dev.lanekeeper.worker.retention;
 
 /**
- * What one batch removed. Immutable.
+ * The numbers of rows that one batch deleted. Immutable.
  *
  * @param inboxRows rows of applied messages
  * @param groups ended message groups
- * @param effects records of effects that are done
- * @param moreMayFollow whether the batch was full
+ * @param effects records of completed effects
+ * @param moreMayFollow whether another batch may find more rows
  */
 public record Purged(int inboxRows, int groups, int effects, boolean moreMayFollow) {
   static final Purged NOTHING = new Purged(0, 0, false);

@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.retention;
 import java.time.Duration;
 
 /**
- * How long what is settled stays recorded. Immutable.
+ * The retention periods of settled data. Immutable.
  *
  * @param inbox how long the inbox row of an applied message stays
  * @param groups how long the row of an ended message group stays; others stay forever

@@ -1,4 +1,4 @@
-/** Deletes what was settled long ago, a small batch at a time. */
+/** Deletes expired records in small batches. */
 @NullMarked
 package dev.lanekeeper.worker.retention;
 

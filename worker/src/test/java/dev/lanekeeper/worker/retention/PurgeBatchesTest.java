@@ -60,7 +60,7 @@ class PurgeBatchesTest {
         .jdbi()
         .useTransaction(
             (Handle handle) -> {
-              assertThat(lock.take(handle)).isPresent();
+              assertThat(lock.tryAcquire(handle)).isPresent();
               // On another connection, as another process would: it does not even wait.
               assertThat(purge.next()).isEqualTo(Purged.NOTHING);
             });
