@@ -9,9 +9,9 @@ import java.sql.SQLException;
 import java.util.Optional;
 
 /**
- * What the database knows about one dedup key. Immutable.
+ * The database rows for one dedup key. Immutable.
  *
- * @param number which one of those that were asked for
+ * @param number the index of the receipt in the lookup
  * @param inbox its row in the inbox
  * @param held its row among the held messages and dead letters
  * @param group its message group
@@ -21,9 +21,9 @@ record OnRecord(int number, Optional<Settled> inbox, Optional<Kept> held, Option
   /**
    * A row of the inbox.
    *
-   * @param sequence 0 when it has none
-   * @param times how many messages were applied under its sequence
-   * @param overtaken the sequence before it, where that was applied later; 0 otherwise
+   * @param sequence the sequence number, or 0 if there is none
+   * @param times how many messages were applied with this sequence number
+   * @param overtaken the preceding sequence number if that was applied later; otherwise 0
    */
   record Settled(
       Fate fate,
@@ -41,17 +41,17 @@ record OnRecord(int number, Optional<Settled> inbox, Optional<Kept> held, Option
       Optional<String> lastError,
       int attempts,
       String messageId) {
-    /** Whether it was a dead letter that an operator has closed. */
+    /** Returns whether this is a dead letter that an operator has discarded. */
     boolean isDiscarded() {
       return status.equals(HeldStatus.DISCARDED.label());
     }
 
-    /** Whether a corrected message took its place. */
+    /** Returns whether a corrected message has replaced this one. */
     boolean isHistory() {
       return reason.equals(Reason.REPLACED.label());
     }
 
-    /** Whether this is the corrected message, and an attempt was not counted since. */
+    /** Returns whether this row corrects the other one and has not been attempted since. */
     boolean isUntriedCorrectionOf(Kept other) {
       return !isHistory()
           && other.isHistory()
@@ -64,10 +64,10 @@ record OnRecord(int number, Optional<Settled> inbox, Optional<Kept> held, Option
   record Group(GroupState state, long lastSequence) {}
 
   static OnRecord read(ResultSet row) throws SQLException {
-    return new OnRecord(row.getInt("number"), settled(row), kept(row), group(row));
+    return new OnRecord(row.getInt("number"), readInboxEntry(row), readHeldEntry(row), group(row));
   }
 
-  private static Optional<Settled> settled(ResultSet row) throws SQLException {
+  private static Optional<Settled> readInboxEntry(ResultSet row) throws SQLException {
     String fate = row.getString("fate");
     return fate == null
         ? Optional.empty()
@@ -81,7 +81,7 @@ record OnRecord(int number, Optional<Settled> inbox, Optional<Kept> held, Option
                 row.getLong("overtaken")));
   }
 
-  private static Optional<Kept> kept(ResultSet row) throws SQLException {
+  private static Optional<Kept> readHeldEntry(ResultSet row) throws SQLException {
     String status = row.getString("status");
     return status == null
         ? Optional.empty()

@@ -14,10 +14,10 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Reads receipts from a file, one a line, holding one at a time. For one thread. */
+/** Streams receipts from a file with one receipt per line. Not thread-safe. */
 public final class ReceiptsFile implements Closeable {
-  private static final int BUFFER = 1 << 16;
-  private static final int LONGEST_LINE = 1 << 16;
+  private static final int BUFFER_SIZE = 1 << 16;
+  private static final int MAX_LINE_BYTES = 1 << 16;
 
   private final Path path;
   private final InputStream in;
@@ -25,18 +25,18 @@ public final class ReceiptsFile implements Closeable {
 
   private ReceiptsFile(Path path, InputStream in) {
     this.path = path;
-    this.in = new BufferedInputStream(in, BUFFER);
+    this.in = new BufferedInputStream(in, BUFFER_SIZE);
   }
 
   /**
-   * Opens it.
+   * Opens a receipts file.
    *
-   * @throws ProgramException when it cannot be read, or holds nothing
+   * @throws ProgramException if the file is unreadable or empty
    */
   public static ReceiptsFile open(Path path) {
     try {
       ReceiptsFile file = new ReceiptsFile(path, Files.newInputStream(path));
-      file.requireSome();
+      file.requireNotEmpty();
       return file;
     } catch (NoSuchFileException missing) {
       throw new ProgramException(ExitCode.IO, path + ": there is no such file", missing);
@@ -45,8 +45,8 @@ public final class ReceiptsFile implements Closeable {
     }
   }
 
-  /** An empty file would prove anything. */
-  private void requireSome() throws IOException {
+  /** Rejects an empty file, which would pass verification trivially. */
+  private void requireNotEmpty() throws IOException {
     in.mark(1);
     if (in.read() < 0) {
       in.close();
@@ -60,16 +60,16 @@ public final class ReceiptsFile implements Closeable {
   }
 
   /**
-   * Reads the next one; empty at the end.
+   * Returns the next receipt, or empty at the end of the file.
    *
-   * @throws ProgramException when the line is no receipt
+   * @throws ProgramException if the line is not a valid receipt
    */
   public Optional<Receipt> next() {
     Optional<byte[]> bytes = nextLine();
     try {
       return bytes.map(Receipt::read);
     } catch (IllegalArgumentException malformed) {
-      throw noReceipt(String.valueOf(malformed.getMessage()));
+      throw invalidReceipt(String.valueOf(malformed.getMessage()));
     }
   }
 
@@ -80,8 +80,8 @@ public final class ReceiptsFile implements Closeable {
       int read = in.read();
       while (read >= 0 && read != '\n') {
         bytes.write(read);
-        if (bytes.size() > LONGEST_LINE) {
-          throw noReceipt(String.format(Locale.ROOT, "more than %d bytes", LONGEST_LINE));
+        if (bytes.size() > MAX_LINE_BYTES) {
+          throw invalidReceipt(String.format(Locale.ROOT, "more than %d bytes", MAX_LINE_BYTES));
         }
         read = in.read();
       }
@@ -91,7 +91,7 @@ public final class ReceiptsFile implements Closeable {
     }
   }
 
-  private ProgramException noReceipt(String problem) {
+  private ProgramException invalidReceipt(String problem) {
     return new ProgramException(
         ExitCode.DATA,
         String.format(

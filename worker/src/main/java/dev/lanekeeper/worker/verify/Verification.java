@@ -9,46 +9,44 @@ import java.util.Optional;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * Compares receipts with the inbox, 500 at a time, in bounded memory. Takes no locks, so it runs
- * beside workers; what is still under way is then missing. For one thread.
+ * Compares receipts with the inbox in batches of 500, using bounded memory. Takes no locks, so it
+ * can run while workers do; messages in flight are then reported as missing. Not thread-safe.
  */
 public final class Verification {
-  private static final int BATCH = 500;
+  private static final int BATCH_SIZE = 500;
 
-  /** Two numbers for the dedup key, one for what is off. */
-  private static final int WIDTH = 3;
+  /** Two values for the hash of the dedup key, and one for the bit set of findings. */
+  private static final int ROW_WIDTH = 3;
 
-  private final Lookup lookup;
-  private final Findings findings;
+  private final ReceiptLookup lookup;
+  private final FindingListener findings;
   private final TextDigest digest = new TextDigest();
-  private final List<Receipt> batch = new ArrayList<>(BATCH);
+  private final List<Receipt> batch = new ArrayList<>(BATCH_SIZE);
 
-  /** Takes what is off, as it is found. */
-  public interface Findings {
+  /** Receives each discrepancy as it is found. */
+  public interface FindingListener {
     void take(Finding finding);
   }
 
-  /** Where receipts come from, one after the other; empty at the end. */
+  /** Supplies receipts one at a time, and an empty value at the end. */
   public interface Source {
     Optional<Receipt> next();
   }
 
-  /**
-   * @param topic the topic that the messages were sent to
-   */
-  public Verification(Jdbi jdbi, String consumerGroup, String topic, Findings findings) {
-    this.lookup = new Lookup(jdbi, consumerGroup, topic);
+  /** Creates a verification of the messages that were sent to a topic. */
+  public Verification(Jdbi jdbi, String consumerGroup, String topic, FindingListener findings) {
+    this.lookup = new ReceiptLookup(jdbi, consumerGroup, topic);
     this.findings = findings;
   }
 
-  /** Compares all of them. A message with several receipts counts once. */
+  /** Compares all receipts. A message with several receipts counts once. */
   public Tally compare(Source source) {
-    try (SortedRows messages = new SortedRows(WIDTH)) {
+    try (SortedRows messages = new SortedRows(ROW_WIDTH)) {
       Optional<Receipt> next = source.next();
       while (next.isPresent()) {
         batch.add(next.get());
         next = source.next();
-        if (batch.size() == BATCH || next.isEmpty()) {
+        if (batch.size() == BATCH_SIZE || next.isEmpty()) {
           compareBatch(messages);
           batch.clear();
         }
@@ -58,16 +56,16 @@ public final class Verification {
   }
 
   private void compareBatch(SortedRows messages) {
-    List<List<OnRecord>> answers = new ArrayList<>();
-    for (OnRecord answer : lookup.find(batch)) {
-      if (answer.number() == answers.size()) {
-        answers.add(new ArrayList<>());
+    List<List<OnRecord>> records = new ArrayList<>();
+    for (OnRecord record : lookup.find(batch)) {
+      if (record.number() == records.size()) {
+        records.add(new ArrayList<>());
       }
-      answers.get(answer.number()).add(answer);
+      records.get(record.number()).add(record);
     }
     for (int i = 0; i < batch.size(); i++) {
       Receipt receipt = batch.get(i);
-      List<Finding> found = Comparison.of(receipt, answers.get(i));
+      List<Finding> found = Comparison.of(receipt, records.get(i));
       found.forEach(findings::take);
       long[] key = digest.of(receipt.dedupKey().source(), receipt.dedupKey().id());
       messages.add(key[0], key[1], Tally.bits(found));

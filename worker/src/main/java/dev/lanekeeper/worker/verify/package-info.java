@@ -1,4 +1,4 @@
-/** Compares what a producer has sent with what the database says became of it. */
+/** Compares a producer's receipts with the outcomes recorded in the database. */
 @NullMarked
 package dev.lanekeeper.worker.verify;
 

@@ -9,19 +9,19 @@ import org.jdbi.v3.core.Jdbi;
 import org.jdbi.v3.core.statement.Query;
 
 /**
- * Finds what is on record about many messages at once: one statement, so that a message which moves
- * meanwhile is seen in one place. Takes no locks. Thread-safe.
+ * Looks up the records of many messages. Uses a single statement, so that a message that moves
+ * between tables is seen in exactly one. Takes no locks. Thread-safe.
  */
-final class Lookup {
-  /** The first row says what the columns hold; an H2 database would not know otherwise. */
-  private static final String FIRST =
+final class ReceiptLookup {
+  /** The first row of the parameter table. H2 needs its casts to infer the column types. */
+  private static final String FIRST_ROW =
       "select cast(:number0 as integer) as number, cast(:source0 as varchar) as source,"
           + " cast(:id0 as varchar) as event_id, cast(:group0 as varchar) as message_group";
 
   /**
-   * "Previous" is the applied message with the closest lower sequence; mostly the one right before,
-   * which the index finds at once. MySQL would look for it again and again where it is asked for,
-   * so it is in a table of its own.
+   * The column "previous" is the closest lower sequence number that was applied. It is usually the
+   * direct predecessor, which the index finds immediately. It is computed in a derived table,
+   * because MySQL would otherwise evaluate it repeatedly.
    */
   private static final String FIND =
       """
@@ -83,17 +83,15 @@ final class Lookup {
   private final String consumerGroup;
   private final String topic;
 
-  Lookup(Jdbi jdbi, String consumerGroup, String topic) {
+  ReceiptLookup(Jdbi jdbi, String consumerGroup, String topic) {
     this.jdbi = jdbi;
     this.consumerGroup = consumerGroup;
     this.topic = topic;
   }
 
   /**
-   * Asks for these.
-   *
-   * @return at least one answer for each, in their order; more where several messages are held, or
-   *     dead letters, under one dedup key
+   * Returns at least one record per receipt, in the order of the receipts. There are more if
+   * several held messages or dead letters share a dedup key.
    */
   List<OnRecord> find(List<Receipt> receipts) {
     String rows =
@@ -101,7 +99,7 @@ final class Lookup {
             .mapToObj(
                 i ->
                     i == 0
-                        ? FIRST
+                        ? FIRST_ROW
                         : String.format(
                             Locale.ROOT, "select :number%1$d, :source%1$d, :id%1$d, :group%1$d", i))
             .collect(Collectors.joining(" union all "));
