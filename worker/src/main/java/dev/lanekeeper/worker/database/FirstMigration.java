@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 import org.jdbi.v3.core.Handle;
 
-/** Whether tables can be created in a database that others use too; changes nothing. */
+/** Checks that Lanekeeper's tables can be created in a shared database. Changes nothing. */
 final class FirstMigration {
   private final Database database;
   private final Dialect dialect;
@@ -20,7 +20,7 @@ final class FirstMigration {
   }
 
   /**
-   * Checks that nothing is in the way.
+   * Checks privileges and name conflicts.
    *
    * @throws ProgramException when the user has no right to create tables, or the application has a
    *     table of the same name
@@ -30,10 +30,10 @@ final class FirstMigration {
   }
 
   private void requirePossible(Handle handle) {
-    String asked = database.schema().map(SchemaName::name).orElse(null);
+    String configuredSchema = database.schema().map(SchemaName::name).orElse(null);
     String schema =
         dialect
-            .schema(handle, asked)
+            .schema(handle, configuredSchema)
             .orElseThrow(
                 () ->
                     new ProgramException(
@@ -41,7 +41,7 @@ final class FirstMigration {
                         "the user's search path has no schema that exists and that the user may"
                             + " use; name the schema for Lanekeeper's tables: --schema lanekeeper"));
     dialect
-        .missingGrant(handle, asked)
+        .missingGrant(handle, configuredSchema)
         .ifPresent(
             statement -> {
               throw new ProgramException(
@@ -51,7 +51,7 @@ final class FirstMigration {
                       + statement);
             });
     Set<String> names = SchemaParts.ofMigrations(database.engine()).names();
-    List<String> taken =
+    List<String> conflicts =
         handle
             .createQuery(dialect.taken())
             .bind("schema", schema)
@@ -59,12 +59,12 @@ final class FirstMigration {
             .bind("history", Schema.HISTORY)
             .mapTo(String.class)
             .list();
-    if (!taken.isEmpty()) {
+    if (!conflicts.isEmpty()) {
       throw new ProgramException(
           ExitCode.CONFIGURATION,
           (database.isEmbedded() ? "the database" : "schema \"" + schema + "\"")
               + " already has the "
-              + String.join(", the ", taken)
+              + String.join(", the ", conflicts)
               + ", and Lanekeeper needs the name; nothing was created. If it belongs to the"
               + " application, "
               + (database.isEmbedded()

@@ -19,21 +19,19 @@ final class SchemaFailure {
     this.dialect = Dialect.of(database.engine());
   }
 
-  /**
-   * @param what cannot be done
-   */
-  ProgramException explain(String what, Exception failure) {
+  /** Returns an exception whose message starts with {@code summary} and adds the cause. */
+  ProgramException explain(String summary, Exception failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof SQLException sql) {
-        return explain(what, sql, failure);
+        return explain(summary, sql, failure);
       }
     }
     return new ProgramException(
-        ExitCode.CONFIGURATION, what + ": " + firstLine(failure.getMessage()), failure);
+        ExitCode.CONFIGURATION, summary + ": " + firstLine(failure.getMessage()), failure);
   }
 
-  private ProgramException explain(String what, SQLException sql, Exception failure) {
-    String reason = what + ": " + firstLine(sql.getMessage());
+  private ProgramException explain(String summary, SQLException sql, Exception failure) {
+    String reason = summary + ": " + firstLine(sql.getMessage());
     Optional<String> grants = dialect.isNotAllowed(sql) ? grants() : Optional.empty();
     if (grants.isPresent()) {
       return new ProgramException(

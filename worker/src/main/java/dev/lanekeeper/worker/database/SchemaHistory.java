@@ -11,12 +11,14 @@ import java.util.TreeSet;
 
 /** Reads the table in which Flyway records migrations, without Flyway. Stateless. */
 final class SchemaHistory {
-  /** Of the SQL standard: the table is missing, or this user may not read it. */
+  /** The SQLSTATE class for a missing table or a missing privilege. */
   private static final String NOT_READABLE = "42";
 
   private SchemaHistory() {}
 
-  /** Version and checksum of each migration that was applied; none where it cannot be read. */
+  /**
+   * Returns the version and checksum of each applied migration; empty if the table is unreadable.
+   */
   static Set<String> migrations(Connection connection) throws SQLException {
     String quote = connection.getMetaData().getIdentifierQuoteString();
     String schema = requireNonNullElse(connection.getSchema(), connection.getCatalog());
@@ -30,8 +32,8 @@ final class SchemaHistory {
         ResultSet rows = statement.executeQuery(query)) {
       while (rows.next()) {
         if (rows.getString("type").equals("SQL")) {
-          String end = rows.getBoolean("success") ? rows.getString("checksum") : "failed";
-          migrations.add(rows.getString("version") + " " + end);
+          String checksum = rows.getBoolean("success") ? rows.getString("checksum") : "failed";
+          migrations.add(rows.getString("version") + " " + checksum);
         }
       }
     } catch (SQLException refusal) {

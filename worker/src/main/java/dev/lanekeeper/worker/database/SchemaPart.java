@@ -3,24 +3,23 @@ package dev.lanekeeper.worker.database;
 import java.util.List;
 
 /**
- * Something that statements depend on.
+ * A table, column, key or index that Lanekeeper's statements depend on.
  *
- * @param table where it is, in small letters
- * @param columns of a column its name, of a key or an index what it consists of, in their order; of
- *     a table none
+ * @param table the table's name in lower case
+ * @param columns the column's name, or the columns of a key or index in order; empty for a table
  */
 public record SchemaPart(Kind kind, String table, List<String> columns) {
-  /** What it is, the most important first. */
+  /** The kinds of part, most important first. */
   public enum Kind {
     TABLE,
     COLUMN,
-    /** A primary key or another unique one. */
+    /** A primary or unique key. */
     KEY,
-    /** Without it everything works, but slowly. */
+    /** A non-unique index, which is needed only for performance. */
     INDEX
   }
 
-  /** As it stands in the list of what the migrations make. */
+  /** Parses a line of the resource that lists the expected schema. */
   static SchemaPart parse(String line) {
     String[] words = line.split(" ", 3);
     return new SchemaPart(

@@ -25,17 +25,17 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parts that a schema consists of. What the migrations make is kept in a list for each
- * database, which a test compares with the migrations. Immutable.
+ * The expected contents of a schema. They are listed in one resource per engine, which a test
+ * compares with the migrations. Immutable.
  *
- * @param names of tables, and on PostgreSQL of everything that shares its names with them
- * @param migrations version and checksum of each
+ * @param names the table names, and on PostgreSQL all other names in the same namespace
+ * @param migrations the version and checksum of each migration
  */
 record SchemaParts(Set<SchemaPart> parts, Set<String> names, Set<String> migrations) {
-  private static final String NAME = "NAME ";
-  private static final String MIGRATION = "MIGRATION ";
+  private static final String NAME_PREFIX = "NAME ";
+  private static final String MIGRATION_PREFIX = "MIGRATION ";
 
-  /** What the migrations make in an empty database. */
+  /** Returns the parts that the migrations create in an empty database. */
   static SchemaParts ofMigrations(Engine engine) {
     Set<SchemaPart> parts = new LinkedHashSet<>();
     Set<String> names = new TreeSet<>();
@@ -44,10 +44,10 @@ record SchemaParts(Set<SchemaPart> parts, Set<String> names, Set<String> migrati
             requireNonNull(SchemaParts.class.getResourceAsStream(file(engine)), file(engine));
         BufferedReader lines = new BufferedReader(new InputStreamReader(list, UTF_8))) {
       for (String line : lines.lines().toList()) {
-        if (line.startsWith(NAME)) {
-          names.add(line.substring(NAME.length()));
-        } else if (line.startsWith(MIGRATION)) {
-          migrations.add(line.substring(MIGRATION.length()));
+        if (line.startsWith(NAME_PREFIX)) {
+          names.add(line.substring(NAME_PREFIX.length()));
+        } else if (line.startsWith(MIGRATION_PREFIX)) {
+          migrations.add(line.substring(MIGRATION_PREFIX.length()));
         } else {
           parts.add(SchemaPart.parse(line));
         }
@@ -62,7 +62,7 @@ record SchemaParts(Set<SchemaPart> parts, Set<String> names, Set<String> migrati
     return engine.name().toLowerCase(Locale.ROOT) + "-schema.txt";
   }
 
-  /** What of this a database does not have; of a missing table only the table itself. */
+  /** Returns the parts that a database lacks. A missing table is reported without its contents. */
   List<SchemaPart> missingIn(Connection connection) throws SQLException {
     List<SchemaPart> missing = new ArrayList<>();
     Map<String, Set<SchemaPart>> expected = new TreeMap<>();
@@ -87,8 +87,8 @@ record SchemaParts(Set<SchemaPart> parts, Set<String> names, Set<String> migrati
     try (ResultSet columns =
         metaData.getColumns(
             connection.getCatalog(),
-            exactly(metaData, connection.getSchema()),
-            exactly(metaData, stored),
+            escapePattern(metaData, connection.getSchema()),
+            escapePattern(metaData, stored),
             null)) {
       while (columns.next()) {
         parts.add(new SchemaPart(Kind.COLUMN, table, List.of(name(columns, "COLUMN_NAME"))));
@@ -126,8 +126,8 @@ record SchemaParts(Set<SchemaPart> parts, Set<String> names, Set<String> migrati
     return row.getString(column).toLowerCase(Locale.ROOT);
   }
 
-  /** Metadata is asked with patterns; null where the database has no such thing. */
-  private static @Nullable String exactly(DatabaseMetaData metaData, @Nullable String name)
+  /** Escapes a name for use as a metadata search pattern; null if the database has no such name. */
+  private static @Nullable String escapePattern(DatabaseMetaData metaData, @Nullable String name)
       throws SQLException {
     if (name == null) {
       return null;

@@ -1,4 +1,4 @@
-/** The schema. */
+/** Migration and validation of the database schema. */
 @NullMarked
 package dev.lanekeeper.worker.database;
 
