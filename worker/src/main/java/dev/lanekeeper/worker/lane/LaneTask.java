@@ -62,7 +62,7 @@ final class LaneTask {
    * transaction. A traced message needs a span of its own.
    */
   Optional<SharedTransaction.Part> shareable() {
-    return delivered != null && state.mayShare() && state.isOurs() && !delivered.trace().isOn()
+    return delivered != null && state.mayShare() && state.isOurs() && !delivered.trace().isEnabled()
         ? Optional.of(new SharedTransaction.Part(delivered.raw(), state))
         : Optional.empty();
   }

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 
 /** The trace of one delivery of a message, from its receive on. Immutable and thread-safe. */
 public final class DeliveryTrace {
-  /** Of a message that is not traced. */
+  /** The no-op instance for messages that are not traced. */
   public static final DeliveryTrace NONE =
       new DeliveryTrace(
           MessageSpans.OFF,
@@ -34,8 +34,8 @@ public final class DeliveryTrace {
     this.context = context;
   }
 
-  /** Does what belongs to the trace, in this thread. */
-  @SuppressWarnings("try") // What is current is asked for elsewhere.
+  /** Runs work with this trace as the thread's current context. */
+  @SuppressWarnings("try") // The scope is used through Context.current().
   public <T> T within(Supplier<T> work) {
     if (!spans.isEnabled()) {
       return work.get();
@@ -46,20 +46,20 @@ public final class DeliveryTrace {
   }
 
   /** Whether the message is traced. */
-  public boolean isOn() {
+  public boolean isEnabled() {
     return spans.isEnabled();
   }
 
-  /** Begins the span of telling the broker what became of the message. */
+  /** Starts the span for reporting the message's outcome to the broker. */
   public Span settling() {
     return spans.isEnabled() ? spans.begin(Operation.SETTLE, context, message) : Span.getInvalid();
   }
 
   /**
-   * The broker was told, or could not be.
+   * Ends the settle span, whether or not the broker was reached.
    *
-   * @param settling from {@link #settling}
-   * @param answer what came of it
+   * @param settling the span from {@link #settling}
+   * @param answer the result of the call to the broker
    */
   public static void settled(Span settling, String answer) {
     settling.setAttribute(ANSWER, answer).end();

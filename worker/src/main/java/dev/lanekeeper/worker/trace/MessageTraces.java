@@ -11,8 +11,8 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Continues the trace that a message carries, from the span of its sender: received, processed in
- * each pass, settled. A message without one begins a trace. Immutable and thread-safe.
+ * Continues the sender's trace with spans for receiving, each processing attempt, and settling.
+ * Starts a new trace for a message that has none. Immutable and thread-safe.
  */
 public final class MessageTraces {
   /** No traces. */
@@ -30,23 +30,23 @@ public final class MessageTraces {
     return spans.isEnabled();
   }
 
-  /** When something begins of which a span may tell later; asks no clock where none will. */
+  /** Returns the start time for a span created later. Does not read the clock if tracing is off. */
   public Instant now() {
     return areOn() ? Instant.now() : Instant.EPOCH;
   }
 
   /**
-   * A message was received.
+   * Records the receive span of a message. The span starts no earlier than the message was created,
+   * because a long poll may have waited for it.
    *
-   * @param asked from {@link #now}, when the receive began that brought it; its span begins no
-   *     earlier than the message, for which a receive may have waited
+   * @param receiveStart the value of {@link #now} when the receive call began
    */
-  public DeliveryTrace received(RawMessage raw, Instant asked) {
+  public DeliveryTrace received(RawMessage raw, Instant receiveStart) {
     if (!areOn()) {
       return DeliveryTrace.NONE;
     }
     Instant now = now();
-    Instant begin = raw.bornAt().isAfter(asked) ? raw.bornAt() : asked;
+    Instant begin = raw.bornAt().isAfter(receiveStart) ? raw.bornAt() : receiveStart;
     TracedMessage message = traced(raw);
     Span span =
         spans.beginAt(
@@ -59,8 +59,8 @@ public final class MessageTraces {
   }
 
   /**
-   * Begins the span of one pass over a message: in the trace of its delivery while that is current,
-   * else in the trace that it carries, as a held message's is.
+   * Starts a processing span. Its parent is the current delivery, or, as for a held message, the
+   * context in the message's properties.
    */
   public Span process(RawMessage raw) {
     Context current = Context.current();
