@@ -13,14 +13,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Kills its own process with SIGKILL when a step is passed, for tests of what a crash leaves
- * behind: {@code -Dlanekeeper.fault=committed:2} at the second passing of {@link Step#COMMITTED}.
- * Without the system property every passing is one comparison with null. The thread that passes
- * goes no further; others may, for the milliseconds until the signal arrives, as they may in a real
- * crash. Thread-safe.
+ * Kills this process with SIGKILL at a chosen step, for crash tests. For example, {@code
+ * -Dlanekeeper.fault=committed:2} kills it the second time {@link Step#COMMITTED} is reached.
+ * Without the property, each step costs one comparison. The triggering thread stops at once; as in
+ * a real crash, other threads run until the signal arrives. Thread-safe.
  */
 public final class FaultPoints {
-  /** The system property that names a step and, after a colon, which passing of it is the last. */
+  /** The system property that names the step and, after a colon, the occurrence that kills. */
   public static final String PROPERTY = "lanekeeper.fault";
 
   /** Kills nothing. */
@@ -28,18 +27,18 @@ public final class FaultPoints {
 
   private static final Logger log = LoggerFactory.getLogger(FaultPoints.class);
   private static final Pattern SETTING = Pattern.compile("([a-z-]+)(?::([1-9][0-9]{0,8}))?");
-  private static final int KILLED = 137;
+  private static final int SIGKILL_EXIT_CODE = 137;
 
-  private final @Nullable Step deadly;
-  private final AtomicInteger left;
+  private final @Nullable Step fatalStep;
+  private final AtomicInteger remaining;
 
-  private FaultPoints(@Nullable Step deadly, int passings) {
-    this.deadly = deadly;
-    this.left = new AtomicInteger(passings);
+  private FaultPoints(@Nullable Step fatalStep, int occurrences) {
+    this.fatalStep = fatalStep;
+    this.remaining = new AtomicInteger(occurrences);
   }
 
   /**
-   * The fault point that this process is told of.
+   * Returns the fault point configured by the system property.
    *
    * @throws ProgramException when the property names no step
    */
@@ -71,19 +70,19 @@ public final class FaultPoints {
             String.join(", ", Step.labels())));
   }
 
-  /** Tells that a step was taken. Does not return when the process has to die there. */
+  /** Reports that a step has completed. Does not return if this triggers the kill. */
   public void passed(Step step) {
-    if (step == deadly && left.decrementAndGet() == 0) {
-      die();
+    if (step == fatalStep && remaining.decrementAndGet() == 0) {
+      killProcess();
     }
   }
 
-  private static void die() {
+  private static void killProcess() {
     String self = String.valueOf(ProcessHandle.current().pid());
     try {
       new ProcessBuilder("kill", "-KILL", self).inheritIO().start();
     } catch (IOException noSuchCommand) {
-      Runtime.getRuntime().halt(KILLED);
+      Runtime.getRuntime().halt(SIGKILL_EXIT_CODE);
     }
     while (true) {
       LockSupport.park();

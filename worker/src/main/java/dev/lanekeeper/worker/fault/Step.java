@@ -6,43 +6,43 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The steps of a message's life, in the order in which it takes them; not every message takes all.
- * A step is passed when what its name says has just happened.
+ * The steps of processing a message, in order. A message may skip some. Each step is reported
+ * immediately after the event that it names.
  */
 public enum Step {
   /** A receive came back with messages. */
   RECEIVED,
-  /** The message was read. */
+  /** The message was decoded. */
   DECODED,
-  /** Its group's row is locked, in a transaction that has written nothing yet. */
+  /** The group's row is locked, and the transaction has written nothing yet. */
   GROUP_LOCKED,
   /** The attempt that is about to start is committed. */
   ATTEMPT_RECORDED,
-  /** The claim of an effect outside the database is committed, and nobody was called. */
+  /** The claim of an external effect is committed, but the call has not started. */
   EFFECT_CLAIMED,
-  /** The call outside the database has returned, and nothing of it is written. */
+  /** The external call has returned, but its result is not stored. */
   EFFECT_CALLED,
   /** The inbox row is written and the group advanced, and neither is committed. */
   INBOX_WRITTEN,
   /** The handler has written its effect, which is not committed. */
   HANDLER_RAN,
-  /** The fate is committed, and the broker does not know. */
+  /** The outcome is committed, but not acknowledged. */
   COMMITTED,
-  /** The broker has the acknowledge; in push mode, is about to get it. */
+  /** The broker has received the acknowledgement; in push mode, it is about to. */
   ACKNOWLEDGED,
   /** The broker has extended the lease. Simple mode only: the proxy does it for push clients. */
   LEASE_EXTENDED,
-  /** The message is held, which is committed. */
+  /** The transaction that stores the message as held has committed. */
   HELD,
-  /** Its group is parked, which is committed. */
+  /** The transaction that parks the group has committed. */
   PARKED,
-  /** A held message whose turn came is settled, which is committed. */
+  /** The transaction that settles a group's next held message has committed. */
   DRAINED,
-  /** A held message of a parked group is settled by a redrive, which is committed. */
+  /** A redrive has committed the outcome of a held message of a parked group. */
   REDRIVEN;
 
-  /** Whether only messages with an effect outside the database take it. */
-  public boolean isOfAnEffect() {
+  /** Returns whether this step occurs only for messages with an external effect. */
+  public boolean isEffectStep() {
     return this == EFFECT_CLAIMED || this == EFFECT_CALLED;
   }
 

@@ -93,6 +93,6 @@ public final class CrashTable {
 
   /** The ledger handler calls nobody: effects outside the database have a test of their own. */
   private static List<Step> steps() {
-    return Stream.of(Step.values()).filter(step -> !step.isOfAnEffect()).toList();
+    return Stream.of(Step.values()).filter(step -> !step.isEffectStep()).toList();
   }
 }
