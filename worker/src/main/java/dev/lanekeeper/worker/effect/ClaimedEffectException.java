@@ -4,33 +4,34 @@ import dev.lanekeeper.api.EnvironmentException;
 import dev.lanekeeper.program.output.DurationText;
 import java.time.Duration;
 
-/** Somebody else has claimed the effect, or has decided about it: it is looked at again. */
+/** Thrown if another process has claimed or resolved an effect. The message is retried later. */
 public final class ClaimedEffectException extends EnvironmentException {
   private static final long serialVersionUID = 1L;
-  private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
-  private static final Duration AT_ONCE = Duration.ofMillis(10);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+  private static final Duration MIN_RETRY_DELAY = Duration.ofMillis(10);
 
   private ClaimedEffectException(String reason, Duration delay) {
     super(reason, delay, null);
   }
 
-  /** Another one's claim is alive. */
-  public static ClaimedEffectException busy(Duration left) {
+  /** Returns the exception for another process's claim that has not expired yet. */
+  public static ClaimedEffectException busy(Duration remaining) {
     return new ClaimedEffectException(
-        "its effect is claimed by another process for " + DurationText.of(left),
-        left.compareTo(LOOK_AGAIN) < 0 ? left : LOOK_AGAIN);
+        "its effect is claimed by another process for " + DurationText.of(remaining),
+        remaining.compareTo(POLL_INTERVAL) < 0 ? remaining : POLL_INTERVAL);
   }
 
   /**
-   * The process was frozen after its claim: a call now could overlap with that of another process.
+   * Returns the exception for a process that stalled after claiming, so that its call could overlap
+   * with another process's call.
    */
   static ClaimedEffectException late(Duration since) {
     return new ClaimedEffectException(
-        "its effect was claimed " + DurationText.of(since) + " ago", AT_ONCE);
+        "its effect was claimed " + DurationText.of(since) + " ago", MIN_RETRY_DELAY);
   }
 
-  /** What was found has changed since. */
+  /** Returns the exception for an effect whose record has changed since it was read. */
   public static ClaimedEffectException changed() {
-    return new ClaimedEffectException("its effect was resolved in the meantime", AT_ONCE);
+    return new ClaimedEffectException("its effect was resolved in the meantime", MIN_RETRY_DELAY);
   }
 }

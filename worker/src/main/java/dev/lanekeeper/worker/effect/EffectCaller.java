@@ -18,10 +18,10 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * Makes effects outside the database in three steps (worker/README.md, "Effects outside the
- * database"): a claim is committed, the call is made without a transaction or lock, and its result
- * is written in the transaction that settles the message. The claim keeps other processes away. Its
- * epoch keeps a call whose claim was lost from being written. Thread-safe.
+ * Performs external effects in three steps: commits a claim, makes the call without a transaction
+ * or lock, and writes the result in the transaction that settles the message. The claim excludes
+ * other processes, and its epoch rejects the result of a call whose claim was lost. See
+ * worker/README.md, "Effects outside the database". Thread-safe.
  */
 public final class EffectCaller {
   private final Effects effects = new Effects();
@@ -30,11 +30,13 @@ public final class EffectCaller {
   private final String owner;
   private final Listeners<? extends EffectListener> listeners;
   private final LongSupplier nanoTime;
-  private final EffectCall oneCall;
+  private final EffectCall effectCall;
   private final EffectRecords records;
 
   /**
-   * @param owner names this process, for people
+   * Creates a caller.
+   *
+   * @param owner the name of this process, as shown to operators
    * @param nanoTime a monotonic clock, in nanoseconds
    */
   public EffectCaller(
@@ -51,7 +53,7 @@ public final class EffectCaller {
     this.listeners = listeners;
     this.nanoTime = nanoTime;
     this.records = new EffectRecords(jdbi, handler, listeners);
-    this.oneCall = new EffectCall(jdbi, listeners, faults, nanoTime);
+    this.effectCall = new EffectCall(jdbi, listeners, faults, nanoTime);
   }
 
   public EffectRecords records() {
@@ -75,7 +77,7 @@ public final class EffectCaller {
    */
   public ClaimAttempt claim(Handle handle, Message message) {
     long at = nanoTime.getAsLong();
-    return new ClaimAttempt(effects.begin(handle, message, owner, longestClaim(message)), at);
+    return new ClaimAttempt(effects.begin(handle, message, owner, claimDuration(message)), at);
   }
 
   /** Claims an effect again. */
@@ -99,19 +101,19 @@ public final class EffectCaller {
       throws Exception {
     ClaimResult found = claim.result();
     return switch (found.status()) {
-      case CLAIMED -> oneCall.make(effectHandler(), message, found.epoch(), claim.at(), false);
+      case CLAIMED -> effectCall.make(effectHandler(), message, found.epoch(), claim.at(), false);
       case DONE -> new EffectResult(message, EffectResult.Source.RECORD, 0, found.result());
       case BUSY -> throw ClaimedEffectException.busy(found.claimLeft().orElseThrow());
       case EXPIRED -> {
         listeners.tell(listener -> listener.effect(message, EffectOutcome.TAKEN_OVER));
-        yield decide(message, found.epoch(), ifStillNext);
+        yield resolveUnknown(message, found.epoch(), ifStillNext);
       }
-      case UNKNOWN -> decide(message, found.epoch(), ifStillNext);
+      case UNKNOWN -> resolveUnknown(message, found.epoch(), ifStillNext);
     };
   }
 
-  /** Nobody knows whether the effect happened. */
-  private EffectResult decide(Message message, long epoch, IfStillNext ifStillNext)
+  /** Applies the policy for an effect whose outcome is unknown. */
+  private EffectResult resolveUnknown(Message message, long epoch, IfStillNext ifStillNext)
       throws Exception {
     boolean mayCallAgain =
         onUnknown == OnUnknownEffect.AUTO && effectHandler().mayCallAgain(message);
@@ -152,7 +154,7 @@ public final class EffectCaller {
       Message message, long epoch, IfStillNext ifStillNext, boolean mayHaveHappened)
       throws Exception {
     long at = nanoTime.getAsLong();
-    Duration longest = longestClaim(message);
+    Duration longest = claimDuration(message);
     OptionalLong next =
         ifStillNext.claim(
             handle -> effects.callAgain(handle, EffectKey.of(message), epoch, owner, longest));
@@ -160,15 +162,15 @@ public final class EffectCaller {
       throw ClaimedEffectException.changed();
     }
     listeners.tell(listener -> listener.effect(message, EffectOutcome.CALLED_AGAIN));
-    return oneCall.make(effectHandler(), message, next.getAsLong(), at, mayHaveHappened);
+    return effectCall.make(effectHandler(), message, next.getAsLong(), at, mayHaveHappened);
   }
 
   /**
-   * Writes, in the transaction that settles the message, that its effect is done, and lets the
-   * handler do what follows from it.
+   * Records the effect as done and calls the handler's {@code settle}, both in the transaction that
+   * settles the message.
    *
-   * @throws ClaimedEffectException if the claim was lost: nothing may commit
-   * @throws Exception what the handler threw
+   * @throws ClaimedEffectException if the claim was lost, in which case the caller must roll back
+   * @throws Exception the handler's exception
    */
   public Optional<String> settle(Handle handle, Message message, EffectResult result)
       throws Exception {
@@ -179,7 +181,7 @@ public final class EffectCaller {
     return effectHandler().settle(message, result.result(), handle);
   }
 
-  private Duration longestClaim(Message message) {
+  private Duration claimDuration(Message message) {
     Duration longest = effectHandler().longestCall(message);
     if (longest.isNegative()) {
       throw new IllegalStateException("the handler's longestCall is negative: " + longest);

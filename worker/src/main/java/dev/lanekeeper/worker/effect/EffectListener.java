@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.effect;
 import dev.lanekeeper.api.Message;
 import java.time.Duration;
 
-/** Is told when handlers run and call. Implementations are thread-safe. */
+/** Receives events about handler runs and external calls. Implementations are thread-safe. */
 public interface EffectListener {
 
   /** A call outside the database ended. */
@@ -11,6 +11,6 @@ public interface EffectListener {
 
   default void handlerStarted() {}
 
-  /** A handler ended, well or not. */
+  /** Called when a handler returns or throws. */
   default void handlerEnded(Duration duration) {}
 }

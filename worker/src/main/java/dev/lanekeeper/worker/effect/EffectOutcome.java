@@ -2,24 +2,24 @@ package dev.lanekeeper.worker.effect;
 
 import java.util.Locale;
 
-/** What came of a call outside the database. */
+/** The outcome of a call outside the database. */
 public enum EffectOutcome {
-  /** It had its effect. */
+  /** The call had its effect. */
   HAPPENED,
-  /** It is known to have had none. */
+  /** The call is known to have had no effect. */
   DID_NOT_HAPPEN,
-  /** Nobody knows. */
+  /** The call may or may not have had its effect. */
   UNKNOWN,
-  /** It came back after its claim had ended, and somebody else has decided meanwhile. */
+  /** The call returned after its claim had expired and the effect had been resolved elsewhere. */
   CLAIM_LOST,
-  /** Somebody else's claim had ended with no word of what came of it: nobody knows. */
+  /** Another process's claim expired without a result, so the outcome is unknown. */
   TAKEN_OVER,
-  /** It is made again, with the same key, since nobody knows whether it had its effect. */
+  /** The call is repeated with the same key, because its outcome was unknown. */
   CALLED_AGAIN;
 
   private final String label = name().toLowerCase(Locale.ROOT).replace('_', ' ');
 
-  /** The word in metrics. */
+  /** Returns the value of the metric label. */
   public String label() {
     return label;
   }

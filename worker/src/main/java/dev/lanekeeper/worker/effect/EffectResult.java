@@ -7,20 +7,20 @@ import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
 /**
- * An effect that has happened, which its record may not say yet. Immutable.
+ * A completed effect, which may not be recorded yet. Immutable.
  *
- * @param epoch under which it is to be written
+ * @param epoch the number of the claim under which the result is to be recorded
  */
 public record EffectResult(Message message, Source source, long epoch, Optional<String> result) {
   private static final Effects EFFECTS = new Effects();
 
-  /** How it is known. */
+  /** Where the result came from. */
   enum Source {
-    /** It is recorded. */
+    /** The database already had the result. */
     RECORD,
-    /** This process called. */
+    /** This process made the call. */
     CALL,
-    /** The handler found out. */
+    /** The handler's {@code reconcile} reported the result. */
     RECONCILIATION
   }
 
@@ -29,9 +29,9 @@ public record EffectResult(Message message, Source source, long epoch, Optional<
   }
 
   /**
-   * Writes that it is done. It may be called several times, since a commit may have been in doubt.
+   * Records the effect as done. Idempotent, because an earlier commit may have been in doubt.
    *
-   * @return false if another process has decided since: what rests on the effect must not commit
+   * @return false if another process has resolved the effect; dependent changes must not commit
    */
   boolean record(Handle handle) {
     return switch (source) {

@@ -1,13 +1,13 @@
 package dev.lanekeeper.worker.effect;
 
-/** What is done about an effect that may have happened. */
+/** The policy for an effect whose outcome is unknown. */
 public enum OnUnknownEffect {
-  /** Calls again where the handler says that it may; otherwise asks it. */
+  /** Calls again if the handler allows it; otherwise acts like {@link #RECONCILE}. */
   AUTO,
   /** Calls again, with the same idempotency key. */
   AGAIN,
-  /** Asks the handler, and parks the group where it cannot tell. */
+  /** Asks the handler for the outcome, and parks the group if it remains unknown. */
   RECONCILE,
-  /** Parks the group: a person decides. */
+  /** Parks the group until an operator resolves the effect. */
   PARK
 }

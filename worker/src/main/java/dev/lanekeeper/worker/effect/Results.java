@@ -4,16 +4,18 @@ import dev.lanekeeper.api.MessageHandler;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What a handler returned, as far as it can be stored. */
+/** Checks whether a handler's result can be stored. */
 public final class Results {
   private Results() {}
 
-  /** What is stored of the result of an effect, which happened, whatever its result is. */
+  /**
+   * Returns the result, or a placeholder if it cannot be stored: the effect has already happened.
+   */
   public static String kept(String result) {
     return problem(result).map(problem -> "(not stored: " + problem + ")").orElse(result);
   }
 
-  /** What is wrong with a result; empty when it can be stored. */
+  /** Returns why a result cannot be stored, or empty if it can. */
   public static Optional<String> problem(String result) {
     if (result.length() > MessageHandler.MAX_RESULT_LENGTH) {
       return Optional.of(

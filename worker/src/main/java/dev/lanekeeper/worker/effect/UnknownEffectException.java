@@ -2,7 +2,7 @@ package dev.lanekeeper.worker.effect;
 
 import dev.lanekeeper.api.RejectedMessageException;
 
-/** Nobody knows whether the message's effect happened, and the policy leaves it to a person. */
+/** Thrown if the outcome of an effect is unknown and an operator must resolve it. */
 public final class UnknownEffectException extends RejectedMessageException {
   private static final long serialVersionUID = 1L;
 
