@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.failure;
 import dev.lanekeeper.program.output.CountText;
 import dev.lanekeeper.worker.store.GroupKey;
 
-/** A group holds as many messages as it may. The message stays with the broker. */
+/** Thrown if a group has reached its limit of held messages. The message stays in the broker. */
 public final class GroupFullException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

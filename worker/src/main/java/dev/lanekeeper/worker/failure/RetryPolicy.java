@@ -4,63 +4,60 @@ import io.github.resilience4j.core.IntervalFunction;
 import java.time.Duration;
 
 /**
- * How often a message is tried, and how long it waits in between: exponential back-off with a cap,
- * each delay drawn from half to one and a half times its value, so that groups which failed
- * together do not come back together. Immutable and thread-safe.
+ * Limits the attempts for a message, and computes the delays between them. Uses capped exponential
+ * backoff with 50 % jitter, so that groups that failed together do not retry together. Immutable
+ * and thread-safe.
  */
 public final class RetryPolicy {
   private static final double MULTIPLIER = 2;
   private static final double JITTER = 0.5;
 
-  /** A handler that asks for no delay at all does not spin. */
-  private static final Duration SHORTEST = Duration.ofMillis(10);
+  /** Prevents a busy loop if a handler requests a delay of zero. */
+  private static final Duration MIN_DELAY = Duration.ofMillis(10);
 
   private final int maxAttempts;
   private final IntervalFunction intervals;
-  private final Duration longestAskedFor;
+  private final Duration maxRequestedDelay;
 
   /**
-   * @param maxAttempts runs of the handler for one message in all, at least 1
+   * Creates a policy.
+   *
+   * @param maxAttempts the maximum number of attempts per message, at least 1
    * @param initial the first delay, at least 1 ms
-   * @param cap the longest delay, before jitter
-   * @param longestAskedFor the longest delay that a handler gets when it asks for one, at least 10
-   *     ms
-   * @throws IllegalArgumentException when a bound is broken
+   * @param cap the maximum delay before jitter
+   * @param maxRequestedDelay the maximum delay that a handler can request, at least 10 ms
+   * @throws IllegalArgumentException if an argument is out of range
    */
-  public RetryPolicy(int maxAttempts, Duration initial, Duration cap, Duration longestAskedFor) {
+  public RetryPolicy(int maxAttempts, Duration initial, Duration cap, Duration maxRequestedDelay) {
     if (maxAttempts < 1) {
       throw new IllegalArgumentException("at least 1 attempt is needed, not " + maxAttempts);
     }
-    if (longestAskedFor.compareTo(SHORTEST) < 0) {
+    if (maxRequestedDelay.compareTo(MIN_DELAY) < 0) {
       throw new IllegalArgumentException(
-          "a handler has to get " + SHORTEST + " at least, not " + longestAskedFor);
+          "a handler has to get " + MIN_DELAY + " at least, not " + maxRequestedDelay);
     }
     this.maxAttempts = maxAttempts;
-    this.longestAskedFor = longestAskedFor;
+    this.maxRequestedDelay = maxRequestedDelay;
     this.intervals =
         IntervalFunction.ofExponentialRandomBackoff(
             initial.toMillis(), MULTIPLIER, JITTER, cap.toMillis());
   }
 
-  /** Whether the runs so far are all that the message gets. */
+  /** Returns whether a message has used all its attempts. */
   public boolean isExhaustedAfter(int attempts) {
     return attempts >= maxAttempts;
   }
 
-  /**
-   * The delay after a failure.
-   *
-   * @param failures how many there were in a row, from 1
-   */
+  /** Returns the delay after the given number of consecutive failures, starting at 1. */
   public Duration delayAfter(int failures) {
     return Duration.ofMillis(intervals.apply(failures));
   }
 
-  /** A delay that a handler asked for, within its bounds; without jitter, since it was meant. */
-  public Duration bounded(Duration askedFor) {
-    if (askedFor.compareTo(longestAskedFor) > 0) {
-      return longestAskedFor;
+  /** Clamps a delay that a handler requested. Adds no jitter, because the value is deliberate. */
+  public Duration bounded(Duration requested) {
+    if (requested.compareTo(maxRequestedDelay) > 0) {
+      return maxRequestedDelay;
     }
-    return askedFor.compareTo(SHORTEST) < 0 ? SHORTEST : askedFor;
+    return requested.compareTo(MIN_DELAY) < 0 ? MIN_DELAY : requested;
   }
 }

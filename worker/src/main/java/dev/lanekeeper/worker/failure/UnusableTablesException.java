@@ -4,14 +4,14 @@ import java.sql.SQLException;
 import java.util.Set;
 
 /**
- * A statement of Lanekeeper's own fails whatever the message: a table, column, key or right that it
- * needs is missing. No message can be settled until somebody repairs that.
+ * Thrown if one of Lanekeeper's statements fails because a table, column, key or privilege is
+ * missing. No message can be settled until this is repaired.
  */
 public final class UnusableTablesException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   /** Classes of SQL states that a message can cause: data, constraints, limits. */
-  private static final Set<String> OF_A_MESSAGE = Set.of("22", "23", "54");
+  private static final Set<String> MESSAGE_ERROR_CLASSES = Set.of("22", "23", "54");
 
   private UnusableTablesException(SQLException cause) {
     super(
@@ -22,7 +22,8 @@ public final class UnusableTablesException extends RuntimeException {
   }
 
   /**
-   * Finds this behind a failure in which no handler had a part; else returns the failure itself.
+   * Converts a failure outside the handler to this exception if it indicates unusable tables.
+   * Returns any other failure unchanged.
    */
   public static Throwable explain(Throwable failure) {
     if (new FailureClassifier().classify(failure) != FailureClassifier.Kind.FAILED) {
@@ -32,7 +33,7 @@ public final class UnusableTablesException extends RuntimeException {
       if (cause instanceof SQLException sql
           && sql.getSQLState() != null
           && sql.getSQLState().length() == 5
-          && !OF_A_MESSAGE.contains(sql.getSQLState().substring(0, 2))) {
+          && !MESSAGE_ERROR_CLASSES.contains(sql.getSQLState().substring(0, 2))) {
         return new UnusableTablesException(sql);
       }
     }

@@ -1,4 +1,4 @@
-/** What a failure says about its message, and when the message is tried again. */
+/** Failure classification and retry policy. */
 @NullMarked
 package dev.lanekeeper.worker.failure;
 
