@@ -10,10 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What the proxies said about a topic and a consumer group. Immutable.
+ * The proxies' responses about a topic and a consumer group. Immutable.
  *
- * @param routes the topic's route, asked of every address
- * @param settings the consumer group's settings, asked where the route leads, as the client does
+ * @param routes the topic's route from each configured address
+ * @param settings the consumer group's settings from the proxy that the route names, which is also
+ *     where the client reads them
  */
 record BrokerAnswers(List<AtAddress> routes, Answer<GroupSettings> settings) {
   BrokerAnswers {
@@ -40,7 +41,7 @@ record BrokerAnswers(List<AtAddress> routes, Answer<GroupSettings> settings) {
     return new BrokerAnswers(routes, probe.settings(at, topic, consumerGroup));
   }
 
-  /** What is known of the topic's route. */
+  /** Returns the most informative response about the topic's route. */
   Answer<TopicRoute> route() {
     return best(routes).route();
   }

@@ -2,11 +2,11 @@ package dev.lanekeeper.worker.doctor;
 
 import java.util.List;
 
-/** Looks at one thing. It may throw; {@link Doctor} makes a finding of that. */
+/** One diagnostic check. If it throws, {@link Doctor} reports the exception as a finding. */
 interface Check {
-  /** What is looked at, in one word or two. */
+  /** Returns the subject of the check in one or two words. */
   String name();
 
-  /** What was found; never empty, so that silence cannot be taken for health. */
+  /** Runs the check. Returns at least one finding, so that success is always explicit. */
   List<Finding> examine();
 }

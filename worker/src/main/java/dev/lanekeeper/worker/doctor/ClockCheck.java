@@ -8,8 +8,8 @@ import java.util.Locale;
 import org.jdbi.v3.core.Handle;
 
 /**
- * How far this machine's clock is from the database's. Nothing stored depends on it, but log lines
- * and the lag in metrics do.
+ * Checks the skew between the local clock and the database's. Stored data does not depend on it,
+ * but log timestamps and lag metrics do.
  */
 final class ClockCheck implements Check {
   private static final Duration TOLERANCE = Duration.ofSeconds(2);
@@ -31,24 +31,25 @@ final class ClockCheck implements Check {
   }
 
   private static Finding compare(Handle handle) {
-    handle.execute("select 1"); // Connecting must not count.
+    handle.execute("select 1"); // Keeps the connection setup out of the measurement.
     Instant before = Instant.now();
-    Instant theirs = handle.createQuery("select current_timestamp").mapTo(Instant.class).one();
-    return judge(before, theirs, Instant.now());
+    Instant databaseTime =
+        handle.createQuery("select current_timestamp").mapTo(Instant.class).one();
+    return judge(before, databaseTime, Instant.now());
   }
 
-  /** The difference is known up to the time that the question took. */
-  static Finding judge(Instant before, Instant theirs, Instant after) {
-    Duration early = Duration.between(theirs, before);
-    Duration late = Duration.between(after, theirs);
-    Duration apart = early.compareTo(late) > 0 ? early : late;
-    return apart.compareTo(TOLERANCE) > 0
+  /** Evaluates the skew, allowing for the duration of the query. */
+  static Finding judge(Instant before, Instant databaseTime, Instant after) {
+    Duration early = Duration.between(databaseTime, before);
+    Duration late = Duration.between(after, databaseTime);
+    Duration skew = early.compareTo(late) > 0 ? early : late;
+    return skew.compareTo(TOLERANCE) > 0
         ? Finding.warning(
             "clock",
             String.format(
                 Locale.ROOT,
                 "the clocks of this machine and of the database are %d s apart",
-                apart.toSeconds()),
+                skew.toSeconds()),
             "the lag in metrics and the times in logs are wrong by that; stored data is correct",
             "timedatectl set-ntp true")
         : Finding.ok(

@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.doctor;
 import dev.lanekeeper.program.ProgramException;
 import java.util.List;
 
-/** Tells why the database could not be opened. */
+/** Reports why the database could not be opened. */
 final class ClosedDatabaseCheck implements Check {
   private final ProgramException failure;
 

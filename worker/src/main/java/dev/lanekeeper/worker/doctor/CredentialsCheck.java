@@ -11,15 +11,12 @@ import java.util.stream.Stream;
 final class CredentialsCheck implements Check {
   private final BrokerAnswers answers;
   private final Needs needs;
-  private final boolean signs;
+  private final boolean hasCredentials;
 
-  /**
-   * @param signs whether there are credentials
-   */
-  CredentialsCheck(BrokerAnswers answers, Needs needs, boolean signs) {
+  CredentialsCheck(BrokerAnswers answers, Needs needs, boolean hasCredentials) {
     this.answers = answers;
     this.needs = needs;
-    this.signs = signs;
+    this.hasCredentials = hasCredentials;
   }
 
   @Override
@@ -35,13 +32,13 @@ final class CredentialsCheck implements Check {
             .<Failed<?>>map(answer -> (Failed<?>) answer)
             .toList();
     if (failures.stream().anyMatch(failed -> failed.kind() == ClientFailure.UNAUTHORIZED)) {
-      return List.of(signs ? refused() : missing());
+      return List.of(hasCredentials ? refused() : missing());
     }
     if (failures.stream().anyMatch(Failed::isInconclusive)) {
       return List.of(Finding.notChecked(name(), "the proxy does not answer"));
     }
     return List.of(
-        Finding.ok(name(), signs ? "not refused" : "none are set, and none are required"));
+        Finding.ok(name(), hasCredentials ? "not refused" : "none are set, and none are required"));
   }
 
   private Finding refused() {

@@ -5,17 +5,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * All that was found. Immutable.
- *
- * @param findings in the order of the checks
- */
+/** The findings of all checks, in the order of the checks. Immutable. */
 public record Diagnosis(List<Finding> findings) {
   public Diagnosis {
     findings = List.copyOf(findings);
   }
 
-  /** The first of the worst findings, where one stands against a start. */
+  /** Returns the first finding of the highest severity, if it prevents a start. */
   public Optional<Finding> obstacle() {
     return obstacles().stream()
         .max(Comparator.comparing(Finding::severity))
@@ -26,7 +22,7 @@ public record Diagnosis(List<Finding> findings) {
                     .findFirst());
   }
 
-  /** The findings that stand against a start. */
+  /** Returns the findings that prevent a start. */
   public List<Finding> obstacles() {
     return findings.stream().filter(found -> !found.severity().allowsStart()).toList();
   }

@@ -23,12 +23,12 @@ final class EndpointsCheck implements Check {
 
   @Override
   public List<Finding> examine() {
-    boolean oneAnswers =
+    boolean anyReachable =
         answers.routes().stream().anyMatch(at -> !BrokerAnswers.isInconclusive(at));
-    return answers.routes().stream().map(at -> examine(at, oneAnswers)).toList();
+    return answers.routes().stream().map(at -> examine(at, anyReachable)).toList();
   }
 
-  private Finding examine(BrokerAnswers.AtAddress at, boolean oneAnswers) {
+  private Finding examine(BrokerAnswers.AtAddress at, boolean anyReachable) {
     if (!(at.route() instanceof Failed<TopicRoute> failed) || !failed.isInconclusive()) {
       return Finding.ok(
           name(),
@@ -54,9 +54,9 @@ final class EndpointsCheck implements Check {
     }
     String what =
         String.format(Locale.ROOT, "no RocketMQ proxy at %s (%s)", at.address(), failed.reason());
-    String mend = "start the proxy, or check --endpoints and --tls";
-    return oneAnswers
-        ? Finding.warning(name(), what, "the other proxies take its load", mend)
-        : Finding.unreachable(name(), what, "nothing can be received", mend);
+    String remedy = "start the proxy, or check --endpoints and --tls";
+    return anyReachable
+        ? Finding.warning(name(), what, "the other proxies take its load", remedy)
+        : Finding.unreachable(name(), what, "nothing can be received", remedy);
   }
 }

@@ -4,11 +4,11 @@ import dev.lanekeeper.worker.store.Dialect;
 import java.util.Locale;
 
 /**
- * What one check found. Immutable.
+ * The result of a check. Immutable.
  *
- * @param check what was looked at
- * @param severity what it means for a start
- * @param what what was found, in one line
+ * @param check the subject of the check
+ * @param severity whether a worker may start
+ * @param what a one-line description
  * @param why why it matters; empty when all is well
  * @param mend the command or the option that fixes it; empty when all is well
  */
@@ -44,19 +44,19 @@ public record Finding(String check, Severity severity, String what, String why, 
     return error(check, problem.what(), problem.reason(), problem.remedy());
   }
 
-  /** A check whose question nobody answered; the cause is a finding of another check. */
+  /** Returns the finding of a check that was skipped because of another check's problem. */
   static Finding notChecked(String check, String cause) {
     return note(check, "not checked: " + cause, "it may be wrong", OTHER_PROBLEM);
   }
 
-  /** Whether another finding explains it. */
+  /** Returns whether this finding is only a consequence of another one. */
   public boolean isConsequence() {
     return mend.equals(OTHER_PROBLEM);
   }
 
   /**
-   * A check whose question about safety nobody answered; {@code --preflight warn} starts all the
-   * same.
+   * Returns the finding of an inconclusive safety check. It prevents a start, except with {@code
+   * --preflight warn}.
    */
   static Finding unknown(String check, String cause, String why) {
     return unreachable(
@@ -66,7 +66,7 @@ public record Finding(String check, Severity severity, String what, String why, 
         "worker.jar doctor --verbose; to start anyway: --preflight warn");
   }
 
-  /** On one line, for logs and errors. */
+  /** Formats the finding as one line for logs and errors. */
   public String line() {
     return String.format(
         Locale.ROOT,

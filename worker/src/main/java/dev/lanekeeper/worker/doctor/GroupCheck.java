@@ -23,7 +23,10 @@ final class GroupCheck implements Check {
   private final BooleanSupplier receivedBefore;
 
   /**
-   * @param receivedBefore whether the group has existed: then it may only be out of reach
+   * Creates the check.
+   *
+   * @param receivedBefore whether the group has received messages before, in which case it may be
+   *     unreachable rather than missing
    */
   GroupCheck(BrokerAnswers answers, Needs needs, BooleanSupplier receivedBefore) {
     this.answers = answers;
@@ -69,7 +72,7 @@ final class GroupCheck implements Check {
   private Finding failed(Failed<GroupSettings> failed) {
     boolean missing = failed.kind().isMissingGroup();
     if (missing && (lacksTopic() || receivedBefore.getAsBoolean())) {
-      return Finding.unreachable( // A proxy that reaches no broker knows no group either.
+      return Finding.unreachable( // A proxy without a broker also reports the group as missing.
           name(),
           String.format(
               Locale.ROOT,

@@ -12,32 +12,32 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks again about a consumer group that does not exist although its topic does: after a restart of
- * the broker, proxies say so for a while. The missing group is logged at once.
+ * Waits for a consumer group that is reported missing although its topic exists, as proxies do for
+ * a while after a broker restart. Logs the missing group immediately.
  */
 final class GroupWait {
   private static final Logger log = LoggerFactory.getLogger(GroupWait.class);
 
-  /** A little longer than proxies are wrong. */
-  private static final Duration LIMIT = Duration.ofSeconds(45);
+  /** Slightly longer than proxies keep reporting the group as missing. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(45);
 
-  private static final Duration PAUSE = Duration.ofSeconds(1);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
   private GroupWait() {}
 
-  static BrokerAnswers await(Supplier<BrokerAnswers> question, Needs needs) {
-    long end = System.nanoTime() + LIMIT.toNanos();
-    BrokerAnswers answers = question.get();
+  static BrokerAnswers await(Supplier<BrokerAnswers> probe, Needs needs) {
+    long deadline = System.nanoTime() + TIMEOUT.toNanos();
+    BrokerAnswers answers = probe.get();
     if (lacksOnlyTheGroup(answers)) {
       log.warn(
           "consumer group '{}' does not exist; waiting {} s for it, in case the broker has just"
               + " started. To create it: {}",
           needs.consumerGroup(),
-          LIMIT.toSeconds(),
+          TIMEOUT.toSeconds(),
           Mqadmin.newGroup(needs.consumerGroup(), needs.topic()));
     }
-    while (lacksOnlyTheGroup(answers) && System.nanoTime() < end && pause()) {
-      answers = question.get();
+    while (lacksOnlyTheGroup(answers) && System.nanoTime() < deadline && pause()) {
+      answers = probe.get();
     }
     return answers;
   }
@@ -51,7 +51,7 @@ final class GroupWait {
   /** Returns false when the thread is interrupted. */
   private static boolean pause() {
     try {
-      TimeUnit.NANOSECONDS.sleep(PAUSE.toNanos());
+      TimeUnit.NANOSECONDS.sleep(POLL_INTERVAL.toNanos());
       return true;
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();

@@ -5,7 +5,7 @@ import dev.lanekeeper.program.output.ByteText;
 import dev.lanekeeper.worker.database.Schema;
 import java.util.List;
 
-/** How much room the record of settled messages takes, and how fast that grows. */
+/** Reports the size and growth rate of the inbox. */
 final class InboxCheck implements Check {
   private final Database database;
   private final Needs needs;

@@ -6,14 +6,14 @@ import java.util.OptionalLong;
 import org.jdbi.v3.core.Handle;
 
 /**
- * How much room the inbox takes, and since when it has grown to that. Immutable.
+ * The size and age of the inbox. Immutable.
  *
- * @param bytes with indexes, on H2 of the whole file; empty if the database does not know
- * @param age of the oldest applied message that is still recorded; zero if there is none
+ * @param bytes the size with indexes, or of the whole file on H2; empty if unknown
+ * @param age the age of the oldest recorded applied message; zero if there is none
  */
 public record InboxSize(OptionalLong bytes, Duration age) {
 
-  /** The first entry of an index, whatever the number of rows. */
+  /** Reads only the first entry of an index, regardless of the table's size. */
   private static final String OLDEST =
       """
       select settled_at, current_timestamp as now
@@ -23,7 +23,7 @@ public record InboxSize(OptionalLong bytes, Duration age) {
        fetch first 1 row only
       """;
 
-  /** Reads it, without a look at more than one row. */
+  /** Reads the size and age without scanning the table. */
   public static InboxSize read(Handle handle, String consumerGroup) {
     Duration age =
         handle
@@ -39,7 +39,7 @@ public record InboxSize(OptionalLong bytes, Duration age) {
     return new InboxSize(Dialect.of(handle).inboxBytes(handle), age);
   }
 
-  /** By how many bytes it grew a day, on average; empty before it is an hour old. */
+  /** Returns the average growth per day, or empty if the inbox is less than an hour old. */
   public OptionalLong bytesPerDay() {
     return bytes.isPresent() && age.toHours() > 0
         ? OptionalLong.of((long) (bytes.getAsLong() * (86_400.0 / age.toSeconds())))

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 
-/** Whether a message stays with this worker for as long as one statement may take. */
+/** Checks that a message's lease lasts at least as long as one statement may take. */
 final class InvisibleTimeCheck implements Check {
   private final Needs needs;
 

@@ -2,7 +2,7 @@ package dev.lanekeeper.worker.doctor;
 
 import java.util.List;
 
-/** Tells that there is no database yet, which only the embedded one can be. */
+/** Reports that the embedded database's file does not exist yet. */
 final class MissingDatabaseCheck implements Check {
   private final Needs needs;
 

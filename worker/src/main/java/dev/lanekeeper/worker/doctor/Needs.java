@@ -5,21 +5,21 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The settings of a worker that have to fit what is around it, and one another. Immutable.
+ * The worker settings that are checked against the environment and each other. Immutable.
  *
- * @param topic what it receives
- * @param consumerGroup for whom
- * @param simple whether it extends its leases itself
- * @param concurrency handlers at once
- * @param poolSize database connections at most
- * @param maxAttempts runs of the handler for one message
- * @param invisibleTime how long the broker keeps a message for the worker
- * @param lockTimeout how long a statement waits for a row
+ * @param topic the topic to receive from
+ * @param consumerGroup the consumer group
+ * @param simple whether the worker runs in simple mode and extends its own leases
+ * @param concurrency the maximum number of concurrent handlers
+ * @param poolSize the maximum number of database connections
+ * @param maxAttempts the maximum number of attempts per message
+ * @param invisibleTime the duration of a lease
+ * @param lockTimeout how long a statement waits for a locked row
  * @param statementTimeout how long a statement may take
- * @param migrates whether {@code run} brings the schema up to date by itself
- * @param databaseFlags the flags that name the database, for commands in findings
- * @param redeliveryHorizon how late a message may come again; empty when no record is ever removed
- * @param nameServers where the brokers can be asked for what gRPC does not tell; may be empty
+ * @param migrates whether {@code run} migrates the schema automatically
+ * @param databaseFlags the flags that select the database, for suggested commands
+ * @param redeliveryHorizon how late a message may be redelivered; empty if purging is off
+ * @param nameServers the NameServers, if configured, for information that gRPC does not provide
  */
 public record Needs(
     String topic,

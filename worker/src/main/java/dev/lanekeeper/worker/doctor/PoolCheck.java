@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Whether there are connections for all handlers, here and at the server. */
+/** Checks that both the pool and the server allow enough connections for all handlers. */
 final class PoolCheck implements Check {
   private final Database database;
   private final Needs needs;

@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Whether records outlast messages: how long the brokers keep these they tell by their admin
- * protocol alone.
+ * Checks that inbox rows are kept longer than the brokers keep messages. The brokers' retention is
+ * available only through their admin protocol.
  */
 final class RetentionCheck implements Check {
-  /** What is old is removed once a day (deleteWhen). */
-  private static final Duration REMOVAL = Duration.ofDays(1);
+  /** Brokers delete expired messages once a day (deleteWhen). */
+  private static final Duration DELETION_INTERVAL = Duration.ofDays(1);
 
   private static final String WHY =
       "the broker deletes messages after this time, and a message can arrive again until then";
@@ -37,7 +37,7 @@ final class RetentionCheck implements Check {
     return List.of(
         needs
             .nameServers()
-            .map(this::ask)
+            .map(this::queryBrokers)
             .orElseGet(
                 () ->
                     Finding.note(
@@ -49,20 +49,20 @@ final class RetentionCheck implements Check {
                             + " | grep fileReservedTime; or --admin-endpoint NAMESERVER:9876")));
   }
 
-  private Finding ask(Endpoints nameServers) {
+  private Finding queryBrokers(Endpoints nameServers) {
     try {
       return new TopicReader(nameServers, needs.topic(), needs.consumerGroup())
           .kept().stream()
               .max(Comparator.comparing(Kept::time))
               .map(this::judge)
               .orElseGet(() -> unknown("no broker has the topic"));
-    } catch (IOException away) {
-      return unknown(String.valueOf(away.getMessage()));
+    } catch (IOException failure) {
+      return unknown(String.valueOf(failure.getMessage()));
     }
   }
 
   Finding judge(Kept longest) {
-    Duration latest = longest.time().plus(REMOVAL);
+    Duration latest = longest.time().plus(DELETION_INTERVAL);
     long hours = longest.time().toHours();
     boolean outlasts =
         needs.redeliveryHorizon().filter(horizon -> horizon.compareTo(latest) < 0).isEmpty();

@@ -43,7 +43,7 @@ final class RetriesCheck implements Check {
     String what =
         String.format(Locale.ROOT, "consumer group '%s' has retryMaxTimes %d", group, retries);
     // A group that is not orderly needs the same command.
-    String mend = Mqadmin.orderlyGroup(group);
+    String remedy = Mqadmin.orderlyGroup(group);
     if (retries < 1) {
       return Finding.error(
           name(),
@@ -51,7 +51,7 @@ final class RetriesCheck implements Check {
           "with 0 or less, the broker delivers each message only once. If a worker dies, its"
               + " message goes to the dead-letter queue, and later messages are applied without"
               + " it",
-          mend);
+          remedy);
     }
     if (retries < needs.maxAttempts()) {
       return Finding.error(
@@ -59,7 +59,7 @@ final class RetriesCheck implements Check {
           what + String.format(Locale.ROOT, ", less than --max-attempts %d", needs.maxAttempts()),
           "the proxy moves a message to the dead-letter queue, without notice and out of order,"
               + " before the worker has made its attempts",
-          mend);
+          remedy);
     }
     if (retries < Mqadmin.RETRIES) {
       return Finding.warning(
@@ -67,7 +67,7 @@ final class RetriesCheck implements Check {
           what,
           "each crash, and each return during an outage, uses one. After the last one, the proxy"
               + " moves the message to the dead-letter queue, without notice and out of order",
-          mend);
+          remedy);
     }
     return Finding.ok(name(), String.format(Locale.ROOT, "%d", retries));
   }

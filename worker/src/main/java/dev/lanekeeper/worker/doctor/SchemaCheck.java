@@ -8,7 +8,7 @@ import dev.lanekeeper.worker.database.SchemaPart;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Whether the tables are those of this version, and whole. */
+/** Checks that the schema is current and complete. */
 final class SchemaCheck implements Check {
   private final Database database;
   private final Needs needs;
@@ -69,9 +69,9 @@ final class SchemaCheck implements Check {
             + schema.place()
             + ": "
             + missing.stream().map(SchemaPart::toString).collect(Collectors.joining(", "));
-    String mend = "restore the database, or create them as the migrations in sql/ do";
+    String remedy = "restore the database, or create them as the migrations in sql/ do";
     return missing.stream().allMatch(part -> part.kind() == SchemaPart.Kind.INDEX)
-        ? Finding.warning(name(), what, "statements get slower with each message", mend)
-        : Finding.error(name(), what, "no message can be processed safely", mend);
+        ? Finding.warning(name(), what, "statements get slower with each message", remedy)
+        : Finding.error(name(), what, "no message can be processed safely", remedy);
   }
 }

@@ -15,11 +15,11 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.transaction.TransactionIsolationLevel;
 
 /**
- * Whether sessions are as the worker asks for them: read committed, writable, and bounded in time.
- * A pooler between worker and database, such as PgBouncer in transaction mode, loses these.
+ * Checks that sessions are read committed, writable and have timeouts. A pooler such as PgBouncer
+ * in transaction mode loses these settings.
  */
 final class SessionCheck implements Check {
-  /** States of a statement that another session has prepared, or has not. */
+  /** SQLSTATEs for a duplicate or unknown prepared statement, which reveal a changed session. */
   private static final Set<String> PREPARED_ELSEWHERE = Set.of("42P05", "26000");
 
   private final Database database;
@@ -49,8 +49,8 @@ final class SessionCheck implements Check {
   }
 
   /**
-   * A pooler gives a free session back to the same client by chance, but not while another client
-   * uses it.
+   * Returns whether a connection keeps its server session across transactions. A pooler may return
+   * the same session by chance, so a second connection tries to occupy it.
    */
   private boolean keepsItsSession(String query) {
     try (Connection one = database.migrating().getConnection();
@@ -62,7 +62,7 @@ final class SessionCheck implements Check {
       session(other, query); // Its transaction stays open.
       sessions.add(transaction(one, query));
       other.rollback();
-      sessions.add(transaction(one, query)); // A pooler may also take its sessions in turn.
+      sessions.add(transaction(one, query)); // Detects a pooler that rotates its sessions.
       sessions.add(transaction(one, query));
       return sessions.size() == 1;
     } catch (SQLException failure) {

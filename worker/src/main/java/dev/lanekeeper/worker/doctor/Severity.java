@@ -2,25 +2,25 @@ package dev.lanekeeper.worker.doctor;
 
 import java.util.Locale;
 
-/** What a finding means for a start; the later, the worse. */
+/** The severity of a finding, in ascending order. */
 public enum Severity {
-  /** As it should be. */
+  /** The check passed. */
   OK,
-  /** Cannot be seen from here; the finding says how to look. */
+  /** Information, or something that must be checked manually as the finding describes. */
   NOTE,
-  /** Works, but not as well or not for long. */
+  /** The worker can run, but is degraded or will have problems later. */
   WARNING,
   /** Something that the worker needs does not answer. */
   UNREACHABLE,
   /** It would not be safe to start: order, or messages, would be lost. */
   ERROR;
 
-  /** Whether a worker may start with it. */
+  /** Returns whether a worker may start despite a finding of this severity. */
   public boolean allowsStart() {
     return compareTo(UNREACHABLE) < 0;
   }
 
-  /** The word for output. */
+  /** Returns the name used in output. */
   public String label() {
     return name().toLowerCase(Locale.ROOT);
   }

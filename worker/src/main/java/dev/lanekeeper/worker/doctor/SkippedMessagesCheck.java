@@ -31,11 +31,11 @@ final class SkippedMessagesCheck implements Check {
     try {
       TopicReader reader = new TopicReader(nameServers, needs.topic(), needs.consumerGroup());
       return List.of(judge(reader.skipped()));
-    } catch (IOException away) {
+    } catch (IOException failure) {
       return List.of(
           Finding.warning(
               name(),
-              "not known: " + away.getMessage(),
+              "not known: " + failure.getMessage(),
               "a new group may start near the end of the topic, and skip what was sent before",
               "check --admin-endpoint: a NameServer's HOST:9876"));
     }

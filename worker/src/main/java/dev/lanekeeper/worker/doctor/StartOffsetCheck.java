@@ -6,10 +6,9 @@ import java.util.Locale;
 import java.util.function.BooleanSupplier;
 
 /**
- * Where a consumer group starts that has never received. RocketMQ starts it near the end of the
- * topic, except on queues whose first message is still in memory, so that messages sent before may
- * never come. No gRPC client can ask for offsets (the 5.5.0 proxy implements none of these calls),
- * so the database has to tell whether the group is new.
+ * Warns that a new consumer group may skip earlier messages. RocketMQ starts it near the end of
+ * each queue whose first message is no longer in memory. The 5.5.0 proxy implements no gRPC call
+ * for offsets, so this check uses the database to decide whether the group is new.
  */
 final class StartOffsetCheck implements Check {
   private final BooleanSupplier receivedBefore;

@@ -25,13 +25,13 @@ final class VersionsCheck implements Check {
             Mqadmin.versions()));
   }
 
-  /** By the reports on apache/rocketmq-clients. */
+  /** Evaluates a client version against the bugs reported in apache/rocketmq-clients. */
   static Finding client(String version) {
     String what =
         String.format(Locale.ROOT, "rocketmq-client-java %s is on the class path", version);
-    String mend = "use the client that worker.jar contains, 5.2.2 or later";
+    String remedy = "use the client that worker.jar contains, 5.2.2 or later";
     if (!version.matches("\\d+\\.\\d+\\.\\d+.*")) {
-      return Finding.note("versions", what, "its bugs are unknown", mend);
+      return Finding.note("versions", what, "its bugs are unknown", remedy);
     }
     if (Arrays.compare(numbers(version), new int[] {5, 0, 7}) < 0) {
       return Finding.error(
@@ -39,11 +39,11 @@ final class VersionsCheck implements Check {
           what,
           "it repeats a receive without its attempt id, which blocks the queue or breaks its order"
               + " (rocketmq-clients#708)",
-          mend);
+          remedy);
     }
     if (Arrays.compare(numbers(version), new int[] {5, 1, 0}) < 0) {
       return Finding.warning(
-          "versions", what, "it does not notice dead connections (rocketmq-clients#870)", mend);
+          "versions", what, "it does not notice dead connections (rocketmq-clients#870)", remedy);
     }
     return Finding.ok("versions", what);
   }

@@ -1,6 +1,6 @@
 /**
- * What a worker needs around it, and whether it is there: checks of the broker, of the database and
- * of the settings against one another, each with the command that fixes what it found.
+ * Checks of the broker, the database and the worker's settings. Each problem comes with the command
+ * that fixes it.
  */
 @NullMarked
 package dev.lanekeeper.worker.doctor;
