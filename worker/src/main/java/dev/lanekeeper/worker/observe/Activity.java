@@ -6,40 +6,38 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** When something happened last, on a monotonic clock. Thread-safe. */
+/** Tracks the times of the latest receive, delivery and settlement. Thread-safe. */
 final class Activity {
   private final LongSupplier nanoTime;
   private final AtomicLong lastDelivery;
-  private final AtomicLong lastSignOfLife;
+  private final AtomicLong lastReceive;
   private final AtomicReference<@Nullable Long> begin = new AtomicReference<>();
   private final AtomicReference<@Nullable Long> lastSettlement = new AtomicReference<>();
 
-  /**
-   * @param nanoTime a monotonic clock, in nanoseconds
-   */
+  /** Creates a tracker that uses {@code nanoTime} as its monotonic clock. */
   Activity(LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
     this.lastDelivery = new AtomicLong(nanoTime.getAsLong());
-    this.lastSignOfLife = new AtomicLong(nanoTime.getAsLong());
+    this.lastReceive = new AtomicLong(nanoTime.getAsLong());
   }
 
-  /** Messages can come from now on. */
+  /** Resets the idle times when receiving starts. */
   void begins() {
     lastDelivery.set(nanoTime.getAsLong());
-    lastSignOfLife.set(nanoTime.getAsLong());
+    lastReceive.set(nanoTime.getAsLong());
   }
 
-  /** A receive returned. */
+  /** Records that a receive call returned. */
   void received(int messages) {
     long now = nanoTime.getAsLong();
-    lastSignOfLife.set(now);
+    lastReceive.set(now);
     if (messages > 0) {
       begin.compareAndSet(null, now);
       lastDelivery.set(now);
     }
   }
 
-  /** A message's fate was committed. */
+  /** Records that a message's outcome was committed. */
   void settled() {
     long now = nanoTime.getAsLong();
     lastDelivery.set(now);
@@ -54,10 +52,10 @@ final class Activity {
 
   /** Nanoseconds since a receive returned. */
   long sinceSignOfLife() {
-    return nanoTime.getAsLong() - lastSignOfLife.get();
+    return nanoTime.getAsLong() - lastReceive.get();
   }
 
-  /** From the first delivery or settlement to the last settlement; zero when there was none. */
+  /** Returns the time from the first delivery or settlement to the last settlement, or zero. */
   Duration busy() {
     Long from = begin.get();
     Long to = lastSettlement.get();

@@ -11,12 +11,12 @@ import java.util.function.Function;
 final class Counters<K extends Enum<K>> {
   private final Map<K, Counter> counters = new LinkedHashMap<>();
 
-  /** All of them, from the start, so that each is there at zero before it is counted. */
+  /** Registers all counters up front, so that each is exported as zero before its first event. */
   Counters(MeterRegistry registry, Metric metric, Collection<K> values, Function<K, String> label) {
     values.forEach(value -> counters.put(value, metric.counter(registry, label.apply(value))));
   }
 
-  /** Counts one; nothing where the value has no counter. */
+  /** Increments the counter of a value, if it has one. */
   void count(K value) {
     Counter counter = counters.get(value);
     if (counter != null) {
@@ -24,7 +24,7 @@ final class Counters<K extends Enum<K>> {
     }
   }
 
-  /** What was counted so far. */
+  /** Returns the current counts. */
   Map<K, Long> counts() {
     Map<K, Long> counts = new LinkedHashMap<>();
     counters.forEach((value, counter) -> counts.put(value, (long) counter.count()));

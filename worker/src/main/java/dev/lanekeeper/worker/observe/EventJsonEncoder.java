@@ -9,18 +9,15 @@ import java.util.List;
 import java.util.Map;
 import org.slf4j.event.KeyValuePair;
 
-/**
- * Logback's JSON encoder, with the fields of an event beside the others instead of in a list.
- * Thread-safe.
- */
+/** A Logback JSON encoder that writes key-value pairs as top-level fields. Thread-safe. */
 final class EventJsonEncoder extends JsonEncoder {
-  private final Map<String, String> ofEachLine;
+  private final Map<String, String> commonFields;
 
   /**
-   * @param ofEachLine fields that every line has, unless it has others of the name itself
+   * Creates an encoder that adds the given fields to every line. An event's fields override them.
    */
-  EventJsonEncoder(Map<String, String> ofEachLine) {
-    this.ofEachLine = Map.copyOf(ofEachLine);
+  EventJsonEncoder(Map<String, String> commonFields) {
+    this.commonFields = Map.copyOf(commonFields);
     setWithContext(false);
     setWithSequenceNumber(false);
     setWithNanoseconds(false);
@@ -34,7 +31,7 @@ final class EventJsonEncoder extends JsonEncoder {
 
   @Override
   protected void appendCustomFields(StringBuilder line, ILoggingEvent event) {
-    Map<String, Object> fields = new LinkedHashMap<>(ofEachLine);
+    Map<String, Object> fields = new LinkedHashMap<>(commonFields);
     List<KeyValuePair> pairs = event.getKeyValuePairs();
     if (pairs != null) {
       pairs.forEach(pair -> fields.put(pair.key, String.valueOf(pair.value)));

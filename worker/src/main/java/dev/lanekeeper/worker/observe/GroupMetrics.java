@@ -6,8 +6,8 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.util.EnumSet;
 
 /**
- * Shows how many groups do not simply move, as it was counted last. What is held grows older while
- * the database cannot be asked. Thread-safe.
+ * Gauges for the latest counts of blocked groups and held messages. The age of the oldest held
+ * message keeps growing while the database is unreachable. Thread-safe.
  */
 public final class GroupMetrics {
   private volatile GroupCounts counts = GroupCounts.nothing();
@@ -26,7 +26,7 @@ public final class GroupMetrics {
     Metric.HELD_OLDEST.gauge(registry, this::oldestHeld);
   }
 
-  /** Shows these from now on. */
+  /** Updates the gauges with new counts. */
   public void show(GroupCounts latest) {
     countedAt = System.nanoTime();
     counts = latest;

@@ -16,23 +16,23 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The groups whose head has waited longest, the longest first: at work here, or held in the
- * database. Immutable.
+ * The groups whose first message has waited longest, in descending order. Includes messages in this
+ * worker and messages held in the database. Immutable.
  */
 public record HeadOfLine(List<Head> heads) {
   private static final String RUNNING = "running";
   private static final String RETRYING = "retrying";
 
-  /** How many are shown at most. */
+  /** The maximum number of groups in the list. */
   public static final int SHOWN = 50;
 
   /**
-   * The head of a group.
+   * The first unsettled message of a group.
    *
-   * @param state {@code running}, {@code retrying}, or the state of a group that does not move
-   * @param attempt which attempt runs or comes next; for a held one, how many there were
-   * @param nextTry when it is tried again, where that is a matter of time
-   * @param behind how many wait behind it
+   * @param state {@code running}, {@code retrying}, or the state of a blocked group
+   * @param attempt the current or next attempt; for a held message, the attempts so far
+   * @param nextTry the time until the next attempt, if one is scheduled
+   * @param behind the number of messages that wait behind this one
    */
   public record Head(
       String topic,
@@ -43,12 +43,12 @@ public record HeadOfLine(List<Head> heads) {
       Optional<Duration> nextTry,
       long behind) {
 
-    /** Whether a worker has it in hand; else it is held in the database. */
-    public boolean isAtWork() {
+    /** Returns true if a worker is processing the message, and false if it is held. */
+    public boolean isInProgress() {
       return state.equals(RUNNING) || state.equals(RETRYING);
     }
 
-    private static Head here(LaneView lane) {
+    private static Head ofLane(LaneView lane) {
       return new Head(
           lane.key().topic(),
           lane.key().name(),
@@ -75,16 +75,16 @@ public record HeadOfLine(List<Head> heads) {
     heads = List.copyOf(heads);
   }
 
-  /** Those at work here and those that are held, together. */
-  public static HeadOfLine of(List<LaneView> here, List<SlowestHeld> held) {
+  /** Merges this worker's lanes with the groups that have held messages. */
+  public static HeadOfLine of(List<LaneView> lanes, List<SlowestHeld> held) {
     return new HeadOfLine(
-        Stream.concat(here.stream().map(Head::here), held.stream().map(Head::held))
+        Stream.concat(lanes.stream().map(Head::ofLane), held.stream().map(Head::held))
             .sorted(Comparator.comparing(Head::waited).reversed())
             .limit(SHOWN)
             .toList());
   }
 
-  /** What another process wrote with {@link #json}. */
+  /** Parses the output of {@link #json}. */
   public static HeadOfLine read(String json) {
     List<Head> heads = new ArrayList<>();
     for (JsonNode group : JsonMapper.shared().readTree(json).path("groups")) {
@@ -107,7 +107,7 @@ public record HeadOfLine(List<Head> heads) {
     return Duration.ofMillis(Math.round(number.asDouble() * 1000));
   }
 
-  /** As programs read it. */
+  /** Serializes the list for the HTTP API. */
   public String json() {
     ObjectNode answer = JsonNodeFactory.instance.objectNode();
     ArrayNode groups = answer.putArray("groups");

@@ -9,11 +9,11 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Whether the worker lives, has started and takes messages. Asks nobody, so that probes answer at
- * once, need no connection, and an outage of others restarts nobody. Thread-safe.
+ * The worker's liveness, startup and readiness. Uses only in-memory state, so that probes respond
+ * immediately, need no connection, and cause no restarts when a dependency is down. Thread-safe.
  */
 public final class Health {
-  private static final Duration STUCK = Duration.ofMinutes(1);
+  private static final Duration LIVENESS_TIMEOUT = Duration.ofMinutes(1);
 
   /** The stages of a worker's life, in order. */
   public enum Stage {
@@ -31,9 +31,11 @@ public final class Health {
   private volatile Stage stage = Stage.STARTING;
 
   /**
+   * Creates the health state of a starting worker.
+   *
    * @param paused whether an operator has paused the consumer group
-   * @param settling whether the database, or what a handler depends on, is down; not during a pause
-   * @param receiving whether the broker is down; not during a pause
+   * @param settling whether the database or a handler's dependency is down; false during a pause
+   * @param receiving whether the broker is down; false during a pause
    * @param nanoTime a monotonic clock, in nanoseconds
    */
   public Health(
@@ -48,7 +50,7 @@ public final class Health {
     this.lastBeat = new AtomicLong(nanoTime.getAsLong());
   }
 
-  /** Receiving has begun. A worker that already stops does not come back. */
+  /** Records that receiving has started. A stopping worker remains in that stage. */
   public synchronized void receiving() {
     started = true;
     beat();
@@ -61,7 +63,7 @@ public final class Health {
     stage = Stage.STOPPING;
   }
 
-  /** The main loop goes round; it takes the lock of the lanes each time. */
+  /** Records an iteration of the main loop, which acquires the lanes' lock each time. */
   public void beat() {
     lastBeat.set(nanoTime.getAsLong());
   }
@@ -71,21 +73,22 @@ public final class Health {
     return stage == Stage.RECEIVING && !isOutage() && !paused.getAsBoolean();
   }
 
-  /** Whether nothing is wrong. A paused worker is ready, so that a rolling update can go on. */
+  /**
+   * Returns whether the worker is ready. A paused worker is, so that rolling updates can proceed.
+   */
   public boolean isReady() {
     return stage == Stage.RECEIVING && !isOutage();
   }
 
-  /** Whether messages were taken once. */
+  /** Returns whether receiving has ever started. */
   public boolean isStarted() {
     return started;
   }
 
-  /**
-   * False for a process that is stuck. How long starting and stopping may take is bounded there.
-   */
+  /** Returns false if the main loop is stuck. Starting and stopping have their own timeouts. */
   public boolean isAlive() {
-    return stage != Stage.RECEIVING || nanoTime.getAsLong() - lastBeat.get() < STUCK.toNanos();
+    return stage != Stage.RECEIVING
+        || nanoTime.getAsLong() - lastBeat.get() < LIVENESS_TIMEOUT.toNanos();
   }
 
   private String status() {
@@ -99,7 +102,7 @@ public final class Health {
     return settling.getAsBoolean() || receiving.getAsBoolean();
   }
 
-  /** Why it is as it is, for people and programs. */
+  /** Returns the details of the state as JSON. */
   String json() {
     ObjectNode detail = JsonNodeFactory.instance.objectNode();
     detail.put("status", status());

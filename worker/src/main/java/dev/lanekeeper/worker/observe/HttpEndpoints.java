@@ -18,45 +18,46 @@ import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 
 /**
- * Metrics, probes and the head of the line on one port. Nothing there touches the database or the
- * broker, so it answers under load and during outages; nothing there changes anything. Thread-safe.
+ * Serves metrics, probes and the slowest groups on one port. The routes are read-only and use
+ * neither the database nor the broker, so they respond under load and during outages. Thread-safe.
  */
 public final class HttpEndpoints implements AutoCloseable {
   private static final int BACKLOG = 16;
   private static final int THREADS = 4;
-  private static final Set<String> READING = Set.of("GET", "HEAD");
+  private static final Set<String> READ_METHODS = Set.of("GET", "HEAD");
   private static final Set<String> PROBES = Set.of("/livez", "/readyz", "/startupz");
-  private static final int ANSWERS_PER_SECOND = 50;
+  private static final int MAX_REQUESTS_PER_SECOND = 50;
 
   private final HttpServer server;
   private final ExecutorService threads;
-  private final Map<String, Supplier<Answer>> routes;
+  private final Map<String, Supplier<MonitoringResponse>> routes;
   private final RateLimiter rate;
 
   static {
-    // The JDK's server reads these once: slow clients are cut off (seconds),
-    // and so is who asks with more than this (bytes; from 17.0.13 and 21.0.5 on).
-    setUnlessSet("sun.net.httpserver.maxReqTime", "2");
-    setUnlessSet("sun.net.httpserver.maxRspTime", "10");
-    setUnlessSet("sun.net.httpserver.maxReqHeaderSize", "16384");
+    // The JDK's server reads these limits once: timeouts for slow clients in seconds, and the
+    // maximum header size in bytes (since 17.0.13 and 21.0.5).
+    setIfAbsent("sun.net.httpserver.maxReqTime", "2");
+    setIfAbsent("sun.net.httpserver.maxRspTime", "10");
+    setIfAbsent("sun.net.httpserver.maxReqHeaderSize", "16384");
   }
 
-  /** What is more than a probe is answered so often, to all callers together. */
-  private static RateLimiter perSecond() {
+  /** Returns the rate limiter that all callers share. Probes are exempt from it. */
+  private static RateLimiter defaultRateLimiter() {
     return RateLimiter.of(
         "http",
         RateLimiterConfig.custom()
-            .limitForPeriod(ANSWERS_PER_SECOND)
+            .limitForPeriod(MAX_REQUESTS_PER_SECOND)
             .limitRefreshPeriod(Duration.ofSeconds(1))
             .timeoutDuration(Duration.ZERO)
             .build());
   }
 
-  private static void setUnlessSet(String property, String value) {
+  private static void setIfAbsent(String property, String value) {
     System.setProperty(property, System.getProperty(property, value));
   }
 
-  private HttpEndpoints(HttpServer server, Map<String, Supplier<Answer>> routes, RateLimiter rate) {
+  private HttpEndpoints(
+      HttpServer server, Map<String, Supplier<MonitoringResponse>> routes, RateLimiter rate) {
     this.server = server;
     this.routes = routes;
     this.rate = rate;
@@ -83,7 +84,7 @@ public final class HttpEndpoints implements AutoCloseable {
       Supplier<String> scrape,
       Health health,
       Supplier<HeadOfLine> headOfLine) {
-    return open(host, port, scrape, health, headOfLine, perSecond());
+    return open(host, port, scrape, health, headOfLine, defaultRateLimiter());
   }
 
   static HttpEndpoints open(
@@ -99,11 +100,11 @@ public final class HttpEndpoints implements AutoCloseable {
           new HttpEndpoints(
               server,
               Map.of(
-                  "/metrics", () -> Answer.metrics(scrape.get()),
-                  "/livez", () -> Answer.probe(health.isAlive(), health.json()),
-                  "/readyz", () -> Answer.probe(health.isReady(), health.json()),
-                  "/startupz", () -> Answer.probe(health.isStarted(), health.json()),
-                  "/api/groups/slowest", () -> Answer.json(headOfLine.get().json())),
+                  "/metrics", () -> MonitoringResponse.metrics(scrape.get()),
+                  "/livez", () -> MonitoringResponse.probe(health.isAlive(), health.json()),
+                  "/readyz", () -> MonitoringResponse.probe(health.isReady(), health.json()),
+                  "/startupz", () -> MonitoringResponse.probe(health.isStarted(), health.json()),
+                  "/api/groups/slowest", () -> MonitoringResponse.json(headOfLine.get().json())),
               rate);
       server.setExecutor(endpoints.threads);
       server.createContext("/", endpoints::handle);
@@ -129,16 +130,17 @@ public final class HttpEndpoints implements AutoCloseable {
 
   private void handle(HttpExchange exchange) throws IOException {
     String path = exchange.getRequestURI().getPath();
-    Supplier<Answer> route = routes.get(path);
+    Supplier<MonitoringResponse> route = routes.get(path);
     if (route == null) {
-      Answer.plain(404, "available: " + String.join(", ", new TreeSet<>(routes.keySet())))
+      MonitoringResponse.plain(
+              404, "available: " + String.join(", ", new TreeSet<>(routes.keySet())))
           .send(exchange);
-    } else if (!READING.contains(exchange.getRequestMethod())) {
+    } else if (!READ_METHODS.contains(exchange.getRequestMethod())) {
       exchange.getResponseHeaders().set("Allow", "GET, HEAD");
-      Answer.plain(405, "only GET and HEAD are allowed").send(exchange);
+      MonitoringResponse.plain(405, "only GET and HEAD are allowed").send(exchange);
     } else if (!PROBES.contains(path) && !rate.acquirePermission()) {
       exchange.getResponseHeaders().set("Retry-After", "1");
-      Answer.plain(429, "too many requests per second").send(exchange);
+      MonitoringResponse.plain(429, "too many requests per second").send(exchange);
     } else {
       route.get().send(exchange);
     }
@@ -149,7 +151,7 @@ public final class HttpEndpoints implements AutoCloseable {
     return server.getAddress().getPort();
   }
 
-  /** Where to look, for people. */
+  /** Returns the base URL, for log messages. */
   public String url() {
     return "http://" + server.getAddress().getHostString() + ":" + port();
   }

@@ -11,9 +11,9 @@ import ch.qos.logback.core.status.NopStatusListener;
 import org.slf4j.Logger;
 
 /**
- * Writes the log to standard error. Logback finds this class by itself; a file in XML would take
- * longer to read than a short command to run. Somebody who names a file of his own with {@code
- * -Dlogback.configurationFile} gets that instead.
+ * Configures Logback to write to standard error, unless {@code -Dlogback.configurationFile} is set.
+ * Logback discovers this class as a service. Parsing an XML configuration would take longer than
+ * running a short command.
  */
 public final class LogSetup extends ContextAwareBase implements Configurator {
   static final String APPENDER = "stderr";
@@ -40,7 +40,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     context.getLogger(Logger.ROOT_LOGGER_NAME).addAppender(stderr);
     context.getLogger(Logger.ROOT_LOGGER_NAME).setLevel(Level.WARN);
     context.getLogger("dev.lanekeeper").setLevel(Level.INFO);
-    // Tells of each broken connection, with the URL; an outage is one line of our own, without
+    // HikariCP logs every broken connection with its URL. The worker logs an outage once, without
     // passwords.
     context.getLogger("com.zaxxer.hikari").setLevel(Level.OFF);
     return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;

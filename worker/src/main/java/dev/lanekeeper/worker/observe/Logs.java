@@ -7,21 +7,20 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** How this process writes its log. Stateless. */
+/** Switches the log format of this process. Stateless. */
 public final class Logs {
   private Logs() {}
 
   /**
-   * Writes JSON lines from now on. Somebody who brings a configuration of his own for logback keeps
-   * it.
+   * Switches to JSON lines, unless the user has supplied a Logback configuration.
    *
-   * @param ofEachLine fields that every line has
+   * @param commonFields fields to add to every line
    */
-  public static void asJson(Map<String, String> ofEachLine) {
+  public static void asJson(Map<String, String> commonFields) {
     if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context
         && context.getLogger(Logger.ROOT_LOGGER_NAME).getAppender(LogSetup.APPENDER)
             instanceof ConsoleAppender<ILoggingEvent> console) {
-      EventJsonEncoder encoder = new EventJsonEncoder(ofEachLine);
+      EventJsonEncoder encoder = new EventJsonEncoder(commonFields);
       encoder.setContext(context);
       encoder.start();
       console.setEncoder(encoder);

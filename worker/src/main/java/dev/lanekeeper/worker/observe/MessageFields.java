@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.spi.LoggingEventBuilder;
 
-/** What a line of the log says of a message, in fields of stable names. Stateless. */
+/** Adds a message's identifiers to a log line, as fields with stable names. Stateless. */
 final class MessageFields {
   /** W3C Trace Context: version, trace id, parent id, flags. */
   private static final Pattern TRACEPARENT =
@@ -17,19 +17,19 @@ final class MessageFields {
 
   private MessageFields() {}
 
-  /** Adds them; those that the message does not have are left out. */
+  /** Adds the fields for which the message has a value. */
   static LoggingEventBuilder add(LoggingEventBuilder line, RawMessage raw) {
-    LoggingEventBuilder with =
+    LoggingEventBuilder builder =
         line.addKeyValue("topic", raw.topic())
             .addKeyValue("message_group", raw.messageGroup())
             .addKeyValue("message_id", raw.messageId())
             .addKeyValue("delivery_attempt", raw.deliveryAttempt());
     Map<String, String> properties = raw.properties();
-    with = add(with, "source", properties.get("CE_source"));
-    with = add(with, "event_id", properties.get("CE_id"));
-    with = add(with, "sequence", properties.get("sequence"));
-    boolean isThere = Span.current().getSpanContext().isValid(); // Then the event has added it.
-    return isThere ? with : add(with, LogEvent.TRACE_ID, traceId(properties).orElse(null));
+    builder = add(builder, "source", properties.get("CE_source"));
+    builder = add(builder, "event_id", properties.get("CE_id"));
+    builder = add(builder, "sequence", properties.get("sequence"));
+    boolean hasSpan = Span.current().getSpanContext().isValid(); // LogEvent then adds the trace ID.
+    return hasSpan ? builder : add(builder, LogEvent.TRACE_ID, traceId(properties).orElse(null));
   }
 
   private static LoggingEventBuilder add(

@@ -7,17 +7,17 @@ import dev.lanekeeper.worker.receive.CircuitBreaker;
 import java.time.Duration;
 import java.util.Locale;
 
-/** Writes one line when an outage opens, and one when it is over. Thread-safe. */
+/** Logs the start and the end of each outage. Thread-safe. */
 public final class OutageLog implements CircuitBreaker.Listener {
   @Override
   public void began(CircuitBreaker.Side side, Duration failing, Throwable cause) {
     LogEvent.OUTAGE_BEGAN
         .line()
         .addKeyValue("side", lower(side))
-        .log("outage: {} ({})", what(side, failing), line(cause));
+        .log("outage: {} ({})", describe(side, failing), line(cause));
   }
 
-  private static String what(CircuitBreaker.Side side, Duration failing) {
+  private static String describe(CircuitBreaker.Side side, Duration failing) {
     return switch (side) {
       case SETTLING ->
           String.format(

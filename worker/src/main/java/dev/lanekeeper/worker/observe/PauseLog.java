@@ -7,9 +7,7 @@ import dev.lanekeeper.worker.receive.PauseWatch;
 public final class PauseLog implements PauseWatch.Listener {
   private final RestoredDatabase restored;
 
-  /**
-   * @param restored needs no attention after the pause in which an operator repaired it
-   */
+  /** Creates a log that also clears the restore alert when the pause for its repair ends. */
   public PauseLog(RestoredDatabase restored) {
     this.restored = restored;
   }

@@ -4,7 +4,7 @@ import dev.lanekeeper.worker.retention.Purged;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 
-/** Counts what was removed because it was old. Thread-safe. */
+/** Counts the rows deleted by retention. Thread-safe. */
 public final class PurgeMetrics {
   private final Counter inboxRows;
   private final Counter groups;

@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.observe;
 import dev.lanekeeper.worker.receive.CircuitBreaker;
 import dev.lanekeeper.worker.receive.ReceiveListener;
 
-/** Tells the circuit breaker of receiving which receives worked. Thread-safe. */
+/** Reports the result of each receive call to the circuit breaker. Thread-safe. */
 public final class ReceiveOutage implements ReceiveListener {
   private final CircuitBreaker receiving;
 

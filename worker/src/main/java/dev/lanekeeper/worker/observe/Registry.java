@@ -11,11 +11,11 @@ import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 
-/** Makes the registry of a process, with what libraries report about themselves. */
+/** Creates the process's meter registry. */
 public final class Registry {
   private Registry() {}
 
-  /** A registry that shows the JVM, the pool and the build. */
+  /** Returns a registry with metrics of the JVM, the connection pool and the build. */
   public static PrometheusMeterRegistry create(HikariDataSource pool, String version, String mode) {
     PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     new ClassLoaderMetrics().bindTo(registry);

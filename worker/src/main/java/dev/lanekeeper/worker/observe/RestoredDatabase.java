@@ -15,7 +15,7 @@ public final class RestoredDatabase implements Consumer<Optional<Instant>> {
     Metric.DATABASE_RESTORED.gauge(registry, () -> restored ? 1 : 0);
   }
 
-  /** An operator has repaired it. */
+  /** Clears the alert after an operator has repaired the database. */
   void repaired() {
     restored = false;
   }

@@ -5,11 +5,11 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * What a worker did between its start and its end. Immutable.
+ * The totals of a worker's run. Immutable.
  *
- * @param fates how many messages have each fate
- * @param attempts runs of the handler
- * @param busy from the first delivery to the last settlement
+ * @param fates the number of messages with each outcome
+ * @param attempts the number of handler runs
+ * @param busy the time from the first delivery to the last settlement
  */
 public record Summary(Map<Fate, Long> fates, long attempts, Duration busy) {
 
@@ -22,7 +22,7 @@ public record Summary(Map<Fate, Long> fates, long attempts, Duration busy) {
     return fates.values().stream().mapToLong(Long::longValue).sum();
   }
 
-  /** Messages settled per second; 0 when nothing was. */
+  /** Returns the messages settled per second, or 0 if none were settled. */
   public double perSecond() {
     return busy.isZero() ? 0 : settled() * 1e9 / busy.toNanos();
   }

@@ -51,7 +51,7 @@ final class AskedWorkers {
     for (String url : urls) {
       try {
         for (HeadOfLine.Head head : HeadOfLine.read(get(url)).heads()) {
-          if (head.isAtWork() || held.add(head.topic() + "\n" + head.messageGroup())) {
+          if (head.isInProgress() || held.add(head.topic() + "\n" + head.messageGroup())) {
             heads.add(new Told(url, head));
           }
         }

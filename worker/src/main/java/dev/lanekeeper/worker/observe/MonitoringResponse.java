@@ -5,26 +5,26 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
 
-/** What a request is answered with. Immutable. */
-record Answer(int status, String type, String body) {
+/** An HTTP response of the monitoring endpoints. Immutable. */
+record MonitoringResponse(int status, String type, String body) {
   private static final String METRICS = "text/plain; version=0.0.4; charset=utf-8";
   private static final String JSON = "application/json; charset=utf-8";
 
-  static Answer metrics(String scrape) {
-    return new Answer(200, METRICS, scrape);
+  static MonitoringResponse metrics(String scrape) {
+    return new MonitoringResponse(200, METRICS, scrape);
   }
 
-  static Answer json(String body) {
-    return new Answer(200, JSON, body);
+  static MonitoringResponse json(String body) {
+    return new MonitoringResponse(200, JSON, body);
   }
 
-  /** For a probe: 200 or 503, with the detail. */
-  static Answer probe(boolean passes, String detail) {
-    return new Answer(passes ? 200 : 503, JSON, detail);
+  /** Returns a probe's response: status 200 or 503, with the details as JSON. */
+  static MonitoringResponse probe(boolean passes, String detail) {
+    return new MonitoringResponse(passes ? 200 : 503, JSON, detail);
   }
 
-  static Answer plain(int status, String text) {
-    return new Answer(status, "text/plain; charset=utf-8", text + "\n");
+  static MonitoringResponse plain(int status, String text) {
+    return new MonitoringResponse(status, "text/plain; charset=utf-8", text + "\n");
   }
 
   void send(HttpExchange exchange) throws IOException {
