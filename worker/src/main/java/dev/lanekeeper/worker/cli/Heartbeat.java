@@ -117,7 +117,7 @@ final class Heartbeat implements Runnable {
       mayHaveCrashed =
           jdbi.inTransaction(
               handle ->
-                  crashes.mayHaveHappened(
+                  crashes.isCrashSuspected(
                       handle, worker.consumerGroup(), id, cautiousStart, hasUnknownPast));
     }
   }

@@ -4,8 +4,8 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The workers of a consumer group do nothing until somebody resumes it. Immutable.
+ * An operator's pause of all workers of a consumer group. Immutable.
  *
- * @param until when they continue by themselves; empty if they wait for an operator
+ * @param until when the pause ends automatically; empty if an operator must end it
  */
 public record ConsumerPause(String author, String reason, Instant since, Optional<Instant> until) {}

@@ -5,8 +5,9 @@ import java.util.List;
 import org.jdbi.v3.core.Handle;
 
 /**
- * How far a consumer group is in each queue. An offset is read from the broker before it is written
- * here, so all messages before it are settled in the same database. Stateless and thread-safe.
+ * Stores a consumer group's offset in each queue. An offset is read from the broker before it is
+ * written here, so all messages before it are settled in the same database. Stateless and
+ * thread-safe.
  */
 public final class QueueProgress {
   private static final String UPDATE =
@@ -39,7 +40,7 @@ public final class QueueProgress {
   /** The first message of a queue that was not acknowledged. Immutable. */
   public record Position(String broker, int queue, long next) {}
 
-  /** Records where the group is in each queue. */
+  /** Records the acknowledged offset of each queue. */
   public void record(Handle handle, String consumerGroup, String topic, List<QueueState> queues) {
     for (QueueState queue : queues) {
       if (write(handle, UPDATE, consumerGroup, topic, queue) == 0) {
@@ -60,7 +61,7 @@ public final class QueueProgress {
         .execute();
   }
 
-  /** What was recorded last, for each queue. */
+  /** Returns the last recorded offset of each queue. */
   public List<Position> read(Handle handle, String consumerGroup, String topic) {
     return handle
         .createQuery(READ)

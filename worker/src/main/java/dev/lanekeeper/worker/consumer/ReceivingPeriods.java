@@ -9,9 +9,9 @@ import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
 /**
- * When the workers of a consumer group were receiving, all of them together. A missing message can
- * arrive only then, so restarts and outages do not count for {@code --gap-timeout}. The times are
- * the database's. Stateless and thread-safe.
+ * Records the periods in which at least one worker of a consumer group was receiving. A missing
+ * message can arrive only then, so restarts and outages do not count for {@code --gap-timeout}. The
+ * times are the database's. Stateless and thread-safe.
  */
 public final class ReceivingPeriods {
 
@@ -48,14 +48,14 @@ public final class ReceivingPeriods {
        fetch first 1 row only
       """;
 
-  private static final String FORGET =
+  private static final String DELETE_EXPIRED =
       """
       delete from receiving_period
        where consumer_group = :consumer_group
          and ended_at < current_timestamp - interval '30' day
       """;
 
-  /** A period; two workers that start together have two that overlap. */
+  /** A period of receiving. Periods can overlap if workers start at the same time. */
   record Period(Instant beganAt, Instant endedAt, Instant now) {
     static Period read(ResultSet row) throws SQLException {
       return new Period(
@@ -65,7 +65,7 @@ public final class ReceivingPeriods {
     }
   }
 
-  /** How long ago a worker has last confirmed that it receives; empty if none has. */
+  /** Returns the time since a worker last confirmed that it is receiving; empty if none has. */
   public Optional<Duration> sinceLast(Handle handle, String consumerGroup) {
     return handle
         .createQuery(SINCE_LAST)
@@ -78,18 +78,17 @@ public final class ReceivingPeriods {
         .findOne();
   }
 
-  /** A worker is receiving at this moment. */
+  /** Records that a worker is receiving now. */
   public void confirm(Handle handle, String consumerGroup) {
     if (handle.createUpdate(EXTEND).bind("consumer_group", consumerGroup).execute() == 0) {
-      handle.createUpdate(FORGET).bind("consumer_group", consumerGroup).execute();
+      handle.createUpdate(DELETE_EXPIRED).bind("consumer_group", consumerGroup).execute();
       handle.createUpdate(BEGIN).bind("consumer_group", consumerGroup).execute();
     }
   }
 
   /**
-   * How far back one has to go to find so much time of receiving; empty when there is less.
-   *
-   * @param received time in which a worker was receiving
+   * Returns the length of the shortest interval that ends now and contains the given amount of
+   * receiving time; empty if less has been recorded.
    */
   public Optional<Duration> timeToReceiveFor(
       Handle handle, String consumerGroup, Duration received) {

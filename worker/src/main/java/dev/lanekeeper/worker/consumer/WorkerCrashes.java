@@ -11,7 +11,9 @@ import org.jdbi.v3.core.Handle;
  */
 public final class WorkerCrashes {
 
-  /** A worker from before V10 has no row, and neither has a consumer group that never worked. */
+  /**
+   * Distinguishes workers from before migration V10, which left no row, from a new consumer group.
+   */
   private static final String HAS_UNKNOWN_PAST =
       """
       select count(*)
@@ -20,7 +22,7 @@ public final class WorkerCrashes {
          and not exists (select 1 from worker where consumer_group = :consumer_group)
       """;
 
-  private static final String OWN =
+  private static final String SELECT_OWN_TIMES =
       """
       select started_at, heartbeat_at
         from worker
@@ -28,8 +30,8 @@ public final class WorkerCrashes {
          and id = :id
       """;
 
-  /** Those that have reported since this one started are known to run. */
-  private static final String UNEXPLAINED =
+  /** Counts suspected crashes. A recent heartbeat after this worker's start rules a crash out. */
+  private static final String COUNT_SUSPECTED =
       """
       select count(*)
         from worker
@@ -39,7 +41,7 @@ public final class WorkerCrashes {
          and (heartbeat_at <= :started_at or heartbeat_at < :silent_since)
       """;
 
-  private static final String EXPLAIN =
+  private static final String MARK_LOST =
       """
       update worker
          set state = 'lost'
@@ -49,11 +51,11 @@ public final class WorkerCrashes {
          and heartbeat_at < :silent_since
       """;
 
-  private static final Duration SILENCE = Duration.ofSeconds(10);
+  private static final Duration HEARTBEAT_TIMEOUT = Duration.ofSeconds(10);
 
-  private record Own(Instant startedAt, Instant now) {}
+  private record WorkerTimes(Instant startedAt, Instant now) {}
 
-  /** Whether there may have been workers that left no trace. Asked before the first has a row. */
+  /** Returns whether unregistered workers may have run. Call this before registering a worker. */
   public boolean hasUnknownPast(Handle handle, String consumerGroup) {
     return handle
             .createQuery(HAS_UNKNOWN_PAST)
@@ -64,43 +66,43 @@ public final class WorkerCrashes {
   }
 
   /**
-   * Whether a worker may have crashed lately. A crash is forgotten once a worker has run for so
-   * long after it: the messages that were in work have come again by then.
+   * Returns whether a worker may have crashed recently. A crash stops counting once another worker
+   * has run for the whole window, because its messages have been redelivered by then.
    *
-   * @param id of the worker that asks, which has just reported
-   * @param window how long messages of a crashed worker may take to come again
+   * @param id the ID of the calling worker, which has just written a heartbeat
+   * @param window the maximum time until a crashed worker's messages are redelivered
    */
-  public boolean mayHaveHappened(
+  public boolean isCrashSuspected(
       Handle handle, String consumerGroup, String id, Duration window, boolean hasUnknownPast) {
-    Own own =
+    WorkerTimes own =
         handle
-            .createQuery(OWN)
+            .createQuery(SELECT_OWN_TIMES)
             .bind("consumer_group", consumerGroup)
             .bind("id", id)
             .map(
                 (row, context) ->
-                    new Own(
+                    new WorkerTimes(
                         row.getTimestamp("started_at").toInstant(),
                         row.getTimestamp("heartbeat_at").toInstant()))
             .one();
-    boolean isYoung = own.startedAt().isAfter(own.now().minus(window));
-    if (!isYoung) {
+    boolean startedRecently = own.startedAt().isAfter(own.now().minus(window));
+    if (!startedRecently) {
       handle
-          .createUpdate(EXPLAIN)
+          .createUpdate(MARK_LOST)
           .bind("consumer_group", consumerGroup)
           .bind("id", id)
           .bind("silent_since", Timestamp.from(own.now().minus(window)))
           .execute();
     }
-    long unexplained =
+    long suspected =
         handle
-            .createQuery(UNEXPLAINED)
+            .createQuery(COUNT_SUSPECTED)
             .bind("consumer_group", consumerGroup)
             .bind("id", id)
             .bind("started_at", Timestamp.from(own.startedAt()))
-            .bind("silent_since", Timestamp.from(own.now().minus(SILENCE)))
+            .bind("silent_since", Timestamp.from(own.now().minus(HEARTBEAT_TIMEOUT)))
             .mapTo(Long.class)
             .one();
-    return unexplained > 0 || (isYoung && hasUnknownPast);
+    return suspected > 0 || (startedRecently && hasUnknownPast);
   }
 }

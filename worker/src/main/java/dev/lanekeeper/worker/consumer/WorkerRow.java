@@ -18,9 +18,9 @@ public record WorkerRow(
     boolean isAlive) {
 
   /**
-   * What does not change while a worker runs. Immutable.
+   * The fixed attributes of a worker. Immutable.
    *
-   * @param handlers their names; none if they are not known, as of a worker from before V14
+   * @param handlers the handler names; empty if unknown, as for workers from before migration V14
    */
   public record Identity(
       String consumerGroup,

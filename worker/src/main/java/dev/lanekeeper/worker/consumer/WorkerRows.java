@@ -25,7 +25,7 @@ public final class WorkerRows {
       """;
 
   /** A row that is missing or older than the last heartbeat comes from a backup. */
-  private static final String BEAT =
+  private static final String HEARTBEAT =
       """
       update worker
          set state = :state,
@@ -54,7 +54,7 @@ public final class WorkerRows {
        fetch first 1 row only
       """;
 
-  private static final int LONGEST_HANDLERS = 1000;
+  private static final int MAX_HANDLERS_LENGTH = 1000;
 
   private static final String DELETE =
       """
@@ -73,14 +73,16 @@ public final class WorkerRows {
          and id = :id
       """;
 
-  private static final String FORGET =
+  private static final String DELETE_EXPIRED =
       """
       delete from worker
        where consumer_group = :consumer_group
          and heartbeat_at < current_timestamp - interval '7' day
       """;
 
-  /** A worker reports every five seconds. One that has not for half a minute is taken for dead. */
+  /**
+   * Workers write a heartbeat every five seconds, and count as dead after 30 seconds without one.
+   */
   private static final String LIST =
       """
       select topic, host, process_id, version, mode, handlers, state, running, started_at,
@@ -96,11 +98,11 @@ public final class WorkerRows {
       """;
 
   /**
-   * A worker starts. Rows that are a week old are deleted, and so is an earlier one with this id,
-   * of which the worker did not learn that it was committed.
+   * Registers a starting worker. Deletes week-old rows, and any row with the same ID from an
+   * earlier attempt whose commit was in doubt.
    */
   public void insert(Handle handle, String id, WorkerRow.Identity worker, WorkerState state) {
-    handle.createUpdate(FORGET).bind("consumer_group", worker.consumerGroup()).execute();
+    handle.createUpdate(DELETE_EXPIRED).bind("consumer_group", worker.consumerGroup()).execute();
     delete(handle, worker.consumerGroup(), id);
     handle
         .createUpdate(INSERT)
@@ -117,7 +119,7 @@ public final class WorkerRows {
   }
 
   /**
-   * A worker still runs.
+   * Records a heartbeat.
    *
    * @param confirmed the number of its last heartbeat that was certainly committed
    * @return false if the database does not know that heartbeat: it was restored from a backup
@@ -130,7 +132,7 @@ public final class WorkerRows {
       int running,
       long confirmed) {
     return handle
-            .createUpdate(BEAT)
+            .createUpdate(HEARTBEAT)
             .bind("consumer_group", consumerGroup)
             .bind("id", id)
             .bind("state", state.label())
@@ -150,12 +152,12 @@ public final class WorkerRows {
         .findOne();
   }
 
-  /** A worker has stopped cleanly. Its row stays, so that the next one knows that. */
+  /** Records a clean stop. The row is kept, so that the next worker does not suspect a crash. */
   public void stop(Handle handle, String consumerGroup, String id) {
     handle.createUpdate(STOP).bind("consumer_group", consumerGroup).bind("id", id).execute();
   }
 
-  /** The handlers of the worker that reported last; none if nobody has said. */
+  /** Returns the most recently reported handler names, or an empty list. */
   public List<String> lastHandlers(Handle handle, String consumerGroup) {
     return handle
         .createQuery(LAST_HANDLERS)
@@ -168,7 +170,7 @@ public final class WorkerRows {
 
   private static @Nullable String column(List<String> handlers) {
     String names = String.join(",", handlers);
-    return names.isEmpty() || names.length() > LONGEST_HANDLERS ? null : names;
+    return names.isEmpty() || names.length() > MAX_HANDLERS_LENGTH ? null : names;
   }
 
   private static List<String> handlers(@Nullable String column) {
@@ -179,7 +181,7 @@ public final class WorkerRows {
     handle.createUpdate(DELETE).bind("consumer_group", consumerGroup).bind("id", id).execute();
   }
 
-  /** All workers of a consumer group, the one that reported last first. */
+  /** Returns the workers that have not stopped cleanly, latest heartbeat first. */
   public List<WorkerRow> list(Handle handle, String consumerGroup) {
     return handle
         .createQuery(LIST)

@@ -2,18 +2,18 @@ package dev.lanekeeper.worker.consumer;
 
 import java.util.Locale;
 
-/** What a worker does with messages. */
+/** The state of a worker, as stored in the database. */
 public enum WorkerState {
   RECEIVING,
   PAUSED,
-  /** It stopped cleanly. */
+  /** The worker stopped cleanly. */
   STOPPED,
-  /** It disappeared, and other workers have taken over its messages. */
+  /** The worker disappeared, and other workers have taken over its messages. */
   LOST;
 
   private final String label = name().toLowerCase(Locale.ROOT);
 
-  /** Its name in the database. */
+  /** Returns the value stored in the database. */
   public String label() {
     return label;
   }
