@@ -28,10 +28,10 @@ import tools.jackson.databind.json.JsonMapper;
 /** Failures that people reported in public, with the ledger handler. */
 @ParameterizedClass
 @EachDatabase
-class PublicCasesTest {
+class LedgerEdgeCasesTest {
   private final ProcessingFixture fixture;
 
-  PublicCasesTest(Engine engine) {
+  LedgerEdgeCasesTest(Engine engine) {
     fixture = new ProcessingFixture(engine, OnExhausted.PARK, FirstSequence.ONE);
     fixture.handlerDoes(new LedgerHandler());
   }
@@ -42,8 +42,8 @@ class PublicCasesTest {
   }
 
   @Test
-  void b9OtherSpellingsAreDuplicatesAndOtherContentsAreNot() {
-    List<RawMessage> lines = messages("B9.jsonl");
+  void otherSpellingsAreDuplicatesAndOtherContentsAreNot() {
+    List<RawMessage> lines = messages("duplicates-and-conflicts.jsonl");
 
     assertThat(lines.stream().limit(4).map(fixture::processToTheEnd))
         .containsExactly(
@@ -60,7 +60,7 @@ class PublicCasesTest {
 
   /** The ids that a producer lets pass, with their amounts. */
   @Test
-  void b6IdsThatDifferByCaseOrSpaceShareNoOrder() {
+  void idsThatDifferByCaseOrSpaceShareNoOrder() {
     Map<String, String> amounts = Map.of("ord-Ab1", "1", "ord-aB1", "2", "ord-Ab1 ", "4");
     amounts.forEach(
         (id, amount) ->
@@ -77,8 +77,8 @@ class PublicCasesTest {
   }
 
   @Test
-  void c17EachViolationHasItsOwnOutcome() {
-    for (RawMessage line : messages("C17.jsonl")) {
+  void eachViolationHasItsOwnOutcome() {
+    for (RawMessage line : messages("order-lifecycle-violations.jsonl")) {
       Outcome outcome = fixture.processToTheEnd(line);
       if (outcome instanceof Outcome.Settled settled && settled.moreMayFollow()) {
         fixture.drain(line.messageGroup());
@@ -131,7 +131,7 @@ class PublicCasesTest {
   private static List<RawMessage> messages(String file) {
     try {
       return Files.readAllLines(Path.of("src/test/resources/cases", file)).stream()
-          .map(PublicCasesTest::message)
+          .map(LedgerEdgeCasesTest::message)
           .toList();
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);
