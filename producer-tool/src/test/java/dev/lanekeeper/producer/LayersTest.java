@@ -38,8 +38,6 @@ class LayersTest {
           .definedBy(PRODUCER + "message..")
           .layer("read")
           .definedBy(PRODUCER + "read..")
-          .layer("record")
-          .definedBy(PRODUCER + "record..")
           .layer("program")
           .definedBy("dev.lanekeeper.program..")
           .layer("api")

@@ -1,8 +1,8 @@
 package dev.lanekeeper.producer.balance;
 
 import dev.lanekeeper.producer.balance.OrderBalance.Status;
-import dev.lanekeeper.producer.record.LedgerRecord;
-import dev.lanekeeper.producer.record.Money;
+import dev.lanekeeper.program.record.LedgerRecord;
+import dev.lanekeeper.program.record.Money;
 import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.Map;

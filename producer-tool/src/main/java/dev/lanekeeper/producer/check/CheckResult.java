@@ -1,10 +1,10 @@
 package dev.lanekeeper.producer.check;
 
 import dev.lanekeeper.producer.message.RecordMessages;
-import dev.lanekeeper.producer.record.FileRecord;
-import dev.lanekeeper.producer.record.Position;
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
+import dev.lanekeeper.program.record.FileRecord;
+import dev.lanekeeper.program.record.Position;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param problemCount the total number of problems
  * @param invalidOrders the orders with problems; empty if some problem belongs to no known order
  * @param notes the lines for the summary: unread files, unusual spellings and warnings
- * @param hasExportSpellings see {@link dev.lanekeeper.producer.record.Notes#addExportSpelling}
+ * @param hasExportSpellings see {@link dev.lanekeeper.program.record.Notes#addExportSpelling}
  */
 public record CheckResult(
     List<CheckedFile> files,

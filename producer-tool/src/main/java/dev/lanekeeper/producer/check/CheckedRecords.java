@@ -1,10 +1,10 @@
 package dev.lanekeeper.producer.check;
 
-import dev.lanekeeper.producer.record.FileRecord;
-import dev.lanekeeper.producer.record.ParsedRecord;
-import dev.lanekeeper.producer.record.Position;
-import dev.lanekeeper.producer.record.RecordIdentity;
 import dev.lanekeeper.program.ProgramException;
+import dev.lanekeeper.program.record.FileRecord;
+import dev.lanekeeper.program.record.ParsedRecord;
+import dev.lanekeeper.program.record.Position;
+import dev.lanekeeper.program.record.RecordIdentity;
 import java.util.List;
 
 /**

@@ -1,9 +1,9 @@
 package dev.lanekeeper.producer.check;
 
 import dev.lanekeeper.producer.read.LedgerFile;
-import dev.lanekeeper.producer.record.GenericRecord;
-import dev.lanekeeper.producer.record.LedgerRecord;
-import dev.lanekeeper.producer.record.Position;
+import dev.lanekeeper.program.record.GenericRecord;
+import dev.lanekeeper.program.record.LedgerRecord;
+import dev.lanekeeper.program.record.Position;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;

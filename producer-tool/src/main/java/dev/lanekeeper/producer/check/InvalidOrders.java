@@ -1,6 +1,6 @@
 package dev.lanekeeper.producer.check;
 
-import dev.lanekeeper.producer.record.Position;
+import dev.lanekeeper.program.record.Position;
 import dev.lanekeeper.program.sort.SortedRows;
 import java.util.Arrays;
 import java.util.Comparator;

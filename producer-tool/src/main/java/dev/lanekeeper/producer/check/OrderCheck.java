@@ -1,8 +1,8 @@
 package dev.lanekeeper.producer.check;
 
 import dev.lanekeeper.api.ledger.LedgerOperation;
-import dev.lanekeeper.producer.record.FileRecord;
-import dev.lanekeeper.producer.record.LedgerRecord;
+import dev.lanekeeper.program.record.FileRecord;
+import dev.lanekeeper.program.record.LedgerRecord;
 import java.util.Locale;
 import java.util.Optional;
 

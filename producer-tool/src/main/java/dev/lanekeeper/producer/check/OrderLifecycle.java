@@ -2,8 +2,8 @@ package dev.lanekeeper.producer.check;
 
 import dev.lanekeeper.api.ledger.LedgerOperation;
 import dev.lanekeeper.producer.check.SortedRecords.Row;
-import dev.lanekeeper.producer.record.LedgerRecord;
-import dev.lanekeeper.producer.record.Money;
+import dev.lanekeeper.program.record.LedgerRecord;
+import dev.lanekeeper.program.record.Money;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,6 @@
 package dev.lanekeeper.producer.check;
 
-import dev.lanekeeper.producer.record.Position;
+import dev.lanekeeper.program.record.Position;
 
 /**
  * The location of a record in the files and in its order. Immutable.

@@ -1,7 +1,7 @@
 package dev.lanekeeper.producer.check;
 
-import dev.lanekeeper.producer.record.TimeGuess;
-import dev.lanekeeper.producer.record.TimeRules;
+import dev.lanekeeper.program.record.TimeGuess;
+import dev.lanekeeper.program.record.TimeRules;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;

@@ -2,10 +2,10 @@ package dev.lanekeeper.producer.generate;
 
 import de.siegmar.fastcsv.writer.CsvWriter;
 import de.siegmar.fastcsv.writer.LineDelimiter;
-import dev.lanekeeper.producer.record.EventTime;
-import dev.lanekeeper.producer.record.Field;
-import dev.lanekeeper.producer.record.LedgerRecord;
-import dev.lanekeeper.producer.record.Money;
+import dev.lanekeeper.program.record.EventTime;
+import dev.lanekeeper.program.record.Field;
+import dev.lanekeeper.program.record.LedgerRecord;
+import dev.lanekeeper.program.record.Money;
 import java.io.IOException;
 import java.io.Writer;
 

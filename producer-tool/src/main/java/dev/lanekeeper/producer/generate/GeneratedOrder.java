@@ -1,8 +1,8 @@
 package dev.lanekeeper.producer.generate;
 
 import dev.lanekeeper.api.ledger.LedgerOperation;
-import dev.lanekeeper.producer.record.LedgerRecord;
-import dev.lanekeeper.producer.record.Money;
+import dev.lanekeeper.program.record.LedgerRecord;
+import dev.lanekeeper.program.record.Money;
 import java.math.BigDecimal;
 import java.time.OffsetDateTime;
 import java.util.Currency;

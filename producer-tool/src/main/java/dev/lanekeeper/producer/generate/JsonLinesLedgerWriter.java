@@ -1,8 +1,8 @@
 package dev.lanekeeper.producer.generate;
 
-import dev.lanekeeper.producer.record.EventTime;
-import dev.lanekeeper.producer.record.Field;
-import dev.lanekeeper.producer.record.LedgerRecord;
+import dev.lanekeeper.program.record.EventTime;
+import dev.lanekeeper.program.record.Field;
+import dev.lanekeeper.program.record.LedgerRecord;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.Writer;

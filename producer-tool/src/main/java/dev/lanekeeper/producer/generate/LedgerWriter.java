@@ -1,7 +1,7 @@
 package dev.lanekeeper.producer.generate;
 
-import dev.lanekeeper.producer.record.LedgerRecord;
-import dev.lanekeeper.producer.record.Money;
+import dev.lanekeeper.program.record.LedgerRecord;
+import dev.lanekeeper.program.record.Money;
 import java.io.IOException;
 import java.util.Currency;
 

@@ -3,7 +3,7 @@ package dev.lanekeeper.producer.journal;
 import dev.lanekeeper.producer.check.CheckedFile;
 import dev.lanekeeper.producer.read.LedgerFile;
 import dev.lanekeeper.producer.read.ReadingRules;
-import dev.lanekeeper.producer.record.ValueRules;
+import dev.lanekeeper.program.record.ValueRules;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;

@@ -4,7 +4,7 @@ import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.api.Fingerprint;
 import dev.lanekeeper.api.MessageAttributes;
 import dev.lanekeeper.api.Receipt;
-import dev.lanekeeper.producer.record.EventTime;
+import dev.lanekeeper.program.record.EventTime;
 import io.cloudevents.CloudEvent;
 import java.time.OffsetDateTime;
 import java.util.HashMap;

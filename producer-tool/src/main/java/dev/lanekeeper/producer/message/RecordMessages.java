@@ -1,19 +1,14 @@
 package dev.lanekeeper.producer.message;
 
 import dev.lanekeeper.api.MessageAttributes;
-import dev.lanekeeper.api.internal.CanonicalJson;
 import dev.lanekeeper.api.ledger.OrderSource;
-import dev.lanekeeper.producer.record.EventTime;
-import dev.lanekeeper.producer.record.Field;
-import dev.lanekeeper.producer.record.FileRecord;
-import dev.lanekeeper.producer.record.GenericRecord;
-import dev.lanekeeper.producer.record.LedgerRecord;
+import dev.lanekeeper.program.record.FileRecord;
+import dev.lanekeeper.program.record.GenericRecord;
+import dev.lanekeeper.program.record.LedgerRecord;
 import io.cloudevents.core.builder.CloudEventBuilder;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Builds the messages of records as CloudEvents 1.0 in binary mode. Stateless.
@@ -40,7 +35,7 @@ public final class RecordMessages {
   public static byte[] body(FileRecord record, long sequence) {
     return record instanceof GenericRecord generic
         ? generic.body()
-        : ledgerBody(LedgerRecord.of(record), sequence);
+        : LedgerRecord.of(record).body(sequence);
   }
 
   private static EventMessage ofLedger(LedgerRecord record, long sequence) {
@@ -64,32 +59,7 @@ public final class RecordMessages {
         sequence,
         record.operation().tag(),
         source.substring(source.lastIndexOf('/') + 1) + ":" + sequence,
-        ledgerBody(record, sequence));
-  }
-
-  /** Returns the record as canonical JSON, without absent fields. */
-  private static byte[] ledgerBody(LedgerRecord record, long sequence) {
-    // The fields are added in alphabetical order, so the writer need not sort them.
-    ObjectNode body = JsonNodeFactory.instance.objectNode();
-    record
-        .money()
-        .ifPresent(
-            money -> {
-              body.put(Field.AMOUNT.label(), money.amount());
-              body.put(Field.CURRENCY.label(), money.currency());
-            });
-    if (record.last()) {
-      body.put(Field.LAST.label(), true);
-    }
-    record.note().ifPresent(note -> body.put(Field.NOTE.label(), note));
-    record
-        .occurredAt()
-        .ifPresent(time -> body.put(Field.OCCURRED_AT.label(), EventTime.format(time)));
-    body.put(Field.OP.label(), record.operation().tag());
-    body.put(Field.ORDER_ID.label(), record.orderId());
-    body.put(Field.SEQ.label(), sequence);
-    record.transactionId().ifPresent(id -> body.put(Field.TXN_ID.label(), id));
-    return CanonicalJson.write(body);
+        record.body(sequence));
   }
 
   private static EventMessage ofGeneric(GenericRecord record, long sequence) {

@@ -1,8 +1,8 @@
 package dev.lanekeeper.producer.read;
 
-import dev.lanekeeper.producer.record.Notes;
-import dev.lanekeeper.producer.record.ParsedRecord;
-import dev.lanekeeper.producer.record.Position;
+import dev.lanekeeper.program.record.Notes;
+import dev.lanekeeper.program.record.ParsedRecord;
+import dev.lanekeeper.program.record.Position;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Path;

@@ -1,6 +1,9 @@
 package dev.lanekeeper.producer.read;
 
 import dev.lanekeeper.producer.read.JsonLinesRecordReader.LineParser;
+import dev.lanekeeper.program.record.JsonLimits;
+import dev.lanekeeper.program.record.JsonObjectParser;
+import dev.lanekeeper.program.record.LedgerObjectParser;
 import java.io.Reader;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -33,7 +36,10 @@ public enum InputFormat {
               .rules()
               .genericData()
               .<LineParser>map(fields -> new GenericLineParser(fields, context))
-              .orElseGet(() -> ledgerLines(new LedgerObjectParser(context))));
+              .orElseGet(
+                  () ->
+                      ledgerLines(
+                          new LedgerObjectParser(context.ledgerRecords(), context.notes()))));
     }
 
     private LineParser ledgerLines(LedgerObjectParser records) {
@@ -63,7 +69,7 @@ public enum InputFormat {
     }
 
     private RecordReader ledgerObjects(ReadingContext context, Reader reader) {
-      LedgerObjectParser records = new LedgerObjectParser(context);
+      LedgerObjectParser records = new LedgerObjectParser(context.ledgerRecords(), context.notes());
       return new JsonRecordReader(
           context.name(),
           new JsonTextBuffer(reader),

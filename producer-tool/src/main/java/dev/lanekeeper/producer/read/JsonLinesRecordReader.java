@@ -1,7 +1,9 @@
 package dev.lanekeeper.producer.read;
 
-import dev.lanekeeper.producer.record.ParsedRecord;
-import dev.lanekeeper.producer.record.Position;
+import dev.lanekeeper.program.record.JsonLimits;
+import dev.lanekeeper.program.record.JsonObject;
+import dev.lanekeeper.program.record.ParsedRecord;
+import dev.lanekeeper.program.record.Position;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Path;

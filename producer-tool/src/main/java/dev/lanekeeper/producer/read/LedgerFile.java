@@ -1,11 +1,12 @@
 package dev.lanekeeper.producer.read;
 
-import dev.lanekeeper.producer.record.Field;
-import dev.lanekeeper.producer.record.Notes;
-import dev.lanekeeper.producer.record.NumberFormat;
-import dev.lanekeeper.producer.record.ParsedRecord;
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
+import dev.lanekeeper.program.record.Field;
+import dev.lanekeeper.program.record.FieldNames;
+import dev.lanekeeper.program.record.Notes;
+import dev.lanekeeper.program.record.NumberFormat;
+import dev.lanekeeper.program.record.ParsedRecord;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -1,11 +1,12 @@
 package dev.lanekeeper.producer.read;
 
-import dev.lanekeeper.producer.record.Field;
-import dev.lanekeeper.producer.record.LedgerRecordParser;
-import dev.lanekeeper.producer.record.ParsedRecord;
-import dev.lanekeeper.producer.record.Position;
-import dev.lanekeeper.producer.record.RawValue;
-import dev.lanekeeper.producer.record.WhiteSpace;
+import dev.lanekeeper.program.record.Field;
+import dev.lanekeeper.program.record.FieldNames;
+import dev.lanekeeper.program.record.LedgerRecordParser;
+import dev.lanekeeper.program.record.ParsedRecord;
+import dev.lanekeeper.program.record.Position;
+import dev.lanekeeper.program.record.RawValue;
+import dev.lanekeeper.program.record.WhiteSpace;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;

@@ -1,8 +1,8 @@
 package dev.lanekeeper.producer.read;
 
-import dev.lanekeeper.producer.record.LedgerRecordParser;
-import dev.lanekeeper.producer.record.Notes;
-import dev.lanekeeper.producer.record.NumberFormat;
+import dev.lanekeeper.program.record.LedgerRecordParser;
+import dev.lanekeeper.program.record.Notes;
+import dev.lanekeeper.program.record.NumberFormat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;

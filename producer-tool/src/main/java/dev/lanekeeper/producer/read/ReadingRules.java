@@ -1,8 +1,8 @@
 package dev.lanekeeper.producer.read;
 
-import dev.lanekeeper.producer.record.FieldMapping;
-import dev.lanekeeper.producer.record.NumberFormat;
-import dev.lanekeeper.producer.record.ValueRules;
+import dev.lanekeeper.program.record.FieldMapping;
+import dev.lanekeeper.program.record.NumberFormat;
+import dev.lanekeeper.program.record.ValueRules;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;

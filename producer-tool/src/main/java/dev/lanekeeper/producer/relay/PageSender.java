@@ -1,13 +1,13 @@
 package dev.lanekeeper.producer.relay;
 
 import dev.lanekeeper.producer.message.EventMessage;
-import dev.lanekeeper.producer.record.Position;
 import dev.lanekeeper.producer.send.GroupDispatcher;
 import dev.lanekeeper.producer.send.MessageSender;
 import dev.lanekeeper.producer.send.PendingMessage;
 import dev.lanekeeper.producer.send.Progress;
 import dev.lanekeeper.producer.send.SendPolicy;
 import dev.lanekeeper.producer.send.SendResult.Failure;
+import dev.lanekeeper.program.record.Position;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;

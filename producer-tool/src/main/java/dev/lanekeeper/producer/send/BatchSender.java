@@ -3,9 +3,9 @@ package dev.lanekeeper.producer.send;
 import dev.lanekeeper.producer.check.CheckResult;
 import dev.lanekeeper.producer.check.CheckedRecords;
 import dev.lanekeeper.producer.message.BatchMessage;
-import dev.lanekeeper.producer.record.FileRecord;
-import dev.lanekeeper.producer.record.LedgerRecord;
-import dev.lanekeeper.producer.record.Position;
+import dev.lanekeeper.program.record.FileRecord;
+import dev.lanekeeper.program.record.LedgerRecord;
+import dev.lanekeeper.program.record.Position;
 import org.jspecify.annotations.Nullable;
 
 /**

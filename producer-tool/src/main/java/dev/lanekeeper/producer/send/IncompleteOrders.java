@@ -2,8 +2,8 @@ package dev.lanekeeper.producer.send;
 
 import dev.lanekeeper.producer.check.CheckedFile;
 import dev.lanekeeper.producer.check.CheckedRecords;
-import dev.lanekeeper.producer.record.FileRecord;
-import dev.lanekeeper.producer.record.Position;
+import dev.lanekeeper.program.record.FileRecord;
+import dev.lanekeeper.program.record.Position;
 import dev.lanekeeper.program.sort.SortedRows;
 import java.util.ArrayList;
 import java.util.BitSet;

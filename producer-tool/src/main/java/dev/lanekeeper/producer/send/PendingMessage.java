@@ -1,7 +1,7 @@
 package dev.lanekeeper.producer.send;
 
 import dev.lanekeeper.producer.message.EventMessage;
-import dev.lanekeeper.producer.record.Position;
+import dev.lanekeeper.program.record.Position;
 
 /**
  * A message that awaits confirmation. Immutable.

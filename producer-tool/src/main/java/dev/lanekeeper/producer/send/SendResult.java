@@ -1,8 +1,8 @@
 package dev.lanekeeper.producer.send;
 
-import dev.lanekeeper.producer.record.Position;
 import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.broker.ClientFailure;
+import dev.lanekeeper.program.record.Position;
 import java.util.List;
 import java.util.Optional;
 

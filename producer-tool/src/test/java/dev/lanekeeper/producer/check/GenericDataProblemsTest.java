@@ -6,7 +6,7 @@ import static dev.lanekeeper.producer.check.GenericDataTest.typedBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.producer.LedgerFiles;
-import dev.lanekeeper.producer.record.FieldMapping;
+import dev.lanekeeper.program.record.FieldMapping;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

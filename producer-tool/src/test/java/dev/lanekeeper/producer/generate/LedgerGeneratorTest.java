@@ -8,7 +8,7 @@ import dev.lanekeeper.producer.LedgerFiles;
 import dev.lanekeeper.producer.check.LedgerCheck;
 import dev.lanekeeper.producer.message.EventMessage;
 import dev.lanekeeper.producer.read.LedgerFile;
-import dev.lanekeeper.producer.record.LedgerRecord;
+import dev.lanekeeper.program.record.LedgerRecord;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;

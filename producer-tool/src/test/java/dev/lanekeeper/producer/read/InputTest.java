@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lanekeeper.producer.check.CheckResult;
 import dev.lanekeeper.producer.check.LedgerCheck;
-import dev.lanekeeper.producer.record.NumberFormat;
 import dev.lanekeeper.program.ProgramException;
+import dev.lanekeeper.program.record.NumberFormat;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lanekeeper.producer.LedgerFiles;
-import dev.lanekeeper.producer.record.LedgerRecord;
-import dev.lanekeeper.producer.record.Money;
-import dev.lanekeeper.producer.record.ParsedRecord;
 import dev.lanekeeper.program.ProgramException;
+import dev.lanekeeper.program.record.LedgerRecord;
+import dev.lanekeeper.program.record.Money;
+import dev.lanekeeper.program.record.ParsedRecord;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.math.BigDecimal;

@@ -16,7 +16,7 @@ import dev.lanekeeper.producer.message.BatchMessage;
 import dev.lanekeeper.producer.message.EventMessage;
 import dev.lanekeeper.producer.message.MessageLimits;
 import dev.lanekeeper.producer.message.RecordMessages;
-import dev.lanekeeper.producer.record.LedgerRecord;
+import dev.lanekeeper.program.record.LedgerRecord;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

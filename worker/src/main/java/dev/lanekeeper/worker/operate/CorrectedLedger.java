@@ -2,19 +2,32 @@ package dev.lanekeeper.worker.operate;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.lanekeeper.api.RejectedMessageException;
-import dev.lanekeeper.worker.handler.ledger.CorrectedRecord;
+import dev.lanekeeper.program.record.JsonObject;
+import dev.lanekeeper.program.record.JsonObjectParser;
+import dev.lanekeeper.program.record.LedgerObjectParser;
+import dev.lanekeeper.program.record.LedgerRecord;
+import dev.lanekeeper.program.record.LedgerRecordParser;
+import dev.lanekeeper.program.record.Notes;
+import dev.lanekeeper.program.record.NumberFormat;
+import dev.lanekeeper.program.record.ParsedRecord;
+import dev.lanekeeper.program.record.Position;
+import dev.lanekeeper.program.record.ValueRules;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
-/** Reads a corrected ledger in JSON Lines, one record at a time. For one thread. */
+/** Reads a corrected ledger in JSON Lines with the parser of {@code replay}. Not thread-safe. */
 final class CorrectedLedger {
+  private static final String BYTE_ORDER_MARK = "\uFEFF";
+
   private final Path file;
+  private final LedgerObjectParser parser;
   private final Problems problems;
 
   /** How many records each order has had, for ledgers without numbers. */
@@ -23,11 +36,15 @@ final class CorrectedLedger {
   CorrectedLedger(Path file, Problems problems) {
     this.file = file;
     this.problems = problems;
+    Notes notes = new Notes();
+    this.parser =
+        new LedgerObjectParser(
+            new LedgerRecordParser(ValueRules.of(NumberFormat.DOT), List::of, notes), notes);
   }
 
   /** Takes a record, with its place in its order and its line in the file. */
   interface Reader {
-    void read(CorrectedRecord record, long sequence, long line);
+    void read(LedgerRecord record, long sequence, long line);
   }
 
   /**
@@ -37,29 +54,46 @@ final class CorrectedLedger {
    */
   void forEach(Set<String> orders, Reader reader) throws IOException {
     long number = 0;
-    // Each char is one byte, so that the parser sees the bytes of the file and checks them.
+    // Lines are decoded one by one, so that an encoding error has a line number.
     try (BufferedReader lines = Files.newBufferedReader(file, ISO_8859_1)) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         number++;
-        if (!line.isBlank()) {
-          read(line.getBytes(ISO_8859_1), number, orders, reader);
+        Optional<LedgerRecord> record =
+            parse(line.getBytes(ISO_8859_1), number)
+                .filter(valid -> orders.contains(valid.orderId()));
+        if (record.isPresent()) {
+          long count = counts.merge(record.get().orderId(), 1L, Long::sum);
+          reader.read(record.get(), record.get().sequence().orElse(count), number);
         }
       }
     }
   }
 
-  private void read(byte[] line, long number, Set<String> orders, Reader reader) {
-    CorrectedRecord record;
+  private Optional<LedgerRecord> parse(byte[] bytes, long number) {
+    Optional<String> text = BodyText.decode(bytes);
+    if (text.isEmpty()) {
+      problems.add(number, "not valid UTF-8; save the file as UTF-8");
+    }
+    return text.map(
+            line -> number == 1 && line.startsWith(BYTE_ORDER_MARK) ? line.substring(1) : line)
+        .filter(line -> !line.isBlank())
+        .flatMap(line -> parse(line, number));
+  }
+
+  private Optional<LedgerRecord> parse(String line, long number) {
     try {
-      record = CorrectedRecord.read(line);
-    } catch (RejectedMessageException invalid) {
-      problems.add(number, String.valueOf(invalid.getMessage()));
-      return;
+      ParsedRecord parsed =
+          parser.parse(Position.ofLine(file, number), JsonObjectParser.parse(line));
+      if (parsed instanceof ParsedRecord.Valid valid) {
+        return Optional.of(LedgerRecord.of(valid.record()));
+      }
+      if (parsed instanceof ParsedRecord.Invalid invalid) {
+        invalid.problems().forEach(problem -> problems.add(number, problem));
+      }
+    } catch (JsonObject.MalformedObjectException malformed) {
+      problems.add(number, malformed.problem());
     }
-    if (orders.contains(record.orderId())) {
-      long place = counts.merge(record.orderId(), 1L, Long::sum);
-      reader.read(record, record.sequence().orElse(place), number);
-    }
+    return Optional.empty();
   }
 
   /** What is wrong with a file. */

@@ -1,7 +1,7 @@
 package dev.lanekeeper.worker.operate;
 
 import dev.lanekeeper.api.DedupKey;
-import dev.lanekeeper.worker.handler.ledger.CorrectedRecord;
+import dev.lanekeeper.program.record.LedgerRecord;
 import dev.lanekeeper.worker.operate.blocked.BlockedGroup;
 import dev.lanekeeper.worker.store.GroupKey;
 import dev.lanekeeper.worker.store.HeldRow;
@@ -87,7 +87,7 @@ public final class HeadReplacements {
   }
 
   private Optional<Replacement> check(
-      BlockedGroup group, CorrectedRecord record, long sequence, long line) {
+      BlockedGroup group, LedgerRecord record, long sequence, long line) {
     GroupKey key = group.key();
     Payload payload = new Payload(record.body(sequence));
     return jdbi.inTransaction(

@@ -111,12 +111,32 @@ class HeadReplacementsTest {
         .isInstanceOf(NotPossibleException.class)
         .message()
         .contains(
-            ledger + ": line 2: amount is \"1,50\"",
-            ledger + ": line 3: not JSON",
+            ledger + ": line 2: amount \"1,50\"",
+            ledger + ": line 3: the object has no end",
             ledger + ": line 4: group A of topic test has this record in line 1 too",
             ledger + ": line 5: group C of topic test is parked because two messages conflict",
-            ledger + ": line 6: seq is 1.5");
+            ledger + ": line 6: seq \"1.5\"");
     assertThat(fixture.query("select action from operator_action")).isEmpty();
+  }
+
+  @Test
+  void moneyThatReplayRefusesIsRefused() throws IOException {
+    park("A", 1);
+    Path ledger = ledger(record("A", 1, "10.999"), record("B", 1, "1.00").replace("EUR", "EUX"));
+
+    assertThatThrownBy(() -> check(ledger))
+        .isInstanceOf(NotPossibleException.class)
+        .message()
+        .contains("line 1: amount", "10.999", "line 2: currency \"EUX\"");
+  }
+
+  @Test
+  void spellingsAreNormalizedAsReplayDoes() throws IOException {
+    park("A", 1);
+    Path ledger =
+        ledger("\uFEFF" + record("A", 1, "1.50").replace("EUR", "eur").replace("seq", "Seq"));
+
+    assertThat(check(ledger).get(0).payload().body()).asString().contains("\"currency\":\"EUR\"");
   }
 
   @Test

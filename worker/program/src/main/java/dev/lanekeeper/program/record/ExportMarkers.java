@@ -1,0 +1,76 @@
+package dev.lanekeeper.program.record;
+
+/**
+ * Handles the markers that exports write into CSV values: a leading backtick, which makes a
+ * spreadsheet keep a value as text, and a database's {@code NULL} or {@code \N}.
+ *
+ * <p>A marker stays by default if the record is valid with it. The record may have been sent in
+ * that form, and the worker would apply it again under a cleaned id. Not thread-safe.
+ */
+public final class ExportMarkers {
+  private final ValueRules rules;
+  private final Notes notes;
+
+  public ExportMarkers(ValueRules rules, Notes notes) {
+    this.rules = rules;
+    this.notes = notes;
+  }
+
+  static boolean hasBacktick(String text) {
+    return text.startsWith("`");
+  }
+
+  static boolean isNull(String text) {
+    return text.equals("NULL") || text.equals("\\N");
+  }
+
+  /** Returns a value without its backtick if the option, or else the given default, removes it. */
+  public String removeBacktick(Position position, String text, Cleanup byDefault) {
+    if (!hasBacktick(text) || rules.backticks().orElse(byDefault) == Cleanup.KEEP) {
+      return text;
+    }
+    notes.addExportSpelling(position, "backtick", () -> "the backtick before a value left out");
+    return text.substring(1);
+  }
+
+  /**
+   * Returns whether a value is a null marker that the option, or else the given default, removes.
+   */
+  public boolean isMissing(Position position, String text, Cleanup byDefault) {
+    if (!isNull(text) || rules.nulls().orElse(byDefault) == Cleanup.KEEP) {
+      return false;
+    }
+    notes.addExportSpelling(position, "null", () -> text + " read as a missing value");
+    return true;
+  }
+
+  /** Warns if a value is sent with a marker and no option has decided that. */
+  public void warnIfKept(Position position, String field, String text) {
+    if (hasBacktick(text) && rules.backticks().isEmpty()) {
+      notes.addSpelling(
+          position,
+          "kept backtick",
+          () ->
+              field
+                  + " "
+                  + ValueQuoter.quote(text)
+                  + " is sent with its backtick"
+                  + advice("--backticks"));
+    } else if (isNull(text) && rules.nulls().isEmpty()) {
+      notes.addSpelling(
+          position,
+          "kept null " + field,
+          () ->
+              field
+                  + " "
+                  + ValueQuoter.quote(text)
+                  + " looks like a missing value, but is sent as text"
+                  + advice("--nulls"));
+    }
+  }
+
+  /** Returns the end of a warning about an option that changes messages. */
+  static String advice(String option) {
+    return "; add " + option + " remove, or " + option + " keep if such records were sent before";
+  }
+}

@@ -1,0 +1,62 @@
+package dev.lanekeeper.program.record;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** The format of all amounts in a run. The user declares it; it is never guessed. */
+public enum NumberFormat {
+  /** 1234.56. */
+  DOT("-?(0|[1-9]\\d*)(\\.\\d+)?", "1234.56"),
+  /** 1234,56. */
+  COMMA("-?(0|[1-9]\\d*)(,\\d+)?", "1234,56"),
+  /** 1,234.56. */
+  DOT_GROUPED("-?(0|[1-9]\\d{0,2}(,\\d{3})*)(\\.\\d+)?", "1,234.56"),
+  /** 1.234,56. */
+  COMMA_GROUPED("-?(0|[1-9]\\d{0,2}(\\.\\d{3})*)(,\\d+)?", "1.234,56");
+
+  private final Pattern pattern;
+  private final String example;
+
+  NumberFormat(String pattern, String example) {
+    this.pattern = Pattern.compile(pattern);
+    this.example = example;
+  }
+
+  String example() {
+    return example;
+  }
+
+  /** Returns whether this is a grouped format whose ungrouped variant also fits. */
+  public boolean isRedundantIn(List<NumberFormat> fitting) {
+    return switch (this) {
+      case DOT, COMMA -> false;
+      case DOT_GROUPED -> fitting.contains(DOT);
+      case COMMA_GROUPED -> fitting.contains(COMMA);
+    };
+  }
+
+  /** Returns an amount with a dot and without grouping, or empty if it has another format. */
+  Optional<String> toPlain(String text) {
+    if (this == DOT && Digits.isDecimal(text)) {
+      return Optional.of(text); // The common case needs no regular expression.
+    }
+    if (!pattern.matcher(text).matches()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        switch (this) {
+          case DOT -> text;
+          case COMMA -> text.replace(',', '.');
+          case DOT_GROUPED -> text.replace(",", "");
+          case COMMA_GROUPED -> text.replace(".", "").replace(',', '.');
+        });
+  }
+
+  /** Returns the command-line spelling. */
+  @Override
+  public String toString() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+}
