@@ -1,6 +1,15 @@
 # The producer-tool: docker build -f ops/container/producer-tool.Dockerfile -t lanekeeper/producer-tool producer-tool/target
+
+# ZSTD bodies need a native library. The client would unpack it into /tmp, which is often mounted noexec.
+FROM eclipse-temurin:17-jdk-jammy AS zstd
+ARG TARGETARCH
+WORKDIR /build
+COPY producer-tool.jar .
+RUN jar -xf producer-tool.jar linux && cp linux/"$(echo "$TARGETARCH" | sed s/arm64/aarch64/)"/libzstd-jni-*.so libzstd-jni.so
+
 FROM eclipse-temurin:17-jre-jammy
 COPY --chmod=0444 producer-tool.jar /opt/lanekeeper/producer-tool.jar
+COPY --from=zstd --chmod=0555 /build/libzstd-jni.so /opt/lanekeeper/libzstd-jni.so
 # An archive of classes, as in worker.Dockerfile. Sending one record loads most of them, then fails: port 1 is closed.
 RUN --mount=type=tmpfs,target=/tmp \
     java -jar /opt/lanekeeper/producer-tool.jar generate --orders 1 --operations 1 --seed 1 | \
@@ -12,5 +21,6 @@ WORKDIR /tmp
 STOPSIGNAL SIGTERM
 ENTRYPOINT ["java", "-XX:MaxRAMPercentage=70", "-XX:+ExitOnOutOfMemoryError", \
   "-Xlog:cds=off", "-Xlog:cds+dynamic=off", "-XX:SharedArchiveFile=/opt/lanekeeper/producer-tool.jsa", \
+  "-DZstdNativePath=/opt/lanekeeper/libzstd-jni.so", \
   "-jar", "/opt/lanekeeper/producer-tool.jar"]
 CMD ["--help"]

@@ -1,8 +1,17 @@
 # The worker: docker build -f ops/container/worker.Dockerfile -t lanekeeper/worker worker/target
 # Run it with --read-only --tmpfs /tmp and a stop time-out above --drain-timeout. Secrets come from files that
 # LANEKEEPER_DB_PASSWORD_FILE and the like name, never from build arguments.
+
+# ZSTD bodies need a native library. The client would unpack it into /tmp, which is often mounted noexec.
+FROM eclipse-temurin:17-jdk-jammy AS zstd
+ARG TARGETARCH
+WORKDIR /build
+COPY worker.jar .
+RUN jar -xf worker.jar linux && cp linux/"$(echo "$TARGETARCH" | sed s/arm64/aarch64/)"/libzstd-jni-*.so libzstd-jni.so
+
 FROM eclipse-temurin:17-jre-jammy
 COPY --chmod=0444 worker.jar /opt/lanekeeper/worker.jar
+COPY --from=zstd --chmod=0555 /build/libzstd-jni.so /opt/lanekeeper/libzstd-jni.so
 # The JVM starts faster with an archive of its classes. This worker loads most of them, then fails: port 1 is closed.
 RUN --mount=type=tmpfs,target=/tmp \
     java -Xlog:cds=off -Xlog:cds+dynamic=off -XX:ArchiveClassesAtExit=/opt/lanekeeper/worker.jsa \
@@ -19,5 +28,6 @@ STOPSIGNAL SIGTERM
 # The exec form: the JVM is process 1 and gets the signal. It says nothing if the archive does not fit, and starts without.
 ENTRYPOINT ["java", "-XX:MaxRAMPercentage=70", "-XX:+ExitOnOutOfMemoryError", \
   "-Xlog:cds=off", "-Xlog:cds+dynamic=off", "-XX:SharedArchiveFile=/opt/lanekeeper/worker.jsa", \
+  "-DZstdNativePath=/opt/lanekeeper/libzstd-jni.so", \
   "-jar", "/opt/lanekeeper/worker.jar"]
 CMD ["run"]

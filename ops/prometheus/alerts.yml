@@ -51,6 +51,29 @@ groups:
           summary: "{{ $labels.job }}: {{ $value }} queues are blocked"
           runbook: ops/README.md#a-queue-is-blocked
 
+      - alert: LanekeeperUnorderedDelivery
+        expr: sum by (job) (increase(lanekeeper_unordered_deliveries_total[15m])) > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.job }}: the broker delivers messages unordered"
+          runbook: ops/README.md#deliveries-are-not-ordered
+
+      - alert: LanekeeperUnorderedMessagesWait
+        expr: max by (job) (lanekeeper_unordered_stored) > 0
+        for: 5m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.job }}: unordered deliveries wait in the database"
+          runbook: ops/README.md#deliveries-are-not-ordered
+
+      - alert: LanekeeperMessagesInRetryTopic
+        expr: max by (job) (lanekeeper_backlog_retry) > 0
+        for: 2m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.job }}: messages wait in the retry topic, which workers do not read"
+          runbook: ops/README.md#messages-are-in-the-retry-topic
+
       - alert: LanekeeperBacklogGrows
         expr: |
           max by (job) (lanekeeper_backlog) > 1000 and max by (job) (deriv(lanekeeper_backlog[15m])) > 0

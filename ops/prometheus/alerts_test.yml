@@ -104,6 +104,51 @@ tests:
             exp_annotations:
               summary: "lanekeeper: 2 queues are blocked"
               runbook: ops/README.md#a-queue-is-blocked
+  - name: LanekeeperUnorderedDelivery
+    interval: 1m
+    input_series:
+      - series: 'lanekeeper_unordered_deliveries_total{job="lanekeeper", instance="one"}'
+        values: '0x10 5x10'
+      - series: 'lanekeeper_unordered_deliveries_total{job="healthy", instance="two"}'
+        values: '0x20'
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: LanekeeperUnorderedDelivery
+        exp_alerts:
+          - exp_labels: {severity: ticket, job: lanekeeper}
+            exp_annotations:
+              summary: "lanekeeper: the broker delivers messages unordered"
+              runbook: ops/README.md#deliveries-are-not-ordered
+  - name: LanekeeperUnorderedMessagesWait
+    interval: 1m
+    input_series:
+      - series: 'lanekeeper_unordered_stored{job="lanekeeper", instance="one"}'
+        values: '3x20'
+      - series: 'lanekeeper_unordered_stored{job="healthy", instance="two"}'
+        values: '0x20'
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: LanekeeperUnorderedMessagesWait
+        exp_alerts:
+          - exp_labels: {severity: page, job: lanekeeper}
+            exp_annotations:
+              summary: "lanekeeper: unordered deliveries wait in the database"
+              runbook: ops/README.md#deliveries-are-not-ordered
+  - name: LanekeeperMessagesInRetryTopic
+    interval: 1m
+    input_series:
+      - series: 'lanekeeper_backlog_retry{job="lanekeeper", instance="one"}'
+        values: '11x20'
+      - series: 'lanekeeper_backlog_retry{job="healthy", instance="two"}'
+        values: '0x20'
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: LanekeeperMessagesInRetryTopic
+        exp_alerts:
+          - exp_labels: {severity: page, job: lanekeeper}
+            exp_annotations:
+              summary: "lanekeeper: messages wait in the retry topic, which workers do not read"
+              runbook: ops/README.md#messages-are-in-the-retry-topic
   - name: LanekeeperBacklogGrows
     interval: 1m
     input_series:

@@ -27,6 +27,7 @@ class LayersTest {
           "observe",
           "operate",
           "receive",
+          "order",
           "lane",
           "process",
           "effect",

@@ -10,6 +10,7 @@ import dev.lanekeeper.producer.split.LedgerSplit;
 import dev.lanekeeper.producer.split.SplitCounts;
 import dev.lanekeeper.producer.split.SplitLoop;
 import dev.lanekeeper.producer.split.SplitOutcome;
+import dev.lanekeeper.producer.split.UnorderedLedgers;
 import dev.lanekeeper.program.CommonOptions;
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
@@ -45,7 +46,7 @@ import picocli.CommandLine.Spec;
       "0:The command was stopped or was idle.",
       "65:A record in a ledger message is wrong. The ledger message stays in its topic.",
       "69:The broker is unavailable.",
-      "75:A record could not be sent.",
+      "75:A record could not be sent, or a ledger message was delivered unordered and saved to a file.",
       "78:A topic, the consumer group or the credentials are wrong."
     },
     footer = {
@@ -67,6 +68,12 @@ final class SplitCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     SendPolicy policy = options.policy();
+    UnorderedLedgers unordered = new UnorderedLedgers(options.refusedDir(), options.group());
+    Optional<Path> saved = unordered.findSaved();
+    if (saved.isPresent()) {
+      throw new ProgramException(
+          ExitCode.TEMPORARY, "a ledger message" + unorderedAdvice(saved.get()));
+    }
     StopSignal stop = new StopSignal();
     stop.install();
     ClientStart start = ClientStart.ofProducer(broker, options.topic());
@@ -88,6 +95,7 @@ final class SplitCommand implements Callable<Integer> {
                   sender.largestBody(),
                   options.refusedDir(),
                   new Backoff("sending to topic " + options.topic(), stop, System::nanoTime)),
+              unordered,
               stop,
               new Backoff("receiving from topic " + options.ledgerTopic(), stop, System::nanoTime),
               options.leaveOut(),
@@ -110,6 +118,14 @@ final class SplitCommand implements Callable<Integer> {
 
   private ProgramException explain(SplitLoop.End end, ClientStart start) {
     LedgerBatch batch = end.batch();
+    if (end.saved().isPresent()) {
+      ExitCode exitCode = ExitCode.TEMPORARY;
+      if (end.outcome() instanceof SplitOutcome.Refused refused) {
+        refused.problems().forEach(spec.commandLine().getErr()::println);
+        exitCode = ExitCode.DATA;
+      }
+      return new ProgramException(exitCode, batch + unorderedAdvice(end.saved().get()));
+    }
     if (end.outcome() instanceof SplitOutcome.Refused refused) {
       refused.problems().forEach(spec.commandLine().getErr()::println);
       return new ProgramException(
@@ -146,21 +162,35 @@ final class SplitCommand implements Callable<Integer> {
    * @param kept the file with its body
    */
   String correction(Path kept, String messageId) {
-    ShellCommand replay =
-        ShellCommand.of("java -jar producer-tool.jar replay")
-            .option("--endpoints", broker.endpoints().toString())
-            .option("--topic", options.topic())
-            .operand(kept.toString());
     return "its body is in "
         + kept
         + ": correct it there, send it with: "
-        + replay
+        + replayCommand(kept)
         + " ; then run split with --leave-out "
         + ShellWord.of(messageId);
   }
 
+  private String unorderedAdvice(Path saved) {
+    return " was delivered unordered and is not completely split; its body is in "
+        + saved
+        + ". Make the consumer group ordered on every broker, send the file with: "
+        + replayCommand(saved)
+        + " ; then delete it, and run split again";
+  }
+
+  private ShellCommand replayCommand(Path file) {
+    return ShellCommand.of("java -jar producer-tool.jar replay")
+        .option("--endpoints", broker.endpoints().toString())
+        .option("--topic", options.topic())
+        .operand(file.toString());
+  }
+
   private static Table summary(SplitCounts counts) {
-    return new Table("ledger_messages", "operations", "left_out_messages")
-        .row(counts.ledgerMessages(), counts.operations(), counts.leftOutMessages());
+    return new Table("ledger_messages", "operations", "left_out_messages", "unordered_messages")
+        .row(
+            counts.ledgerMessages(),
+            counts.operations(),
+            counts.leftOutMessages(),
+            counts.unorderedMessages());
   }
 }

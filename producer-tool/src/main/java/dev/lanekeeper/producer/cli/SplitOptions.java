@@ -67,7 +67,7 @@ final class SplitOptions {
       names = "--refused-dir",
       paramLabel = "FOLDER",
       description =
-          "Where to store the body of a ledger message with a wrong record, so that you can correct it. Default: the temporary directory.")
+          "Where to store the body of a ledger message with a wrong record, so that you can correct it. Unordered deliveries that cannot be split are saved there too. Default: the temporary directory.")
   private @Nullable Path refusedDir;
 
   @Option(

@@ -10,7 +10,6 @@ import dev.lanekeeper.program.output.DurationText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
@@ -19,10 +18,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
-import org.apache.rocketmq.client.apis.ClientServiceProvider;
-import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 import org.apache.rocketmq.client.apis.consumer.SimpleConsumer;
 import org.apache.rocketmq.client.apis.message.MessageView;
+import org.apache.rocketmq.client.java.impl.consumer.OrderedSimpleConsumer;
 
 /** Receives ledger messages, one at a time. For one thread. */
 public final class LedgerConsumer implements AutoCloseable {
@@ -71,15 +69,7 @@ public final class LedgerConsumer implements AutoCloseable {
     ClientConfiguration configuration = broker.clientConfiguration();
     SimpleConsumer consumer =
         ClientStart.ofConsumer(broker, topic, group)
-            .start(
-                () ->
-                    ClientServiceProvider.loadService()
-                        .newSimpleConsumerBuilder()
-                        .setClientConfiguration(configuration)
-                        .setConsumerGroup(group)
-                        .setAwaitDuration(LONG_POLL)
-                        .setSubscriptionExpressions(Map.of(topic, FilterExpression.SUB_ALL))
-                        .build());
+            .start(() -> OrderedSimpleConsumer.start(configuration, group, topic, LONG_POLL));
     return new LedgerConsumer(
         consumer, invisibleTime, LONG_POLL.plus(broker.requestTimeout()).plus(MARGIN), nanoTime);
   }
@@ -107,6 +97,10 @@ public final class LedgerConsumer implements AutoCloseable {
               DurationText.of(limit)),
           silent);
     }
+  }
+
+  Duration invisibleTime() {
+    return invisibleTime;
   }
 
   private Lease lease(MessageView view) {

@@ -3,6 +3,7 @@ package dev.lanekeeper.producer.split;
 import dev.lanekeeper.api.MessageAttributes;
 import dev.lanekeeper.program.broker.ClientCalls;
 import dev.lanekeeper.program.broker.Lease;
+import dev.lanekeeper.program.broker.ReceiptHandle;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Optional;
@@ -28,14 +29,20 @@ public final class LedgerDelivery {
 
   private final SimpleConsumer consumer;
   private final MessageView view;
+  private final Optional<ReceiptHandle> handle;
   private final Lease lease;
   private final Duration limit;
 
   LedgerDelivery(SimpleConsumer consumer, MessageView view, Lease lease, Duration limit) {
     this.consumer = consumer;
     this.view = view;
+    this.handle = ReceiptHandle.of(view);
     this.lease = lease;
     this.limit = limit;
+  }
+
+  Optional<ReceiptHandle> handle() {
+    return handle;
   }
 
   /** What it holds. */

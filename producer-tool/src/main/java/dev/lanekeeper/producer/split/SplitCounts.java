@@ -1,18 +1,25 @@
 package dev.lanekeeper.producer.split;
 
 /**
- * What a run of split did. Immutable.
+ * The totals of one run. Immutable.
  *
- * @param ledgerMessages ledger messages all of whose operations are confirmed
- * @param operations their operations
- * @param leftOutMessages ledger messages that were acknowledged unsent, as --leave-out says
+ * @param ledgerMessages messages whose operations were all confirmed
+ * @param operations the operations of those messages
+ * @param leftOutMessages messages that were acknowledged without being split
+ * @param unorderedMessages messages that the broker delivered unordered
  */
-public record SplitCounts(long ledgerMessages, long operations, long leftOutMessages) {
-  SplitCounts and(long confirmedOperations) {
-    return new SplitCounts(ledgerMessages + 1, operations + confirmedOperations, leftOutMessages);
+public record SplitCounts(
+    long ledgerMessages, long operations, long leftOutMessages, long unorderedMessages) {
+  SplitCounts and(long moreOperations) {
+    return new SplitCounts(
+        ledgerMessages + 1, operations + moreOperations, leftOutMessages, unorderedMessages);
   }
 
   SplitCounts andOneLeftOut() {
-    return new SplitCounts(ledgerMessages, operations, leftOutMessages + 1);
+    return new SplitCounts(ledgerMessages, operations, leftOutMessages + 1, unorderedMessages);
+  }
+
+  SplitCounts andOneUnordered() {
+    return new SplitCounts(ledgerMessages, operations, leftOutMessages, unorderedMessages + 1);
   }
 }

@@ -2,7 +2,9 @@ package dev.lanekeeper.producer.split;
 
 import dev.lanekeeper.producer.send.Backoff;
 import dev.lanekeeper.program.StopSignal;
+import dev.lanekeeper.program.broker.ReceiptHandle;
 import dev.lanekeeper.program.output.DurationText;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -22,11 +24,12 @@ public final class SplitLoop {
 
   private final LedgerConsumer consumer;
   private final LedgerSplit split;
+  private final UnorderedLedgers unordered;
   private final StopSignal stop;
   private final Backoff receiving;
   private final Set<String> leftOut;
   private final LongSupplier nanoTime;
-  private SplitCounts counts = new SplitCounts(0, 0, 0);
+  private SplitCounts counts = new SplitCounts(0, 0, 0, 0);
   private long idleSince;
 
   /**
@@ -36,12 +39,14 @@ public final class SplitLoop {
   public SplitLoop(
       LedgerConsumer consumer,
       LedgerSplit split,
+      UnorderedLedgers unordered,
       StopSignal stop,
       Backoff receiving,
       Set<String> leftOut,
       LongSupplier nanoTime) {
     this.consumer = consumer;
     this.split = split;
+    this.unordered = unordered;
     this.stop = stop;
     this.receiving = receiving;
     this.leftOut = Set.copyOf(leftOut);
@@ -52,8 +57,12 @@ public final class SplitLoop {
     return counts;
   }
 
-  /** A ledger message at which it had to stop, and why. */
-  public record End(LedgerBatch batch, SplitOutcome outcome) {}
+  /**
+   * The ledger message that ended the loop.
+   *
+   * @param saved the file with its body, if it was delivered unordered and has left the broker
+   */
+  public record End(LedgerBatch batch, SplitOutcome outcome, Optional<Path> saved) {}
 
   /**
    * Runs to the end.
@@ -70,7 +79,7 @@ public final class SplitLoop {
         if (end.isPresent()) {
           return end;
         }
-        idleSince = nanoTime.getAsLong();
+        notIdleFor(Duration.ZERO);
       } else if (untilIdle.isPresent()
           && nanoTime.getAsLong() - idleSince > untilIdle.get().toNanos()) {
         log.info("no ledger message for {}: stopping", DurationText.of(untilIdle.get()));
@@ -87,23 +96,32 @@ public final class SplitLoop {
       return delivery;
     } catch (ExecutionException failure) {
       receiving.failed(failure.getCause() == null ? failure : failure.getCause());
-      idleSince = nanoTime.getAsLong(); // Who cannot ask does not know that there is nothing.
+      notIdleFor(consumer.invisibleTime()); // The failed call may have locked a queue.
       return Optional.empty();
     }
   }
 
   private Optional<End> work(LedgerDelivery delivery) throws InterruptedException {
     LedgerBatch batch = delivery.batch();
+    Optional<ReceiptHandle> unorderedHandle = delivery.handle().filter(handle -> !handle.ordered());
+    if (unorderedHandle.isPresent()) {
+      counts = counts.andOneUnordered();
+      log.warn(
+          "{} was delivered unordered; make the consumer group ordered on every broker", batch);
+    }
     if (leftOut.contains(batch.messageId())) {
       log.warn("{} is acknowledged without sending its records, because of --leave-out", batch);
       counts = counts.andOneLeftOut();
-      delivery.acknowledge();
+      finish(delivery);
       return Optional.empty();
     }
-    SplitOutcome outcome = split.split(batch);
+    SplitOutcome outcome =
+        unorderedHandle.map(unordered::isInTurn).orElse(true)
+            ? split.split(batch)
+            : new SplitOutcome.OutOfTurn();
     if (outcome instanceof SplitOutcome.Confirmed confirmed) {
       counts = counts.and(confirmed.operations());
-      if (!delivery.acknowledge()) {
+      if (!finish(delivery)) {
         log.info(
             "{} was not acknowledged in time; the broker delivers it again, and its records"
                 + " are sent again",
@@ -111,9 +129,30 @@ public final class SplitLoop {
       }
       return Optional.empty();
     }
+    if (unorderedHandle.isPresent()) {
+      Path saved = unordered.save(batch);
+      delivery.acknowledge();
+      return Optional.of(new End(batch, outcome, Optional.of(saved)));
+    }
     delivery.handBack();
     return outcome instanceof SplitOutcome.Stopped
         ? Optional.empty()
-        : Optional.of(new End(batch, outcome));
+        : Optional.of(new End(batch, outcome, Optional.empty()));
+  }
+
+  private boolean finish(LedgerDelivery delivery) throws InterruptedException {
+    delivery.handle().ifPresent(unordered::finished);
+    boolean acknowledged = delivery.acknowledge();
+    if (!acknowledged) {
+      notIdleFor(consumer.invisibleTime());
+    }
+    return acknowledged;
+  }
+
+  private void notIdleFor(Duration duration) {
+    long until = nanoTime.getAsLong() + duration.toNanos();
+    if (until - idleSince > 0) {
+      idleSince = until;
+    }
   }
 }

@@ -22,6 +22,9 @@ public sealed interface SplitOutcome {
     }
   }
 
+  /** It was delivered unordered, and earlier messages of its queue may be missing. */
+  record OutOfTurn() implements SplitOutcome {}
+
   /** A stop was requested before its last operation. */
   record Stopped(long confirmed) implements SplitOutcome {}
 

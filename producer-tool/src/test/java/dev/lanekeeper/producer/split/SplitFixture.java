@@ -57,10 +57,13 @@ final class SplitFixture {
   }
 
   SplitOutcome split(LedgerBatch batch) throws InterruptedException {
+    return splitter().split(batch);
+  }
+
+  LedgerSplit splitter() {
     SendPolicy policy = new SendPolicy(1, 0, 5, Duration.ZERO, Duration.ZERO);
     return new LedgerSplit(
-            sender, policy, bodyBytes, bodies(), new Backoff("sending", stop, System::nanoTime))
-        .split(batch);
+        sender, policy, bodyBytes, bodies(), new Backoff("sending", stop, System::nanoTime));
   }
 
   List<Path> files() throws IOException {

@@ -16,10 +16,17 @@ import java.util.OptionalLong;
 public final class BacklogReader {
   private final Brokers brokers;
   private final Offsets offsets;
+  private final RetryTopicReader retryTopics;
 
   public BacklogReader(Endpoints nameServers, String topic, String consumerGroup) {
     this.brokers = new Brokers(nameServers, topic);
     this.offsets = new Offsets(topic, consumerGroup);
+    this.retryTopics = new RetryTopicReader(nameServers, topic, consumerGroup);
+  }
+
+  /** Returns how many messages wait in the consumer group's retry topics. */
+  long countRetries() throws IOException {
+    return retryTopics.count();
   }
 
   /**

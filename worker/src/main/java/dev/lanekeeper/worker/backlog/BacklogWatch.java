@@ -1,5 +1,6 @@
 package dev.lanekeeper.worker.backlog;
 
+import dev.lanekeeper.program.output.CountText;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -24,6 +25,7 @@ public final class BacklogWatch implements Runnable {
   private final BooleanSupplier isOutage;
   private final Consumer<List<QueueState>> record;
   private boolean failing;
+  private volatile long retryBacklog;
 
   /**
    * @param isOutage whether nothing can move, for a reason that is logged already
@@ -49,13 +51,29 @@ public final class BacklogWatch implements Runnable {
     try {
       List<QueueState> states = reader.read();
       queues.update(states);
-      logSuccess();
       record.accept(states);
+      updateRetryBacklog(reader.countRetries());
+      logSuccess();
     } catch (IOException | RuntimeException failure) {
       if (!outage) {
         logFailure(failure);
       }
     }
+  }
+
+  /** Returns how many messages waited in the retry topic at the last reading. */
+  public long retryBacklog() {
+    return retryBacklog;
+  }
+
+  private void updateRetryBacklog(long count) {
+    if (count > retryBacklog) {
+      log.error(
+          "the retry topic has {}, which ordered receives never read: see"
+              + " ops/README.md#messages-are-in-the-retry-topic",
+          CountText.of(count, "message"));
+    }
+    retryBacklog = count;
   }
 
   private void logSuccess() {

@@ -3,6 +3,7 @@ package dev.lanekeeper.worker.backlog;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.lanekeeper.program.broker.Endpoints;
+import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -77,7 +78,7 @@ final class RemotingConnection implements AutoCloseable {
                 0,
                 "extFields",
                 fields));
-    DataOutputStream out = new DataOutputStream(socket.getOutputStream());
+    DataOutputStream out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
     out.writeInt(4 + header.length);
     out.writeInt(header.length);
     out.write(header);

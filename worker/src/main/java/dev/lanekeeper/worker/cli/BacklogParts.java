@@ -31,16 +31,21 @@ final class BacklogParts {
     String group = settings.consumerGroup();
     BlockedQueues queues =
         new BlockedQueues(settings.invisibleTime(), System::nanoTime, new BacklogLog(topic));
-    BacklogMetrics.show(registry, queues, group, topic);
+
     QueueProgress progress = new QueueProgress();
-    return new BacklogWatch(
-        new BacklogReader(nameServers, topic, group),
-        queues,
-        isOutage,
-        states -> {
-          if (!isOutage.getAsBoolean()) {
-            database.jdbi().useTransaction(handle -> progress.record(handle, group, topic, states));
-          }
-        });
+    BacklogWatch watch =
+        new BacklogWatch(
+            new BacklogReader(nameServers, topic, group),
+            queues,
+            isOutage,
+            states -> {
+              if (!isOutage.getAsBoolean()) {
+                database
+                    .jdbi()
+                    .useTransaction(handle -> progress.record(handle, group, topic, states));
+              }
+            });
+    BacklogMetrics.show(registry, queues, watch::retryBacklog, group, topic);
+    return watch;
   }
 }

@@ -55,6 +55,11 @@ final class Threads {
     return new ScheduledThreadPoolExecutor(1, named("backlog"));
   }
 
+  /** Applies stored unordered deliveries, and may wait for the database. */
+  static ScheduledExecutorService order() {
+    return new ScheduledThreadPoolExecutor(1, named("order"));
+  }
+
   private static ThreadFactory named(String name) {
     AtomicInteger number = new AtomicInteger();
     return task -> {

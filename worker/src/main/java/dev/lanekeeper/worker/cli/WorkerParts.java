@@ -24,16 +24,21 @@ import dev.lanekeeper.worker.observe.Health;
 import dev.lanekeeper.worker.observe.OutageLog;
 import dev.lanekeeper.worker.observe.PauseLog;
 import dev.lanekeeper.worker.observe.PurgeMetrics;
+import dev.lanekeeper.worker.observe.ReceiveLog;
 import dev.lanekeeper.worker.observe.ReceiveOutage;
 import dev.lanekeeper.worker.observe.Registry;
 import dev.lanekeeper.worker.observe.RestoredDatabase;
 import dev.lanekeeper.worker.observe.WorkerMetrics;
+import dev.lanekeeper.worker.order.OffsetExemption;
 import dev.lanekeeper.worker.process.CrashDetection;
 import dev.lanekeeper.worker.process.Processing;
 import dev.lanekeeper.worker.receive.CircuitBreaker;
 import dev.lanekeeper.worker.receive.FaultyReceive;
+import dev.lanekeeper.worker.receive.IdleTimer;
+import dev.lanekeeper.worker.receive.OrderFilter;
 import dev.lanekeeper.worker.receive.PauseWatch;
 import dev.lanekeeper.worker.receive.PushReceiver;
+import dev.lanekeeper.worker.receive.ReceiveListener;
 import dev.lanekeeper.worker.receive.ReceiveSettings;
 import dev.lanekeeper.worker.receive.Receiver;
 import dev.lanekeeper.worker.receive.Recovery;
@@ -43,6 +48,7 @@ import dev.lanekeeper.worker.store.Dialect;
 import dev.lanekeeper.worker.trace.MessageTraces;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -66,6 +72,8 @@ final class WorkerParts {
   final Optional<PurgeTask> purge;
   final LaneScheduler lanes;
   final Receiver receiver;
+  final OrderTask order;
+  final IdleTimer idleTimer;
   final PauseWatch pause;
   final Heartbeat heartbeat;
   final CircuitBreaker settling;
@@ -182,19 +190,46 @@ final class WorkerParts {
             life.redriveAfter(),
             settling,
             stopSignal::fail);
+    this.order =
+        new OrderTask(
+            database,
+            settings,
+            new OffsetExemption(process.decoder(receive.group()), process.firstSequence()),
+            lanes,
+            registry);
+    Duration invisibleTime =
+        switch (receive.mode()) {
+          case SIMPLE -> settings.invisibleTime();
+          case PUSH -> PushReceiver.INVISIBLE_TIME;
+        };
+    this.idleTimer = new IdleTimer(invisibleTime, System::nanoTime);
+    Listeners<ReceiveListener> receiveListeners =
+        Listeners.of(
+            new ReceiveOutage(receiving),
+            new ReceiveLog(System::nanoTime),
+            idleTimer,
+            metrics,
+            new FaultyReceive(faults));
     Receiver.Parts receiverParts =
         new Receiver.Parts(
             client,
             ClientStart.ofConsumer(broker, receive.topic(), receive.group()),
             settings,
+            new OrderFilter(
+                order.queueOrder(),
+                lanes::isHalted,
+                invisibleTime,
+                timer,
+                System::nanoTime,
+                receiveListeners),
             lanes,
             System::nanoTime,
-            Listeners.of(new ReceiveOutage(receiving), metrics, new FaultyReceive(faults)),
+            receiveListeners,
             traces);
     this.receiver =
         switch (receive.mode()) {
           case SIMPLE -> new SimpleReceiver(receiverParts, timer, stopSignal::fail);
-          case PUSH -> new PushReceiver(receiverParts);
+          case PUSH -> new PushReceiver(receiverParts, life.untilIdle().isPresent());
         };
     this.recovery =
         new Recovery(

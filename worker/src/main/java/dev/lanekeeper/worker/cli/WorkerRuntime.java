@@ -63,6 +63,7 @@ final class WorkerRuntime {
           .line()
           .log("receiving: {}; metrics at {}/metrics", parts.description, http.url());
       parts.tasks.start(parts.recovery, parts.purge, parts.backlog);
+      parts.order.start(parts.settling, parts.stopSignal::fail);
       awaitEnd();
       ExitCode exitCode = stop();
       log.info("the database is closed; closing the port {}", http.port());
@@ -83,6 +84,8 @@ final class WorkerRuntime {
       if (untilIdle.isPresent()
           && parts.lanes.lanes() == 0
           && parts.receiver.isReceiving()
+          && parts.order.isIdle()
+          && parts.idleTimer.isIdleFor(untilIdle.get())
           && parts.health.isTakingMessages()
           && parts.metrics.sinceDelivery() > untilIdle.get().toNanos()) {
         LogEvent.STOPPING
@@ -104,6 +107,7 @@ final class WorkerRuntime {
     boolean drained = parts.receiver.close(drainTime.work(), half);
     drained = parts.lanes.awaitIdle(drained ? deadline.leftBut(half) : Duration.ZERO) && drained;
     log.info("disconnected from the broker; closing the database");
+    drained = parts.order.stop(deadline.leftBut(half.dividedBy(2)).dividedBy(2)) && drained;
     parts.tasks.stop(deadline.leftBut(half.dividedBy(2)));
     parts.timer.shutdownNow();
     new LastClose(parts.database).close(drained, deadline.leftBut(Duration.ZERO));

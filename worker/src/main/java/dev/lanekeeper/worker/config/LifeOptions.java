@@ -29,7 +29,8 @@ public final class LifeOptions {
   @Option(
       names = "--until-idle",
       paramLabel = "DURATION",
-      description = "Exit when no message has arrived for this time. Default: run until stopped.")
+      description =
+          "Exit when no message has arrived for this time. After a failed receive, this time starts only when its lease has ended. Default: run until stopped.")
   private @Nullable Duration untilIdle;
 
   @Option(

@@ -97,6 +97,7 @@ public final class Doctor {
         new ArrayList<>(
             List.of(new InvisibleTimeCheck(needs), new RetentionCheck(needs), new VersionsCheck()));
     needs.nameServers().ifPresent(at -> checks.add(new SkippedMessagesCheck(at, needs)));
+    checks.add(new RetryTopicCheck(needs));
     return checks;
   }
 

@@ -145,6 +145,11 @@ public final class LaneScheduler {
     lanes.resume();
   }
 
+  /** Returns whether the lanes are paused or stopped. */
+  public boolean isHalted() {
+    return lanes.isHalted();
+  }
+
   /**
    * Waits until no group has work here.
    *

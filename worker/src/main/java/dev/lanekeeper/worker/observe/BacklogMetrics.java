@@ -4,14 +4,21 @@ import dev.lanekeeper.worker.backlog.BlockedQueues;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.function.LongSupplier;
 
 /** Shows the backlog, where it is known. */
 public final class BacklogMetrics {
   private BacklogMetrics() {}
 
   public static void show(
-      MeterRegistry registry, BlockedQueues queues, String consumerGroup, String topic) {
-    Metric.BACKLOG.gauge(registry, queues::backlog, consumerGroup, topic);
+      MeterRegistry registry,
+      BlockedQueues queues,
+      LongSupplier retryBacklog,
+      String consumerGroup,
+      String topic) {
+    Metric.BACKLOG.gauge(
+        registry, () -> queues.backlog() + retryBacklog.getAsLong(), consumerGroup, topic);
+    Metric.BACKLOG_RETRY.gauge(registry, retryBacklog::getAsLong, consumerGroup, topic);
     Metric.BACKLOG_OLDEST.gauge(registry, () -> oldest(queues), consumerGroup, topic);
     Metric.QUEUES_BLOCKED.gauge(registry, queues::blocked, consumerGroup, topic);
   }

@@ -47,6 +47,13 @@ public enum LogEvent {
       Level.ERROR, "the database is older than what this worker processed: it was restored"),
   CLIENT_REBUILT(
       Level.WARN, "not written any more: the RocketMQ client repairs its connections itself"),
+  RECEIVE_FAILED(Level.WARN, "`count` receive calls failed; at most once a minute"),
+  UNORDERED_DELIVERY(
+      Level.WARN, "the broker delivered `count` messages unordered; at most once a minute"),
+  UNORDERED_NOT_STORED(
+      Level.ERROR, "an unordered delivery cannot be stored yet; at most once a minute"),
+  ORDER_LOST(
+      Level.ERROR, "the order of `queue` cannot be restored, so the consumer group is paused"),
   QUEUE_BLOCKED(Level.WARN, "a queue is blocked"),
   QUEUE_MOVES(Level.INFO, "a blocked queue continues");
 

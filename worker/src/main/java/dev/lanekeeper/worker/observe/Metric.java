@@ -36,6 +36,12 @@ public enum Metric {
   LANES_BUSY(Type.GAUGE, "lanes.busy", "threads that are processing"),
   RECEIVED(Type.COUNTER, "received", "messages that the broker delivered"),
   RECEIVE_FAILURES(Type.COUNTER, "receive.failures", "receives that failed"),
+  UNORDERED_DELIVERIES(
+      Type.COUNTER,
+      "unordered.deliveries",
+      "messages that the broker delivered without locking their queue"),
+  UNORDERED_STORED(
+      Type.GAUGE, "unordered.stored", "unordered deliveries that wait in the database"),
   RECEIVE_IDLE(Type.SECONDS, "receive.idle", "time since a receive returned, empty or not"),
   ACKNOWLEDGEMENTS(
       Type.COUNTER,
@@ -64,6 +70,12 @@ public enum Metric {
       Type.GAUGE,
       "backlog",
       "with `--admin-endpoint`: messages that are not acknowledged yet",
+      "consumer_group",
+      "topic"),
+  BACKLOG_RETRY(
+      Type.GAUGE,
+      "backlog.retry",
+      "with `--admin-endpoint`: the part of the backlog that is in the retry topic",
       "consumer_group",
       "topic"),
   BACKLOG_OLDEST(

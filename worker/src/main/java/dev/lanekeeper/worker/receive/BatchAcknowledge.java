@@ -1,26 +1,21 @@
 package dev.lanekeeper.worker.receive;
 
-import static java.util.stream.Collectors.toMap;
-
 import apache.rocketmq.v2.AckMessageEntry;
 import apache.rocketmq.v2.AckMessageRequest;
 import apache.rocketmq.v2.AckMessageResponse;
 import apache.rocketmq.v2.AckMessageResultEntry;
-import apache.rocketmq.v2.Code;
 import apache.rocketmq.v2.Resource;
 import apache.rocketmq.v2.Status;
+import dev.lanekeeper.program.broker.ClientCalls;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import org.apache.rocketmq.client.apis.ClientException;
+import net.javacrumbs.futureconverter.java8guava.FutureConverter;
 import org.apache.rocketmq.client.apis.consumer.SimpleConsumer;
 import org.apache.rocketmq.client.apis.message.MessageView;
 import org.apache.rocketmq.client.java.impl.ClientImpl;
 import org.apache.rocketmq.client.java.message.MessageViewImpl;
-import org.apache.rocketmq.client.java.rpc.RpcFuture;
 
 /**
  * Acknowledges messages of one receive in one request. RocketMQ's protocol has that, but not the
@@ -63,44 +58,19 @@ final class BatchAcknowledge {
     }
     Duration limit = client.getClientConfiguration().getRequestTimeout();
     CompletableFuture<AckMessageResponse> response =
-        future(client.getClientManager().ackMessage(first.getEndpoints(), request.build(), limit));
-    CompletableFuture<Map<String, Status>> statuses =
-        response.thenApply(BatchAcknowledge::statuses);
-    return messages.stream()
-        .map(message -> message.getMessageId().toString())
-        .map(
-            id ->
-                statuses.thenCompose(
-                    of -> answer(of.getOrDefault(id, response.join().getStatus()))))
+        FutureConverter.toCompletableFuture(
+            client.getClientManager().ackMessage(first.getEndpoints(), request.build(), limit));
+    return request.getEntriesList().stream()
+        .map(entry -> response.thenCompose(all -> ClientCalls.resultOf(status(all, entry))))
         .toList();
   }
 
-  private static CompletableFuture<AckMessageResponse> future(
-      RpcFuture<AckMessageRequest, AckMessageResponse> call) {
-    CompletableFuture<AckMessageResponse> future = new CompletableFuture<>();
-    call.addListener(
-        () -> {
-          try {
-            future.complete(call.get());
-          } catch (ExecutionException failure) {
-            future.completeExceptionally(failure.getCause());
-          } catch (InterruptedException impossible) {
-            future.completeExceptionally(impossible);
-          }
-        },
-        Runnable::run);
-    return future;
-  }
-
-  private static Map<String, Status> statuses(AckMessageResponse response) {
+  /** Finds the status by receipt handle, because a message that was sent again has the same id. */
+  private static Status status(AckMessageResponse response, AckMessageEntry entry) {
     return response.getEntriesList().stream()
-        .collect(toMap(AckMessageResultEntry::getMessageId, AckMessageResultEntry::getStatus));
-  }
-
-  private static CompletableFuture<Void> answer(Status status) {
-    return status.getCode() == Code.OK
-        ? CompletableFuture.completedFuture(null)
-        : CompletableFuture.failedFuture(
-            new ClientException(status.getCodeValue(), "", status.getMessage()));
+        .filter(result -> result.getReceiptHandle().equals(entry.getReceiptHandle()))
+        .map(AckMessageResultEntry::getStatus)
+        .findFirst()
+        .orElse(response.getStatus());
   }
 }

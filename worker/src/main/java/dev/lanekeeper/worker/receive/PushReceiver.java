@@ -1,18 +1,22 @@
 package dev.lanekeeper.worker.receive;
 
 import dev.lanekeeper.program.broker.BoundedClose;
+import dev.lanekeeper.program.broker.DeliveryCalls;
 import dev.lanekeeper.worker.lane.Delivered;
 import dev.lanekeeper.worker.message.RawMessage;
 import dev.lanekeeper.worker.process.Outcome;
 import dev.lanekeeper.worker.trace.DeliveryTrace;
 import java.time.Duration;
-import java.util.Map;
-import org.apache.rocketmq.client.apis.ClientServiceProvider;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.rocketmq.client.apis.consumer.ConsumeResult;
-import org.apache.rocketmq.client.apis.consumer.FilterExpression;
-import org.apache.rocketmq.client.apis.consumer.MessageListener;
 import org.apache.rocketmq.client.apis.consumer.PushConsumer;
 import org.apache.rocketmq.client.apis.message.MessageView;
+import org.apache.rocketmq.client.java.impl.consumer.OrderedPushConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,14 +35,27 @@ public final class PushReceiver implements Receiver {
    */
   public static final Duration LONG_POLL = Duration.ofSeconds(20);
 
+  /** The lease that a proxy takes for a push consumer ({@code defaultInvisibleTimeMills}). */
+  public static final Duration INVISIBLE_TIME = Duration.ofMinutes(1);
+
   private final Parts parts;
+  private final Optional<Duration> longPoll;
+
+  private final ExecutorService filterThreads =
+      Executors.newCachedThreadPool(
+          task -> {
+            Thread thread = new Thread(task, "delivery-filter");
+            thread.setDaemon(true);
+            return thread;
+          });
   private final ClientWatchdog watchdog;
   private final Closings closings = new Closings();
   private boolean stopping;
   private @Nullable Client current;
 
   /** One client in the life of the receiver. */
-  private final class Client implements MessageListener, ReceiveHook.Receives {
+  private final class Client implements OrderedPushConsumer.Listener {
+    private final AtomicInteger pendingCalls = new AtomicInteger();
     private volatile boolean closing;
     private @Nullable PushConsumer consumer;
 
@@ -52,32 +69,63 @@ public final class PushReceiver implements Receiver {
     }
 
     @Override
-    public void asked() {
+    public void receiveStarted() {
       if (!closing) {
         watchdog.receiveStarted();
+        parts.listeners().tell(ReceiveListener::receiveStarted);
       }
     }
 
     @Override
-    public void returned() {
+    public CompletableFuture<List<MessageView>> received(
+        List<MessageView> batch, DeliveryCalls calls) {
       if (!closing) {
         watchdog.receiveEnded();
-        parts.listeners().tell(listener -> listener.received(0));
+        parts.listeners().tell(listener -> listener.received(batch.size()));
+      }
+      if (batch.isEmpty()) {
+        return CompletableFuture.completedFuture(batch);
+      }
+      CompletableFuture<List<MessageView>> admitted =
+          CompletableFuture.supplyAsync(() -> admit(batch, calls), filterThreads);
+      track(admitted);
+      return admitted;
+    }
+
+    @Override
+    public void receiveFailed(Throwable cause) {
+      if (!closing) {
+        parts.listeners().tell(listener -> listener.receiveFailed(cause));
       }
     }
 
     @Override
-    public void failed() {
-      if (!closing) {
-        Throwable failure =
-            new IllegalStateException("a receive failed; the client's own log says why");
-        parts.listeners().tell(listener -> listener.receiveFailed(failure));
-      }
+    public void acknowledging(MessageView message, CompletableFuture<Void> result) {
+      parts.filter().settled(message);
+      track(result);
+    }
+
+    /** Keeps the worker from counting as idle while a queue waits for this call. */
+    @SuppressWarnings("FutureReturnValueIgnored") // The client handles the result.
+    private void track(CompletableFuture<?> call) {
+      pendingCalls.incrementAndGet();
+      call.whenComplete(
+          (result, failure) -> {
+            Duration lock = failure == null ? Duration.ZERO : INVISIBLE_TIME;
+            parts.listeners().tell(listener -> listener.queueMayBeLocked(lock));
+            pendingCalls.decrementAndGet();
+          });
     }
   }
 
-  public PushReceiver(Parts parts) {
+  /**
+   * Creates a receiver that is not started.
+   *
+   * @param shortPolls whether to poll as briefly as simple mode, so that idleness shows sooner
+   */
+  public PushReceiver(Parts parts, boolean shortPolls) {
     this.parts = parts;
+    this.longPoll = shortPolls ? Optional.of(SimpleReceiver.LONG_POLL) : Optional.empty();
     this.watchdog = new ClientWatchdog(parts.nanoTime());
   }
 
@@ -88,24 +136,29 @@ public final class PushReceiver implements Receiver {
 
   private Client build() {
     Client built = new Client();
-    PushConsumer consumer =
+    ReceiveSettings settings = parts.settings();
+    built.consumer =
         parts
             .start()
             .start(
                 () ->
-                    ClientServiceProvider.loadService()
-                        .newPushConsumerBuilder()
-                        .setClientConfiguration(parts.client())
-                        .setConsumerGroup(parts.settings().consumerGroup())
-                        .setSubscriptionExpressions(
-                            Map.of(parts.settings().topic(), FilterExpression.SUB_ALL))
-                        .setConsumptionThreadCount(parts.settings().threads())
-                        .setEnableFifoConsumeAccelerator(true)
-                        .setMessageListener(built)
-                        .build());
-    built.consumer = consumer;
-    ReceiveHook.attach(consumer, built);
+                    OrderedPushConsumer.start(
+                        parts.client(),
+                        settings.consumerGroup(),
+                        settings.topic(),
+                        settings.threads(),
+                        longPoll,
+                        built));
     return built;
+  }
+
+  private List<MessageView> admit(List<MessageView> batch, DeliveryCalls calls) {
+    try {
+      return parts.filter().admit(batch, calls);
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
+      return List.of();
+    }
   }
 
   /** Takes a client into use, unless the worker stops. */
@@ -119,7 +172,7 @@ public final class PushReceiver implements Receiver {
   }
 
   private ConsumeResult consume(MessageView view) {
-    parts.listeners().tell(listener -> listener.received(1));
+
     try {
       if (settle(Views.raw(view))) {
         parts.listeners().tell(listener -> listener.acknowledged(Acknowledgement.ACCEPTED));
@@ -146,8 +199,9 @@ public final class PushReceiver implements Receiver {
   }
 
   @Override
-  public boolean isReceiving() {
-    return watchdog.silentFor().compareTo(parts.settings().watchdog()) < 0;
+  public synchronized boolean isReceiving() {
+    return (current == null || current.pendingCalls.get() == 0)
+        && watchdog.silentFor().compareTo(parts.settings().watchdog()) < 0;
   }
 
   @Override
@@ -194,6 +248,8 @@ public final class PushReceiver implements Receiver {
     long began = parts.nanoTime().getAsLong();
     boolean inTime = last == null || BoundedClose.close(last, work);
     Duration spent = Duration.ofNanos(parts.nanoTime().getAsLong() - began);
-    return closings.await(work.plus(farewell).minus(spent)) && inTime;
+    boolean closed = closings.await(work.plus(farewell).minus(spent));
+    filterThreads.shutdownNow();
+    return closed && inTime;
   }
 }

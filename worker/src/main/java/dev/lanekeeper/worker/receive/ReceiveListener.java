@@ -1,7 +1,14 @@
 package dev.lanekeeper.worker.receive;
 
+import java.time.Duration;
+
 /** Is told what passes between the worker and the broker. Implementations are thread-safe. */
 public interface ReceiveListener {
+  /** Called before each receive call. */
+  default void receiveStarted() {}
+
+  /** Called when a queue may deliver nothing for this long, although it has messages. */
+  default void queueMayBeLocked(Duration duration) {}
 
   /** A receive came back, with so many messages; none is a sign of life too. */
   default void received(int messages) {}

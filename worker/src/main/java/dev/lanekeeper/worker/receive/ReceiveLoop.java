@@ -86,6 +86,7 @@ final class ReceiveLoop implements Runnable {
 
   private List<SimpleDelivery> receive() throws InterruptedException {
     parts.watchdog().receiveStarted();
+    parts.listeners().tell(ReceiveListener::receiveStarted);
     Instant asked = parts.traces().now();
     List<MessageView> views;
     try {
@@ -99,7 +100,7 @@ final class ReceiveLoop implements Runnable {
     failuresInARow = 0;
     parts.watchdog().receiveEnded();
     parts.listeners().tell(listener -> listener.received(views.size()));
-    return views.stream().map(view -> delivery(view, asked)).toList();
+    return parts.calls().admit(views).stream().map(view -> delivery(view, asked)).toList();
   }
 
   private SimpleDelivery delivery(MessageView view, Instant asked) {

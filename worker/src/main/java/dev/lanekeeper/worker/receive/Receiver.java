@@ -23,6 +23,7 @@ public interface Receiver {
       ClientConfiguration client,
       ClientStart start,
       ReceiveSettings settings,
+      DeliveryFilter filter,
       LaneScheduler lanes,
       LongSupplier nanoTime,
       Listeners<ReceiveListener> listeners,
@@ -35,7 +36,9 @@ public interface Receiver {
    */
   void start();
 
-  /** Whether receives come back: false while the broker cannot be reached. */
+  /**
+   * Returns false while the broker does not answer receive calls, or an acknowledgement is pending.
+   */
   boolean isReceiving();
 
   /** Takes no messages off the broker until it is resumed. Returns at once. */

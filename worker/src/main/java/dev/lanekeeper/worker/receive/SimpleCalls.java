@@ -1,6 +1,7 @@
 package dev.lanekeeper.worker.receive;
 
 import dev.lanekeeper.program.broker.ClientCalls;
+import dev.lanekeeper.program.broker.DeliveryCalls;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -14,11 +15,12 @@ import org.apache.rocketmq.client.apis.message.MessageView;
  * when it is closed while a call is under way: what would end the call runs in threads that are
  * gone by then. So each is given a little longer than the client gives it. Thread-safe.
  */
-final class SimpleCalls {
+final class SimpleCalls implements DeliveryCalls {
   private static final Duration BACK_AT_ONCE = Duration.ofMillis(10);
   private static final Duration MARGIN = Duration.ofSeconds(2);
 
   private final SimpleConsumer consumer;
+  private final DeliveryFilter filter;
   private final Optional<BatchAcknowledge> together;
   private final Duration receiveLimit;
   private final Duration limit;
@@ -27,8 +29,10 @@ final class SimpleCalls {
    * @param longPoll how long the broker holds an empty receive
    * @param requestTimeout the client's limit of all other calls
    */
-  SimpleCalls(SimpleConsumer consumer, Duration longPoll, Duration requestTimeout) {
+  SimpleCalls(
+      SimpleConsumer consumer, DeliveryFilter filter, Duration longPoll, Duration requestTimeout) {
     this.consumer = consumer;
+    this.filter = filter;
     this.together = BatchAcknowledge.with(consumer);
     this.limit = requestTimeout.plus(MARGIN);
     this.receiveLimit = longPoll.plus(limit);
@@ -38,17 +42,34 @@ final class SimpleCalls {
   List<MessageView> receive(int batch, Duration invisibleTime)
       throws ClientException, InterruptedException {
     return ClientCalls.await(
-        consumer.receiveAsync(batch, invisibleTime),
-        receiveLimit,
-        late -> late.forEach(this::handBackLate));
+        consumer.receiveAsync(batch, invisibleTime), receiveLimit, this::handBackLate);
   }
 
-  private void handBackLate(MessageView view) {
-    handingBack(view);
+  /** Applies the filter. Every received batch must pass it before anything else is done with it. */
+  List<MessageView> admit(List<MessageView> batch) throws InterruptedException {
+    return filter.admit(batch, this);
+  }
+
+  /** Uses a new thread, because the filter waits for calls that the client's threads complete. */
+  private void handBackLate(List<MessageView> batch) {
+    Thread thread =
+        new Thread(
+            () -> {
+              try {
+                admit(batch).forEach(this::handingBack);
+              } catch (InterruptedException stopped) {
+                Thread.currentThread().interrupt();
+              }
+            },
+            "late-receive");
+    thread.setDaemon(true);
+    thread.start();
   }
 
   /** Acknowledges the message; may never end, so {@link #await} it. */
-  CompletableFuture<Void> acknowledging(MessageView view) {
+  @Override
+  public CompletableFuture<Void> acknowledging(MessageView view) {
+    filter.settled(view);
     try {
       return consumer.ackAsync(view);
     } catch (RuntimeException refused) {
@@ -61,6 +82,7 @@ final class SimpleCalls {
     if (together.isEmpty() || views.size() == 1) {
       return views.stream().map(this::acknowledging).toList();
     }
+    views.forEach(filter::settled);
     try {
       return together.get().send(views);
     } catch (RuntimeException refused) {
@@ -84,7 +106,8 @@ final class SimpleCalls {
   }
 
   /** Asks for a new invisible time; may never end when the client is closed meanwhile. */
-  CompletableFuture<Void> changeInvisibleTime(MessageView view, Duration invisibleTime) {
+  @Override
+  public CompletableFuture<Void> changeInvisibleTime(MessageView view, Duration invisibleTime) {
     return consumer.changeInvisibleDurationAsync(view, invisibleTime);
   }
 }

@@ -4,16 +4,14 @@ import dev.lanekeeper.program.broker.BoundedClose;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import org.apache.rocketmq.client.apis.ClientServiceProvider;
-import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 import org.apache.rocketmq.client.apis.consumer.SimpleConsumer;
+import org.apache.rocketmq.client.java.impl.consumer.OrderedSimpleConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Simple mode: loops of receive, process, acknowledge over one SimpleConsumer. Thread-safe. */
@@ -55,7 +53,7 @@ public final class SimpleReceiver implements Receiver {
     consumer = built;
     ReceiveLoop.Parts loopParts =
         new ReceiveLoop.Parts(
-            new SimpleCalls(built, LONG_POLL, parts.client().getRequestTimeout()),
+            new SimpleCalls(built, parts.filter(), LONG_POLL, parts.client().getRequestTimeout()),
             parts.lanes(),
             parts.settings().batch(),
             parts.settings().invisibleTime(),
@@ -78,14 +76,11 @@ public final class SimpleReceiver implements Receiver {
         .start()
         .start(
             () ->
-                ClientServiceProvider.loadService()
-                    .newSimpleConsumerBuilder()
-                    .setClientConfiguration(parts.client())
-                    .setConsumerGroup(parts.settings().consumerGroup())
-                    .setAwaitDuration(LONG_POLL)
-                    .setSubscriptionExpressions(
-                        Map.of(parts.settings().topic(), FilterExpression.SUB_ALL))
-                    .build());
+                OrderedSimpleConsumer.start(
+                    parts.client(),
+                    parts.settings().consumerGroup(),
+                    parts.settings().topic(),
+                    LONG_POLL));
   }
 
   @Override

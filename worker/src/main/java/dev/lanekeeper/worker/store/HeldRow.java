@@ -60,7 +60,7 @@ public record HeldRow(long position, HeldMessage message, Instant receivedAt, Tr
         Optional.ofNullable(row.getString("last_error")));
   }
 
-  private static RawMessage raw(ResultSet row) throws SQLException {
+  static RawMessage raw(ResultSet row) throws SQLException {
     Instant bornAt = row.getTimestamp("born_at").toInstant();
     return new RawMessage(
         row.getString("topic"),

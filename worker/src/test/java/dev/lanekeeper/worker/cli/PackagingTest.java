@@ -183,7 +183,7 @@ class PackagingTest {
   void imageStartsWithTheClassesThatItsBuildArchived(String program) throws IOException {
     List<String> lines = instructions(program);
     String archive = "/opt/lanekeeper/" + program + ".jsa";
-    assertThat(only(lines, "RUN ")).contains("-XX:ArchiveClassesAtExit=" + archive + " ");
+    assertThat(only(lines, "RUN --mount")).contains("-XX:ArchiveClassesAtExit=" + archive + " ");
     assertThat(only(lines, "ENTRYPOINT "))
         .contains("\"-XX:SharedArchiveFile=" + archive + "\"")
         .contains("\"-Xlog:cds=off\"", "\"-Xlog:cds+dynamic=off\"");
@@ -237,6 +237,15 @@ class PackagingTest {
 
   private String probe(String name) {
     return container().path(name).path("httpGet").path("path").asString();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"worker", "producer-tool"})
+  void imageLoadsZstdFromOutsideTheTemporaryFolder(String program) throws IOException {
+    String library = "/opt/lanekeeper/libzstd-jni.so";
+
+    assertThat(only(instructions(program), "COPY --from=zstd")).endsWith(library);
+    assertThat(only(instructions(program), "ENTRYPOINT")).contains("-DZstdNativePath=" + library);
   }
 
   private JsonNode manifest(String kind) {

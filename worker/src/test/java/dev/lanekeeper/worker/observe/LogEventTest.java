@@ -28,10 +28,12 @@ import dev.lanekeeper.worker.trace.MessageTraces;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.context.Scope;
+import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -89,6 +91,23 @@ class LogEventTest {
     assertThat(line.path("trace_id").asString()).isEqualTo(trace);
     assertThat(line.path("formattedMessage").asString())
         .startsWith("held (attempts): no such article: topic=test");
+  }
+
+  @Test
+  void failedReceivesAreLoggedOnceAMinuteWithTheirCause() {
+    AtomicLong now = new AtomicLong();
+    ReceiveLog receiveLog = new ReceiveLog(now::get);
+
+    for (int second = 0; second <= 60; second++) {
+      now.set(Duration.ofSeconds(second).toNanos());
+      receiveLog.receiveFailed(new IllegalStateException(new IOException("reset")));
+    }
+
+    assertThat(written.list)
+        .extracting(ILoggingEvent::getFormattedMessage)
+        .containsExactly(
+            "1 receive call failed; retrying: java.io.IOException: reset",
+            "60 receive calls failed; retrying: java.io.IOException: reset");
   }
 
   @Test

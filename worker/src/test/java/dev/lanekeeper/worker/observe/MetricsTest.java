@@ -8,6 +8,7 @@ import dev.lanekeeper.program.database.Engine;
 import dev.lanekeeper.worker.backlog.BlockedQueues;
 import dev.lanekeeper.worker.backlog.QueueState;
 import dev.lanekeeper.worker.failure.FailureClassifier;
+import dev.lanekeeper.worker.order.QueueOrder;
 import dev.lanekeeper.worker.process.Outcome;
 import dev.lanekeeper.worker.receive.CircuitBreaker;
 import dev.lanekeeper.worker.store.Fate;
@@ -54,9 +55,11 @@ class MetricsTest {
     metrics.showPause(registry, () -> false);
     new RestoredDatabase(registry);
     metrics.showLanes(registry, () -> 1, () -> 1);
-    BacklogMetrics.show(registry, queues, "group", "topic");
+    BacklogMetrics.show(registry, queues, () -> 0, "group", "topic");
     new GroupMetrics(registry);
     new PurgeMetrics(registry);
+    OrderMonitor order = new OrderMonitor(registry, System::nanoTime);
+    order.show(new QueueOrder(database, "group", "topic", order));
   }
 
   @AfterEach

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.worker.testing.BrokerExtension;
 import dev.lanekeeper.worker.testing.TestBroker;
+import dev.lanekeeper.worker.testing.WireSender;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,7 @@ import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 import org.apache.rocketmq.client.apis.consumer.SimpleConsumer;
 import org.apache.rocketmq.client.apis.message.MessageView;
 import org.apache.rocketmq.client.apis.producer.Producer;
+import org.apache.rocketmq.client.java.impl.consumer.OrderedSimpleConsumer;
 import org.apache.rocketmq.client.java.message.MessageViewImpl;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -56,6 +58,25 @@ class BatchAcknowledgeIT {
 
       ((MessageViewImpl) second.get(1)).setReceiptHandle(handle);
       consumer.ack(second.get(1));
+    }
+  }
+
+  @Test
+  void copiesWithTheSameIdAreAcknowledged(TestBroker broker) throws Exception {
+    String name = "same-id";
+    broker.createTopic(name, 1);
+    broker.createGroup(name, true);
+    try (WireSender sender = new WireSender(broker, name);
+        OrderedSimpleConsumer consumer =
+            OrderedSimpleConsumer.start(
+                WireSender.configuration(broker), name, name, SimpleReceiver.LONG_POLL)) {
+      for (String id : List.of("resent", "resent", "next")) {
+        sender.send("A", id);
+      }
+
+      assertThat(BatchAcknowledge.with(consumer).orElseThrow().send(receive(consumer, 2)))
+          .allSatisfy(result -> assertThat(result).succeedsWithin(20, SECONDS));
+      assertThat(receive(consumer, 1).get(0).getMessageId()).hasToString("next");
     }
   }
 

@@ -50,7 +50,11 @@ class ReceiptHandleIT {
       MessageView first = receive(consumer);
       Lease lease =
           new Lease(
-              new SimpleCalls(consumer, LONG_POLL, configuration.getRequestTimeout())
+              new SimpleCalls(
+                      consumer,
+                      (batch, unused) -> batch,
+                      LONG_POLL,
+                      configuration.getRequestTimeout())
                   ::changeInvisibleTime,
               first,
               TOO_LONG,

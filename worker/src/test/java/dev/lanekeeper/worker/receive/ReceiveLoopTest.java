@@ -63,7 +63,8 @@ class ReceiveLoopTest {
   private final ReceiveLoop receiveLoop =
       new ReceiveLoop(
           new ReceiveLoop.Parts(
-              new SimpleCalls(consumer, Duration.ofMillis(10), Duration.ZERO),
+              new SimpleCalls(
+                  consumer, (batch, unused) -> batch, Duration.ofMillis(10), Duration.ZERO),
               lanes,
               OptionalInt.of(2),
               LEASE,

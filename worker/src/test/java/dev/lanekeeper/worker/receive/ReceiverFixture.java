@@ -7,9 +7,11 @@ import dev.lanekeeper.program.broker.ClientStart;
 import dev.lanekeeper.program.broker.Endpoints;
 import dev.lanekeeper.program.database.Engine;
 import dev.lanekeeper.worker.lane.LaneScheduler;
+import dev.lanekeeper.worker.observe.OrderMonitor;
 import dev.lanekeeper.worker.observe.OutageLog;
 import dev.lanekeeper.worker.observe.ReceiveOutage;
 import dev.lanekeeper.worker.observe.WorkerMetrics;
+import dev.lanekeeper.worker.order.QueueOrder;
 import dev.lanekeeper.worker.process.CrashDetection;
 import dev.lanekeeper.worker.process.OnExhausted;
 import dev.lanekeeper.worker.store.FirstSequence;
@@ -97,12 +99,20 @@ final class ReceiverFixture implements AutoCloseable {
   }
 
   Receiver push() {
-    return new PushReceiver(parts());
+    return new PushReceiver(parts(), false);
   }
 
   private Receiver.Parts parts() {
+    QueueOrder order =
+        new QueueOrder(
+            processing.database(),
+            settings.consumerGroup(),
+            settings.topic(),
+            new OrderMonitor(registry, this::nanoTime));
+    OrderFilter filter =
+        new OrderFilter(order, lanes::isHalted, INVISIBLE_TIME, timer, this::nanoTime, listeners);
     return new Receiver.Parts(
-        client, start, settings, lanes, this::nanoTime, listeners, MessageTraces.OFF);
+        client, start, settings, filter, lanes, this::nanoTime, listeners, MessageTraces.OFF);
   }
 
   ProcessingFixture processing() {

@@ -29,7 +29,8 @@ class SimpleDeliveryTest {
   private final List<Duration> slept = new ArrayList<>();
   private final MessageViewImpl view = TestViews.view(sequenced("A", 1));
   private final SimpleCalls calls =
-      new SimpleCalls(consumer, Duration.ofSeconds(5), Duration.ofSeconds(3));
+      new SimpleCalls(
+          consumer, (batch, unused) -> batch, Duration.ofSeconds(5), Duration.ofSeconds(3));
   private final Lease lease =
       new Lease(
           calls::changeInvisibleTime, view, LENGTH, timer::nanoTime, timer, metrics::extended);

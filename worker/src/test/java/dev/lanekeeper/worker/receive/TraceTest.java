@@ -194,7 +194,8 @@ class TraceTest {
             fatal::add);
     return new ReceiveLoop(
         new ReceiveLoop.Parts(
-            new SimpleCalls(consumer, Duration.ofMillis(10), Duration.ZERO),
+            new SimpleCalls(
+                consumer, (batch, unused) -> batch, Duration.ofMillis(10), Duration.ZERO),
             lanes,
             OptionalInt.of(1),
             LEASE,

@@ -1,5 +1,7 @@
 package dev.lanekeeper.program.broker;
 
+import apache.rocketmq.v2.Code;
+import apache.rocketmq.v2.Status;
 import dev.lanekeeper.program.output.DurationText;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -16,6 +18,14 @@ import org.apache.rocketmq.client.apis.ClientException;
  */
 public final class ClientCalls {
   private ClientCalls() {}
+
+  /** Converts the status of a response into a completed or failed future. */
+  public static CompletableFuture<Void> resultOf(Status status) {
+    return status.getCode() == Code.OK
+        ? CompletableFuture.completedFuture(null)
+        : CompletableFuture.failedFuture(
+            new ClientException(status.getCodeValue(), "", status.getMessage()));
+  }
 
   /** A call that has not ended within its limit. Whether it had an effect is unknown. */
   public static final class UnansweredException extends ClientException {

@@ -1,0 +1,100 @@
+package dev.lanekeeper.producer.split;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.lanekeeper.producer.read.InputFormat;
+import dev.lanekeeper.program.ExitCode;
+import dev.lanekeeper.program.ProgramException;
+import dev.lanekeeper.program.broker.ReceiptHandle;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.StreamSupport;
+
+/**
+ * Decides whether an unordered delivery is next in its queue, and saves those that cannot be split
+ * now. They must not return to the broker, which would move them to a retry topic that ordered
+ * receives never read. Not thread-safe.
+ */
+public final class UnorderedLedgers {
+  private static final String PREFIX = "unordered-";
+
+  private final Path folder;
+  private final String prefix;
+  private final Map<String, Long> nextOffsets = new HashMap<>();
+
+  /** Uses a folder that commands of other consumer groups may share. */
+  public UnorderedLedgers(Path folder, String consumerGroup) {
+    this.folder = folder;
+    this.prefix = PREFIX + URLEncoder.encode(consumerGroup, UTF_8) + ".";
+  }
+
+  /** Returns whether this process knows that all earlier messages of the queue are split. */
+  boolean isInTurn(ReceiptHandle handle) {
+    return !handle.fromRetryTopic()
+        && handle.queueOffset() <= nextOffsets.getOrDefault(queue(handle), 0L);
+  }
+
+  /** Records that a message, ordered or not, is finished. */
+  void finished(ReceiptHandle handle) {
+    if (!handle.fromRetryTopic()) {
+      nextOffsets.put(queue(handle), handle.queueOffset() + 1);
+    }
+  }
+
+  private static String queue(ReceiptHandle handle) {
+    return handle.brokerName() + "/" + handle.queueId();
+  }
+
+  /**
+   * Writes the body to disk, and returns its file.
+   *
+   * @throws ProgramException if the folder is not writable
+   */
+  Path save(LedgerBatch batch) {
+    String suffix = "." + batch.format().orElse(InputFormat.JSON).name().toLowerCase(Locale.ROOT);
+    try {
+      Path file = Files.createTempFile(Files.createDirectories(folder), prefix, suffix);
+      return Files.write(file, batch.body(), StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+    } catch (IOException failure) {
+      throw new ProgramException(
+          ExitCode.IO,
+          String.format(
+              Locale.ROOT,
+              "%s was delivered unordered, and cannot be saved in %s (%s); see"
+                  + " ops/README.md#messages-are-in-the-retry-topic",
+              batch,
+              folder,
+              failure),
+          failure);
+    }
+  }
+
+  /**
+   * Returns a file that an earlier run has saved. Later messages would overtake it.
+   *
+   * @throws ProgramException if the folder is not readable
+   */
+  public Optional<Path> findSaved() {
+    if (!Files.isDirectory(folder)) {
+      return Optional.empty();
+    }
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, prefix + "*")) {
+      return StreamSupport.stream(files.spliterator(), false).filter(this::isBody).findFirst();
+    } catch (IOException failure) {
+      throw new ProgramException(ExitCode.IO, folder + " cannot be read: " + failure, failure);
+    }
+  }
+
+  /** Excludes files with a further extension, such as the checkpoint of a replay. */
+  private boolean isBody(Path file) {
+    return file.getFileName().toString().substring(prefix.length()).matches("[^.]+\\.[^.]+");
+  }
+}

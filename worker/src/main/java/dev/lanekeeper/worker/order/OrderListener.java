@@ -1,0 +1,17 @@
+package dev.lanekeeper.worker.order;
+
+import dev.lanekeeper.worker.store.QueueKey;
+import dev.lanekeeper.worker.store.UnorderedMessages.Entry;
+import java.util.List;
+
+/** Observes unordered deliveries. Implementations are thread-safe. */
+public interface OrderListener {
+  /** Called when the broker has delivered a batch without locking its queues. */
+  void deliveredUnordered(List<Entry> batch);
+
+  /** Called after each failed attempt to store such a batch. */
+  void storeFailed(List<Entry> batch, Throwable cause);
+
+  /** Called when the consumer group was paused because the order cannot be restored. */
+  void orderLost(QueueKey queue, String reason);
+}

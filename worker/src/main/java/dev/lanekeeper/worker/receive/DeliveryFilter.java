@@ -1,0 +1,17 @@
+package dev.lanekeeper.worker.receive;
+
+import dev.lanekeeper.program.broker.DeliveryCalls;
+import java.util.List;
+import org.apache.rocketmq.client.apis.message.MessageView;
+
+/** Decides which received messages go to the lanes. Implementations are thread-safe. */
+public interface DeliveryFilter {
+  /**
+   * Returns the messages of a batch that the receiver must process and acknowledge. The filter has
+   * answered the broker for the others. May wait for the database.
+   */
+  List<MessageView> admit(List<MessageView> batch, DeliveryCalls calls) throws InterruptedException;
+
+  /** Called before an admitted message is acknowledged. */
+  default void settled(MessageView message) {}
+}

@@ -1,0 +1,73 @@
+package dev.lanekeeper.worker.receive;
+
+import java.time.Duration;
+import java.util.OptionalLong;
+import java.util.function.LongSupplier;
+
+/**
+ * Measures how long the broker has had no message for this worker. The time starts with the first
+ * receive call after the last activity, because an older long poll can miss that a queue was
+ * unlocked. It does not run after a failure, or while a queue may be locked. Thread-safe.
+ */
+public final class IdleTimer implements ReceiveListener {
+  private final Duration invisibleTime;
+  private final LongSupplier nanoTime;
+  private long lockedUntil;
+  private OptionalLong idleSince = OptionalLong.empty();
+
+  /**
+   * Creates a timer that is not running.
+   *
+   * @param invisibleTime how long a message that is not acknowledged locks its queue
+   */
+  public IdleTimer(Duration invisibleTime, LongSupplier nanoTime) {
+    this.invisibleTime = invisibleTime;
+    this.nanoTime = nanoTime;
+    this.lockedUntil = nanoTime.getAsLong();
+  }
+
+  public synchronized boolean isIdleFor(Duration duration) {
+    return idleSince.isPresent()
+        && nanoTime.getAsLong() - idleSince.getAsLong() > duration.toNanos();
+  }
+
+  @Override
+  public synchronized void receiveStarted() {
+    long now = nanoTime.getAsLong();
+    if (idleSince.isEmpty() && now - lockedUntil >= 0) {
+      idleSince = OptionalLong.of(now);
+    }
+  }
+
+  @Override
+  public synchronized void queueMayBeLocked(Duration duration) {
+    idleSince = OptionalLong.empty();
+    long until = nanoTime.getAsLong() + duration.toNanos();
+    if (until - lockedUntil > 0) {
+      lockedUntil = until;
+    }
+  }
+
+  @Override
+  public void received(int messages) {
+    if (messages > 0) {
+      queueMayBeLocked(Duration.ZERO);
+    }
+  }
+
+  @Override
+  public void acknowledged(Acknowledgement result) {
+    queueMayBeLocked(result == Acknowledgement.REFUSED ? invisibleTime : Duration.ZERO);
+  }
+
+  @Override
+  public void handedBack() {
+    queueMayBeLocked(Duration.ZERO);
+  }
+
+  /** Assumes that the broker had leased messages to the failed call. */
+  @Override
+  public void receiveFailed(Throwable failure) {
+    queueMayBeLocked(invisibleTime);
+  }
+}

@@ -1,0 +1,68 @@
+package dev.lanekeeper.worker.receive;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import apache.rocketmq.v2.Settings;
+import dev.lanekeeper.program.broker.DeliveryCalls;
+import dev.lanekeeper.worker.testing.BrokerExtension;
+import dev.lanekeeper.worker.testing.TestBroker;
+import dev.lanekeeper.worker.testing.WireSender;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.apache.rocketmq.client.apis.ClientConfiguration;
+import org.apache.rocketmq.client.apis.consumer.ConsumeResult;
+import org.apache.rocketmq.client.apis.message.MessageView;
+import org.apache.rocketmq.client.java.impl.ClientImpl;
+import org.apache.rocketmq.client.java.impl.consumer.OrderedPushConsumer;
+import org.apache.rocketmq.client.java.impl.consumer.OrderedSimpleConsumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** The settings that a proxy falls back on while it cannot read the consumer group. */
+@ExtendWith(BrokerExtension.class)
+class OrderedConsumersIT {
+  private static final String NAME = "ordered-consumers";
+
+  @Test
+  void bothConsumersRequestOrderedDeliveryAndManyAttempts(TestBroker broker) {
+    broker.createTopic(NAME, 1);
+    broker.createGroup(NAME, false);
+    ClientConfiguration client = WireSender.configuration(broker);
+    Duration poll = SimpleReceiver.LONG_POLL;
+
+    try (OrderedSimpleConsumer simple = OrderedSimpleConsumer.start(client, NAME, NAME, poll);
+        OrderedPushConsumer push =
+            OrderedPushConsumer.start(
+                client, NAME, NAME, 1, Optional.of(poll), new IgnoringListener())) {
+      for (ClientImpl consumer : List.<ClientImpl>of(simple, push)) {
+        Settings sent = consumer.settingsCommand().getSettings();
+        assertThat(sent.getSubscription().getFifo()).isTrue();
+        assertThat(sent.getBackoffPolicy().getMaxAttempts()).isGreaterThan(10_000);
+      }
+    }
+  }
+
+  private static final class IgnoringListener implements OrderedPushConsumer.Listener {
+    @Override
+    public ConsumeResult consume(MessageView message) {
+      return ConsumeResult.SUCCESS;
+    }
+
+    @Override
+    public void receiveStarted() {}
+
+    @Override
+    public void receiveFailed(Throwable cause) {}
+
+    @Override
+    public CompletableFuture<List<MessageView>> received(
+        List<MessageView> batch, DeliveryCalls calls) {
+      return CompletableFuture.completedFuture(batch);
+    }
+
+    @Override
+    public void acknowledging(MessageView message, CompletableFuture<Void> result) {}
+  }
+}
