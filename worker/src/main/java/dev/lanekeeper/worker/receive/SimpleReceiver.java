@@ -42,14 +42,13 @@ public final class SimpleReceiver implements Receiver {
     this.receiving = new ReceiveSwitch(watchdog);
     AtomicInteger number = new AtomicInteger();
     this.threads =
-        Executors.newFixedThreadPool(
-            parts.settings().loops(),
+        Executors.newCachedThreadPool(
             task -> new Thread(task, "receive-" + number.incrementAndGet()));
   }
 
   @Override
   public void start() {
-    SimpleConsumer built = build();
+    OrderedSimpleConsumer built = build();
     consumer = built;
     ReceiveLoop.Parts loopParts =
         new ReceiveLoop.Parts(
@@ -64,14 +63,15 @@ public final class SimpleReceiver implements Receiver {
             duration -> TimeUnit.NANOSECONDS.sleep(duration.toNanos()),
             parts.listeners(),
             parts.traces());
-    for (int i = 0; i < parts.settings().loops(); i++) {
+    int loopCount = Math.max(parts.settings().loops(), built.brokerCount());
+    for (int i = 0; i < loopCount; i++) {
       loops.add(new ReceiveLoop(loopParts, onFatal));
     }
     loops.forEach(threads::execute);
     threads.shutdown();
   }
 
-  private SimpleConsumer build() {
+  private OrderedSimpleConsumer build() {
     return parts
         .start()
         .start(

@@ -51,6 +51,7 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements Deliv
     void acknowledging(MessageView message, CompletableFuture<Void> result);
   }
 
+  private final ReceivePacer pacer = new ReceivePacer();
   private final Listener listener;
   private final PushSubscriptionSettings settings;
 
@@ -120,7 +121,8 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements Deliv
   protected ListenableFuture<ReceiveMessageResult> receiveMessage(
       ReceiveMessageRequest request, MessageQueueImpl queue, Duration longPoll) {
     listener.receiveStarted();
-    ListenableFuture<ReceiveMessageResult> call = super.receiveMessage(request, queue, longPoll);
+    ListenableFuture<ReceiveMessageResult> call =
+        pacer.pace(queue, super.receiveMessage(request, queue, longPoll));
     // Unlike a CompletableFuture, these keep the type of a failure, which decides the client's
     // backoff.
     return Futures.transformAsync(

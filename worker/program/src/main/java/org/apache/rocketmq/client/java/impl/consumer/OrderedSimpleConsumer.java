@@ -1,15 +1,27 @@
 package org.apache.rocketmq.client.java.impl.consumer;
 
+import apache.rocketmq.v2.ReceiveMessageRequest;
 import apache.rocketmq.v2.Settings;
+import dev.lanekeeper.program.broker.BrokerSelector;
 import java.time.Duration;
 import java.util.Map;
+import java.util.stream.Collectors;
+import net.javacrumbs.futureconverter.java8guava.FutureConverter;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
 import org.apache.rocketmq.client.apis.consumer.FilterExpression;
+import org.apache.rocketmq.client.java.route.MessageQueueImpl;
+import org.apache.rocketmq.client.java.route.TopicRouteData;
+import org.apache.rocketmq.shaded.com.google.common.util.concurrent.ListenableFuture;
 import org.jspecify.annotations.NullMarked;
 
-/** A SimpleConsumer of one topic that requests an {@link OrderedSubscription}. Thread-safe. */
+/**
+ * A SimpleConsumer of one topic that requests an {@link OrderedSubscription}, and keeps receive
+ * calls open at every broker. Thread-safe.
+ */
 @NullMarked
 public final class OrderedSimpleConsumer extends SimpleConsumerImpl {
+  private final BrokerSelector<MessageQueueImpl> brokers = new BrokerSelector<>(System::nanoTime);
+  private final ReceivePacer pacer = new ReceivePacer();
   private final SimpleSubscriptionSettings settings;
 
   private OrderedSimpleConsumer(
@@ -47,5 +59,38 @@ public final class OrderedSimpleConsumer extends SimpleConsumerImpl {
   @Override
   public SimpleSubscriptionSettings getSettings() {
     return settings;
+  }
+
+  /**
+   * Returns how many brokers have the topic. With fewer callers, one broker's long poll delays the
+   * others.
+   */
+  public int brokerCount() {
+    return brokers.brokerCount();
+  }
+
+  @Override
+  protected SubscriptionLoadBalancer updateSubscriptionLoadBalancer(
+      String topic, TopicRouteData route) {
+    SubscriptionLoadBalancer readable = super.updateSubscriptionLoadBalancer(topic, route);
+    brokers.update(
+        readable.messageQueues.stream()
+            .collect(Collectors.groupingBy(queue -> queue.getBroker().getName())));
+    return readable;
+  }
+
+  @Override
+  @SuppressWarnings("FutureReturnValueIgnored") // The caller handles the result.
+  protected ListenableFuture<ReceiveMessageResult> receiveMessage(
+      ReceiveMessageRequest request, MessageQueueImpl roundRobinQueue, Duration longPoll) {
+    BrokerSelector<MessageQueueImpl>.Call call = brokers.select();
+    MessageQueueImpl queue = call.queue();
+    ReceiveMessageRequest redirected =
+        request.toBuilder().setMessageQueue(queue.toProtobuf()).build();
+    ListenableFuture<ReceiveMessageResult> result =
+        pacer.pace(queue, super.receiveMessage(redirected, queue, longPoll));
+    FutureConverter.toCompletableFuture(result)
+        .whenComplete((messages, failure) -> call.finish(failure != null));
+    return result;
   }
 }

@@ -1,0 +1,36 @@
+package org.apache.rocketmq.client.java.impl.consumer;
+
+import dev.lanekeeper.program.broker.EmptyReceiveBackoff;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.apache.rocketmq.client.java.route.MessageQueueImpl;
+import org.apache.rocketmq.shaded.com.google.common.util.concurrent.Futures;
+import org.apache.rocketmq.shaded.com.google.common.util.concurrent.ListenableFuture;
+import org.jspecify.annotations.NullMarked;
+
+/** Delays the result of a receive call as {@link EmptyReceiveBackoff} requires. Thread-safe. */
+@NullMarked
+final class ReceivePacer {
+  private final EmptyReceiveBackoff backoff = new EmptyReceiveBackoff(System::nanoTime);
+
+  /** Returns the delayed result of a call that has just started. */
+  ListenableFuture<ReceiveMessageResult> pace(
+      MessageQueueImpl queue, ListenableFuture<ReceiveMessageResult> call) {
+    long started = System.nanoTime();
+    return Futures.transformAsync(
+        call,
+        result -> {
+          Duration elapsed = Duration.ofNanos(System.nanoTime() - started);
+          Duration pause =
+              backoff.pauseAfter(
+                  queue.getBroker().getName(), result.getMessageViewImpls().size(), elapsed);
+          return pause.isZero()
+              ? call
+              : Futures.submitAsync(
+                  () -> call,
+                  CompletableFuture.delayedExecutor(pause.toMillis(), TimeUnit.MILLISECONDS));
+        },
+        Runnable::run);
+  }
+}
