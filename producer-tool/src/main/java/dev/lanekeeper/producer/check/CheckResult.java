@@ -103,11 +103,11 @@ public record CheckResult(
   /**
    * Verifies that the broker accepts the largest message.
    *
-   * @param bodyBytes the broker's maximum body size
+   * @param maxBodyBytes the broker's maximum body size
    * @throws ProgramException if a message is too large
    */
-  public void requireBodiesFit(int bodyBytes) {
-    Optional<String> problem = bodySizeProblem(bodyBytes);
+  public void requireBodiesFit(int maxBodyBytes) {
+    Optional<String> problem = bodySizeProblem(maxBodyBytes);
     if (problem.isPresent()) {
       throw new ProgramException(ExitCode.DATA, problem.get());
     }
@@ -116,11 +116,11 @@ public record CheckResult(
   /**
    * Returns the problem if the largest message exceeds the broker's limit.
    *
-   * @param bodyBytes the broker's maximum body size
+   * @param maxBodyBytes the broker's maximum body size
    */
-  public Optional<String> bodySizeProblem(int bodyBytes) {
+  public Optional<String> bodySizeProblem(int maxBodyBytes) {
     return largestBody
-        .filter(largest -> largest.bytes() > bodyBytes)
+        .filter(largest -> largest.bytes() > maxBodyBytes)
         .map(
             largest ->
                 String.format(
@@ -129,7 +129,7 @@ public record CheckResult(
                         + " was sent. Shorten the note, or increase the proxy's maxMessageSize",
                     largest.position(),
                     largest.bytes(),
-                    bodyBytes));
+                    maxBodyBytes));
   }
 
   /** Returns the word for a message group in summaries: "order" or "group". */

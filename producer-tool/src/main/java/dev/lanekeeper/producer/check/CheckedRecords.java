@@ -40,9 +40,9 @@ public final class CheckedRecords {
    */
   public static void reread(List<CheckedFile> files, Receiver receiver) {
     Sequencer sequencer = Sequencer.of(files);
-    boolean goOn = true;
-    for (int i = 0; goOn && i < files.size(); i++) {
-      goOn = forEach(files.get(i), sequencer, receiver);
+    boolean proceed = true;
+    for (int i = 0; proceed && i < files.size(); i++) {
+      proceed = forEach(files.get(i), sequencer, receiver);
     }
   }
 

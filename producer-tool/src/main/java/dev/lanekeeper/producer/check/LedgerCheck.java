@@ -186,7 +186,7 @@ public final class LedgerCheck {
     long sequence = sequencer.sequenceOf(record);
     LargestBody body = new LargestBody(position, RecordMessages.body(record, sequence).length);
     largest = largest == null ? body : LargestBody.max(largest, body);
-    if (body.bytes() > MessageLimits.BODY_BYTES) {
+    if (body.bytes() > MessageLimits.MAX_BODY_BYTES) {
       markInvalid(group, file, position, sequence);
       report(
           String.format(
@@ -194,7 +194,7 @@ public final class LedgerCheck {
               "%s: the message has %d bytes, and the maximum is %d; shorten the record",
               position,
               body.bytes(),
-              MessageLimits.BODY_BYTES));
+              MessageLimits.MAX_BODY_BYTES));
     }
     OrderCheck order = orders.computeIfAbsent(group, id -> startOrder(position, record));
     Optional<String> problem = order.checkNext(record, sequence);

@@ -79,7 +79,7 @@ final class BatchCommand implements Callable<Integer> {
     ClientStart start = ClientStart.ofProducer(broker, topic);
     SendResult result;
     try (RocketMqSender sender = RocketMqSender.start(broker, start)) {
-      result = BatchSender.send(check, sender, ledger, records, sender.largestBody());
+      result = BatchSender.send(check, sender, ledger, records, sender.maxBodyBytes());
     }
     BatchSummary.of(check, result.sent()).print(spec.commandLine().getOut(), output.format());
     Optional<Failure> failure = result.failure();

@@ -77,7 +77,7 @@ final class RelayCommand implements Callable<Integer> {
         Relay relay =
             new Relay(
                 outbox,
-                new PageSender(sender, policy, sender.largestBody(), stop::isRequested),
+                new PageSender(sender, policy, sender.maxBodyBytes(), stop::isRequested),
                 start,
                 settings,
                 UUID.randomUUID().toString(),

@@ -155,7 +155,7 @@ final class ReplayCommand implements Callable<Integer>, Checked {
   private ReplaySummary send(ReplayRun run, ClientStart start) {
     try (RocketMqSender sender = RocketMqSender.start(broker, start);
         Progress progress = TerminalProgress.of(run.check().records())) {
-      run.check().requireBodiesFit(sender.largestBody());
+      run.check().requireBodiesFit(sender.maxBodyBytes());
       run.stop().install();
       return run.send(sendOptions.paced(sender, run.stop()), progress);
     }

@@ -32,7 +32,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** {@code split}: ledger messages in, one message for each of their operations out. */
+/** {@code split}: receives ledger messages and sends one message for each of their records. */
 @Command(
     name = "split",
     description = {
@@ -56,7 +56,7 @@ import picocli.CommandLine.Spec;
 final class SplitCommand implements Callable<Integer> {
   private static final Logger log = LoggerFactory.getLogger(SplitCommand.class);
 
-  @SuppressWarnings("UnusedVariable") // Program reads it.
+  @SuppressWarnings("UnusedVariable") // Read by Program through picocli.
   @Mixin
   private CommonOptions common = new CommonOptions();
 
@@ -77,7 +77,7 @@ final class SplitCommand implements Callable<Integer> {
     StopSignal stop = new StopSignal();
     stop.install();
     ClientStart start = ClientStart.ofProducer(broker, options.topic());
-    Optional<SplitLoop.End> end;
+    Optional<SplitLoop.Termination> end;
     try (RocketMqSender sender = RocketMqSender.start(broker, start);
         LedgerConsumer consumer =
             LedgerConsumer.start(
@@ -92,7 +92,7 @@ final class SplitCommand implements Callable<Integer> {
               new LedgerSplit(
                   sender,
                   policy,
-                  sender.largestBody(),
+                  sender.maxBodyBytes(),
                   options.refusedDir(),
                   new Backoff("sending to topic " + options.topic(), stop, System::nanoTime)),
               unordered,
@@ -116,7 +116,7 @@ final class SplitCommand implements Callable<Integer> {
     return ExitCode.OK.code();
   }
 
-  private ProgramException explain(SplitLoop.End end, ClientStart start) {
+  private ProgramException explain(SplitLoop.Termination end, ClientStart start) {
     LedgerBatch batch = end.batch();
     if (end.saved().isPresent()) {
       ExitCode exitCode = ExitCode.TEMPORARY;
@@ -138,7 +138,7 @@ final class SplitCommand implements Callable<Integer> {
               batch.messageGroup(),
               correction(refused.kept(), batch.messageId())));
     }
-    if (end.outcome() instanceof SplitOutcome.GivenUp givenUp) {
+    if (end.outcome() instanceof SplitOutcome.Failed givenUp) {
       Failure failure = givenUp.result().failure().orElseThrow();
       ProgramException cause = start.explain(failure.cause());
       return new ProgramException(
@@ -157,9 +157,9 @@ final class SplitCommand implements Callable<Integer> {
   }
 
   /**
-   * What to do about a ledger message with a wrong record.
+   * Returns the instructions for correcting a refused ledger message.
    *
-   * @param kept the file with its body
+   * @param kept the file with the message's body
    */
   String correction(Path kept, String messageId) {
     return "its body is in "

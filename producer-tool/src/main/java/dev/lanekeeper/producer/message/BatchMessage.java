@@ -23,25 +23,25 @@ public final class BatchMessage {
 
   private final String ledger;
   private final int maxRecords;
-  private final int bodyBytes;
+  private final int maxBodyBytes;
   private final ByteArrayOutputStream body = new ByteArrayOutputStream();
   private int records;
 
   /**
    * @param ledger the ledger's name, which is the message group
    * @param maxRecords the maximum number of records
-   * @param bodyBytes the maximum body size
+   * @param maxBodyBytes the maximum body size
    */
-  public BatchMessage(String ledger, int maxRecords, int bodyBytes) {
+  public BatchMessage(String ledger, int maxRecords, int maxBodyBytes) {
     this.ledger = ledger;
     this.maxRecords = maxRecords;
-    this.bodyBytes = bodyBytes;
+    this.maxBodyBytes = maxBodyBytes;
   }
 
   /** Adds a record if it fits, and returns whether it was added. */
   public boolean add(LedgerRecord record, long sequence) {
     byte[] json = RecordMessages.body(record, sequence);
-    if (records == maxRecords || body.size() + 1 + json.length + 1 > bodyBytes) {
+    if (records == maxRecords || body.size() + 1 + json.length + 1 > maxBodyBytes) {
       return false;
     }
     body.write(records == 0 ? '[' : ',');

@@ -13,101 +13,105 @@ import java.util.Optional;
 public final class MessageLimits {
 
   /** The maximum size of a message group in UTF-8. */
-  public static final int GROUP_BYTES = 63;
+  public static final int MAX_GROUP_BYTES = 63;
 
   /** The maximum body size, unless the server announces another. */
-  public static final int BODY_BYTES = 4 * 1024 * 1024;
+  public static final int MAX_BODY_BYTES = 4 * 1024 * 1024;
 
-  static final int PROPERTIES = 128;
+  static final int MAX_PROPERTIES = 128;
 
   /** The maximum total size of property names, property values, tag and key in UTF-8. */
-  static final int PROPERTIES_BYTES = 16 * 1024;
+  static final int MAX_PROPERTIES_BYTES = 16 * 1024;
 
   private MessageLimits() {}
 
   /**
    * Returns the first violated limit with its correction, or empty if the message is valid.
    *
-   * @param bodyBytes the maximum body size
+   * @param maxBodyBytes the maximum body size
    */
-  public static Optional<String> problem(EventMessage message, int bodyBytes) {
-    return group(message.messageGroup())
-        .or(() -> tag(message.tag()))
-        .or(() -> key(message.key()))
-        .or(() -> properties(message))
-        .or(() -> body(message.body().length, bodyBytes));
+  public static Optional<String> problem(EventMessage message, int maxBodyBytes) {
+    return checkGroup(message.messageGroup())
+        .or(() -> checkTag(message.tag()))
+        .or(() -> checkKey(message.key()))
+        .or(() -> checkProperties(message))
+        .or(() -> checkBody(message.body().length, maxBodyBytes));
   }
 
-  private static Optional<String> group(String group) {
+  private static Optional<String> checkGroup(String group) {
     int bytes = bytes(group);
     if (group.isBlank()) {
       return Optional.of("message group: blank; it has visible characters");
     }
-    if (bytes > GROUP_BYTES) {
+    if (bytes > MAX_GROUP_BYTES) {
       return Optional.of(
           String.format(
-              Locale.ROOT, "message group: %d bytes in UTF-8; at most %d", bytes, GROUP_BYTES));
+              Locale.ROOT, "message group: %d bytes in UTF-8; at most %d", bytes, MAX_GROUP_BYTES));
     }
-    return control("message group", group);
+    return checkControlCharacters("message group", group);
   }
 
-  private static Optional<String> tag(String tag) {
+  private static Optional<String> checkTag(String tag) {
     if (tag.isEmpty()) {
       return Optional.empty();
     }
     if (tag.isBlank() || tag.indexOf('|') >= 0) {
       return Optional.of("tag: blank, or with |, which separates tags in a filter; leave it out");
     }
-    return control("tag", tag);
+    return checkControlCharacters("tag", tag);
   }
 
   /** Validates the key. RocketMQ would split a key with a space into two. */
-  private static Optional<String> key(String key) {
+  private static Optional<String> checkKey(String key) {
     if (key.isBlank() || key.indexOf(' ') >= 0) {
       return Optional.of("key: blank, or with a space, which separates keys; percent-encode it");
     }
-    return control("key", key);
+    return checkControlCharacters("key", key);
   }
 
-  private static Optional<String> properties(EventMessage message) {
+  private static Optional<String> checkProperties(EventMessage message) {
     int bytes = bytes(message.tag()) + bytes(message.key());
     for (Map.Entry<String, String> property : message.properties().entrySet()) {
       String name = "property " + property.getKey();
       if (property.getValue().isBlank()) {
         return Optional.of(name + ": blank; leave it out");
       }
-      Optional<String> control = control(name, property.getValue());
+      Optional<String> control = checkControlCharacters(name, property.getValue());
       if (control.isPresent()) {
         return control;
       }
       bytes += bytes(property.getKey()) + bytes(property.getValue());
     }
-    if (message.properties().size() > PROPERTIES) {
+    if (message.properties().size() > MAX_PROPERTIES) {
       return Optional.of(
           String.format(
-              Locale.ROOT, "%d properties; at most %d", message.properties().size(), PROPERTIES));
+              Locale.ROOT,
+              "%d properties; at most %d",
+              message.properties().size(),
+              MAX_PROPERTIES));
     }
-    return bytes > PROPERTIES_BYTES
+    return bytes > MAX_PROPERTIES_BYTES
         ? Optional.of(
             String.format(
                 Locale.ROOT,
                 "properties, tag and key have %d bytes; at most %d",
                 bytes,
-                PROPERTIES_BYTES))
+                MAX_PROPERTIES_BYTES))
         : Optional.empty();
   }
 
-  private static Optional<String> body(int bytes, int most) {
+  private static Optional<String> checkBody(int bytes, int maxBytes) {
     if (bytes == 0) {
       return Optional.of("body: empty; RocketMQ accepts no empty message");
     }
-    return bytes > most
+    return bytes > maxBytes
         ? Optional.of(
-            String.format(Locale.ROOT, "body: %d bytes; the broker takes at most %d", bytes, most))
+            String.format(
+                Locale.ROOT, "body: %d bytes; the broker takes at most %d", bytes, maxBytes))
         : Optional.empty();
   }
 
-  private static Optional<String> control(String name, String value) {
+  private static Optional<String> checkControlCharacters(String name, String value) {
     return value.codePoints().anyMatch(Character::isISOControl)
         ? Optional.of(name + ": control character; leave it out")
         : Optional.empty();

@@ -24,18 +24,18 @@ public final class PageSender {
 
   private final MessageSender sender;
   private final SendPolicy policy;
-  private final int bodyBytes;
+  private final int maxBodyBytes;
   private final BooleanSupplier stopRequested;
 
   /**
-   * @param bodyBytes the broker's maximum body size
+   * @param maxBodyBytes the broker's maximum body size
    * @param stopRequested checked before each message
    */
   public PageSender(
-      MessageSender sender, SendPolicy policy, int bodyBytes, BooleanSupplier stopRequested) {
+      MessageSender sender, SendPolicy policy, int maxBodyBytes, BooleanSupplier stopRequested) {
     this.sender = sender;
     this.policy = policy;
-    this.bodyBytes = bodyBytes;
+    this.maxBodyBytes = maxBodyBytes;
     this.stopRequested = stopRequested;
   }
 
@@ -67,12 +67,12 @@ public final class PageSender {
             Progress.NONE,
             stopRequested);
     try {
-      boolean goOn = true;
-      for (int i = 0; goOn && i < readyRows.size(); i++) {
+      boolean proceed = true;
+      for (int i = 0; proceed && i < readyRows.size(); i++) {
         OutboxRow row = readyRows.get(i);
         if (!blocked.contains(row.messageGroup())) {
           try {
-            goOn = dispatcher.add(pending(i, RowMessage.of(row, bodyBytes)));
+            proceed = dispatcher.add(pending(i, RowMessage.of(row, maxBodyBytes)));
           } catch (RowMessage.UnsendableException refused) {
             blocked.add(row.messageGroup());
             unsendable.add(new UnsendableRow(row, String.valueOf(refused.getMessage())));

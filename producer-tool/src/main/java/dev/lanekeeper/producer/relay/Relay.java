@@ -99,7 +99,7 @@ public final class Relay {
   private void relayPageOrWait() throws InterruptedException {
     try {
       boolean busy = relayPage();
-      databaseBackoff.worked();
+      databaseBackoff.reset();
       if (!busy) {
         stop.await(settings.pollInterval().toMillis(), TimeUnit.MILLISECONDS);
       }
@@ -112,7 +112,7 @@ public final class Relay {
   }
 
   private void waitAfter(Throwable cause) throws InterruptedException {
-    databaseBackoff.failed(cause);
+    databaseBackoff.awaitRetry(cause);
     idleTimer.restart(); // A database outage does not count as idle time.
   }
 
@@ -140,7 +140,7 @@ public final class Relay {
     Optional<Throwable> cause = transientFailure(result);
     // Renew the lease first, because the backoff adds to the time that the attempts took.
     if (cause.isPresent() && leadership.acquire()) {
-      brokerBackoff.failed(cause.get());
+      brokerBackoff.awaitRetry(cause.get());
       idleTimer.restart(); // The backoff is not idle time, because rows remain.
     }
     return true;
@@ -171,7 +171,7 @@ public final class Relay {
     }
     result.unsendable().forEach(row -> blocked.block(row.row(), row.problem()));
     if (!result.confirmed().isEmpty()) {
-      brokerBackoff.worked();
+      brokerBackoff.reset();
     }
     for (PageSender.FailedRow failed : result.failures()) {
       ClientFailure kind = ClientFailure.of(failed.cause());

@@ -26,16 +26,16 @@ final class RowMessage {
   /**
    * Builds and validates the message.
    *
-   * @param bodyBytes the broker's maximum body size
+   * @param maxBodyBytes the broker's maximum body size
    */
-  static EventMessage of(OutboxRow row, int bodyBytes) throws UnsendableException {
+  static EventMessage of(OutboxRow row, int maxBodyBytes) throws UnsendableException {
     EventMessage message;
     try {
       message = build(row);
     } catch (CloudEventRWException | IllegalArgumentException | IllegalStateException invalid) {
       throw new UnsendableException("it is not a valid CloudEvent: " + invalid.getMessage());
     }
-    String problem = MessageLimits.problem(message, bodyBytes).orElse("");
+    String problem = MessageLimits.problem(message, maxBodyBytes).orElse("");
     if (!problem.isEmpty()) {
       throw new UnsendableException(problem);
     }

@@ -16,21 +16,21 @@ import org.slf4j.LoggerFactory;
 public final class Backoff {
   private static final Logger log = LoggerFactory.getLogger("dev.lanekeeper.events");
   private static final long FIRST_PAUSE_MILLIS = 250;
-  private static final long LONGEST_PAUSE_MILLIS = 10_000;
+  private static final long MAX_PAUSE_MILLIS = 10_000;
 
-  private final String what;
+  private final String activity;
   private final StopSignal stop;
   private final LongSupplier nanoTime;
   private int failures;
-  private long since;
+  private long firstFailureNanos;
 
   /**
-   * @param what the activity for log lines, such as "receiving from topic ledgers"
+   * @param activity the activity for log lines, such as "receiving from topic ledgers"
    * @param stop interrupts a pause
    * @param nanoTime a monotonic clock
    */
-  public Backoff(String what, StopSignal stop, LongSupplier nanoTime) {
-    this.what = what;
+  public Backoff(String activity, StopSignal stop, LongSupplier nanoTime) {
+    this.activity = activity;
     this.stop = stop;
     this.nanoTime = nanoTime;
   }
@@ -41,20 +41,20 @@ public final class Backoff {
   }
 
   /** Records a failure and waits before the next attempt. */
-  public void failed(Throwable cause) throws InterruptedException {
+  public void awaitRetry(Throwable cause) throws InterruptedException {
     if (failures == 0) {
-      since = nanoTime.getAsLong();
-      log.warn("{} failed; retrying with growing pauses ({})", what, line(cause));
+      firstFailureNanos = nanoTime.getAsLong();
+      log.warn("{} failed; retrying with growing pauses ({})", activity, firstLine(cause));
     }
     failures++;
     stop.await(pauseMillis(), TimeUnit.MILLISECONDS);
   }
 
   /** Records a success and resets the delay. */
-  public void worked() {
+  public void reset() {
     if (failures > 0) {
-      long millis = TimeUnit.NANOSECONDS.toMillis(nanoTime.getAsLong() - since);
-      log.info("{} works again, after {}", what, DurationText.of(Duration.ofMillis(millis)));
+      long millis = TimeUnit.NANOSECONDS.toMillis(nanoTime.getAsLong() - firstFailureNanos);
+      log.info("{} works again, after {}", activity, DurationText.of(Duration.ofMillis(millis)));
       failures = 0;
     }
   }
@@ -65,11 +65,11 @@ public final class Backoff {
    */
   private long pauseMillis() {
     long doubled = FIRST_PAUSE_MILLIS << Math.min(failures - 1, 10);
-    long pause = Math.min(doubled, LONGEST_PAUSE_MILLIS);
+    long pause = Math.min(doubled, MAX_PAUSE_MILLIS);
     return pause - ThreadLocalRandom.current().nextLong(pause / 4);
   }
 
-  private static String line(Throwable cause) {
+  private static String firstLine(Throwable cause) {
     return cause.toString().lines().findFirst().orElse("");
   }
 }

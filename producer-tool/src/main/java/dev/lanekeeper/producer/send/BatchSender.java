@@ -16,34 +16,34 @@ public final class BatchSender {
   private final GroupDispatcher dispatcher;
   private final String ledger;
   private final int maxRecords;
-  private final int bodyBytes;
+  private final int maxBodyBytes;
   private BatchMessage batch;
   private @Nullable Position firstPosition;
   private long number;
 
-  private BatchSender(GroupDispatcher dispatcher, String ledger, int maxRecords, int bodyBytes) {
+  private BatchSender(GroupDispatcher dispatcher, String ledger, int maxRecords, int maxBodyBytes) {
     this.dispatcher = dispatcher;
     this.ledger = ledger;
     this.maxRecords = maxRecords;
-    this.bodyBytes = bodyBytes;
-    this.batch = new BatchMessage(ledger, maxRecords, bodyBytes);
+    this.maxBodyBytes = maxBodyBytes;
+    this.batch = new BatchMessage(ledger, maxRecords, maxBodyBytes);
   }
 
   /**
    * Sends until all ledger messages are confirmed or one fails permanently.
    *
    * @param maxRecords the maximum number of records per ledger message
-   * @param bodyBytes the broker's maximum body size
+   * @param maxBodyBytes the broker's maximum body size
    * @throws dev.lanekeeper.program.ProgramException before sending, if a single record is too large
    */
   public static SendResult send(
-      CheckResult check, MessageSender sender, String ledger, int maxRecords, int bodyBytes) {
-    check.requireBodiesFit(bodyBytes - BatchMessage.OVERHEAD_BYTES);
+      CheckResult check, MessageSender sender, String ledger, int maxRecords, int maxBodyBytes) {
+    check.requireBodiesFit(maxBodyBytes - BatchMessage.OVERHEAD_BYTES);
     // No checkpoint is needed: the worker deduplicates the records by their own keys.
     GroupDispatcher grouped =
         new GroupDispatcher(
             sender, SendPolicy.of(1), Confirmations.NONE, Progress.NONE, () -> false);
-    BatchSender dispatcher = new BatchSender(grouped, ledger, maxRecords, bodyBytes);
+    BatchSender dispatcher = new BatchSender(grouped, ledger, maxRecords, maxBodyBytes);
     try {
       if (CheckedRecords.forEach(check.files(), dispatcher::accept)) {
         dispatcher.flush();
@@ -56,9 +56,9 @@ public final class BatchSender {
 
   private boolean accept(Position position, FileRecord fileRecord, long sequence) {
     LedgerRecord record = LedgerRecord.of(fileRecord);
-    boolean goOn = true;
+    boolean proceed = true;
     if (!batch.add(record, sequence)) {
-      goOn = flush();
+      proceed = flush();
       if (!batch.add(record, sequence)) {
         throw new IllegalStateException(position + ": it is too large for a ledger message");
       }
@@ -66,7 +66,7 @@ public final class BatchSender {
     if (firstPosition == null) {
       firstPosition = position;
     }
-    return goOn;
+    return proceed;
   }
 
   private boolean flush() {
@@ -75,9 +75,9 @@ public final class BatchSender {
       return true;
     }
     number++;
-    boolean goOn = dispatcher.add(new PendingMessage(number, from, batch.message(number)));
-    batch = new BatchMessage(ledger, maxRecords, bodyBytes);
+    boolean proceed = dispatcher.add(new PendingMessage(number, from, batch.message(number)));
+    batch = new BatchMessage(ledger, maxRecords, maxBodyBytes);
     firstPosition = null;
-    return goOn;
+    return proceed;
   }
 }

@@ -101,14 +101,15 @@ public final class GroupDispatcher {
     }
   }
 
-  private void send(PendingMessage pending, int tries) {
+  private void send(PendingMessage pending, int attempt) {
     try {
       sender
           .send(pending.message())
           .whenComplete(
-              (stored, failure) -> events.add(SendEvent.response(pending, tries, stored, failure)));
+              (stored, failure) ->
+                  events.add(SendEvent.response(pending, attempt, stored, failure)));
     } catch (RuntimeException failure) { // The client rejects some messages synchronously.
-      events.add(SendEvent.response(pending, tries, null, failure));
+      events.add(SendEvent.response(pending, attempt, null, failure));
     }
   }
 
@@ -124,7 +125,7 @@ public final class GroupDispatcher {
 
   private void handle(SendEvent event) {
     if (event.isRetry()) {
-      send(event.pending(), event.tries() + 1);
+      send(event.pending(), event.attempt() + 1);
     } else if (event.stored() != null) {
       confirm(event.pending(), event.stored());
     } else {
@@ -148,9 +149,9 @@ public final class GroupDispatcher {
 
   private void fail(SendEvent response) {
     Throwable cause = response.cause();
-    Optional<Duration> delay = policy.delayAfter(response.tries(), cause);
+    Optional<Duration> delay = policy.delayAfter(response.attempt(), cause);
     if (delay.isPresent() && !isStopping()) {
-      events.add(SendEvent.retry(response.pending(), response.tries(), cause, delay.get()));
+      events.add(SendEvent.retry(response.pending(), response.attempt(), cause, delay.get()));
       return;
     }
     giveUp(response);

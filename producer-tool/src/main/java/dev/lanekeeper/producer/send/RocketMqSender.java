@@ -20,23 +20,23 @@ import org.apache.rocketmq.client.java.impl.producer.SendReceiptImpl;
 
 /** Sends to a FIFO topic, in the message group of each message. Not thread-safe. */
 public final class RocketMqSender implements MessageSender {
-  private static final Duration CLOSE_LIMIT = Duration.ofSeconds(5);
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
   /** The time to export spans on close, when a short replay exports all of them. */
-  private static final Duration LAST_SPANS = Duration.ofSeconds(10);
+  private static final Duration SPAN_EXPORT_TIMEOUT = Duration.ofSeconds(10);
 
   private final ClientServiceProvider client;
   private final Producer producer;
   private final String topic;
   private final Tracing tracing;
-  private final SendTracer traced;
+  private final SendTracer tracer;
 
   RocketMqSender(ClientServiceProvider client, Producer producer, String topic, Tracing tracing) {
     this.client = client;
     this.producer = producer;
     this.topic = topic;
     this.tracing = tracing;
-    this.traced = new SendTracer(tracing.spans(), topic);
+    this.tracer = new SendTracer(tracing.spans(), topic);
   }
 
   /**
@@ -45,7 +45,8 @@ public final class RocketMqSender implements MessageSender {
    * @throws dev.lanekeeper.program.ProgramException if the client cannot start
    */
   public static RocketMqSender start(BrokerOptions broker, ClientStart start) {
-    Tracing tracing = Tracing.open("lanekeeper-producer-tool", LAST_SPANS, System.getenv());
+    Tracing tracing =
+        Tracing.open("lanekeeper-producer-tool", SPAN_EXPORT_TIMEOUT, System.getenv());
     try {
       return start(broker, start, tracing);
     } catch (RuntimeException failure) {
@@ -71,16 +72,16 @@ public final class RocketMqSender implements MessageSender {
   }
 
   /** Returns the maximum body size that the server announced on connection. */
-  public int largestBody() {
-    return producer instanceof ClientImpl known
-            && known.getSettings() instanceof PublishingSettings settings
+  public int maxBodyBytes() {
+    return producer instanceof ClientImpl implementation
+            && implementation.getSettings() instanceof PublishingSettings settings
         ? settings.getMaxBodySizeBytes()
-        : MessageLimits.BODY_BYTES;
+        : MessageLimits.MAX_BODY_BYTES;
   }
 
   @Override
   public CompletableFuture<Receipt.Stored> send(EventMessage message) {
-    return traced.trace(message, this::sendAsync);
+    return tracer.trace(message, this::sendAsync);
   }
 
   private CompletableFuture<Receipt.Stored> sendAsync(EventMessage message) {
@@ -101,14 +102,15 @@ public final class RocketMqSender implements MessageSender {
   /** Converts a receipt. Only the client's implementation class exposes the queue and offset. */
   private static Receipt.Stored stored(SendReceipt receipt) {
     String messageId = receipt.getMessageId().toString();
-    return receipt instanceof SendReceiptImpl known
-        ? new Receipt.Stored(messageId, known.getMessageQueue().getQueueId(), known.getOffset())
+    return receipt instanceof SendReceiptImpl implementation
+        ? new Receipt.Stored(
+            messageId, implementation.getMessageQueue().getQueueId(), implementation.getOffset())
         : new Receipt.Stored(messageId, -1, -1);
   }
 
   @Override
   public void close() {
-    BoundedClose.close(producer, CLOSE_LIMIT);
+    BoundedClose.close(producer, CLOSE_TIMEOUT);
     tracing.close();
   }
 }

@@ -9,13 +9,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * An event for the sending thread: a response or a scheduled retry. Immutable.
  *
- * @param tries the number of attempts so far
+ * @param attempt the number of attempts so far
  * @param stored the broker's confirmation, if any
  * @param failure the cause of the last failed attempt, if any
  */
 record SendEvent(
     PendingMessage pending,
-    int tries,
+    int attempt,
     Receipt.@Nullable Stored stored,
     @Nullable Throwable failure,
     boolean isRetry,
@@ -24,14 +24,15 @@ record SendEvent(
 
   static SendEvent response(
       PendingMessage pending,
-      int tries,
+      int attempt,
       Receipt.@Nullable Stored stored,
       @Nullable Throwable failure) {
-    return new SendEvent(pending, tries, stored, failure, false, System.nanoTime());
+    return new SendEvent(pending, attempt, stored, failure, false, System.nanoTime());
   }
 
-  static SendEvent retry(PendingMessage pending, int tries, Throwable failure, Duration delay) {
-    return new SendEvent(pending, tries, null, failure, true, System.nanoTime() + delay.toNanos());
+  static SendEvent retry(PendingMessage pending, int attempt, Throwable failure, Duration delay) {
+    return new SendEvent(
+        pending, attempt, null, failure, true, System.nanoTime() + delay.toNanos());
   }
 
   /** Returns the cause of a failed attempt. */

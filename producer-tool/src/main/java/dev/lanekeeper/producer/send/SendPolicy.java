@@ -33,11 +33,11 @@ public record SendPolicy(
   }
 
   /** Returns the delay before the next attempt, or empty if the message is not retried. */
-  Optional<Duration> delayAfter(int tries, Throwable failure) {
-    if (tries >= maxAttempts || !ClientFailure.of(failure).isPassing()) {
+  Optional<Duration> delayAfter(int attempt, Throwable failure) {
+    if (attempt >= maxAttempts || !ClientFailure.of(failure).isPassing()) {
       return Optional.empty();
     }
-    Duration delay = firstDelay.multipliedBy(1L << (tries - 1));
+    Duration delay = firstDelay.multipliedBy(1L << (attempt - 1));
     return Optional.of(delay.compareTo(maxDelay) < 0 ? delay : maxDelay);
   }
 }

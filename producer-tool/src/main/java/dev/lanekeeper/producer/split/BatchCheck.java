@@ -17,9 +17,9 @@ final class BatchCheck {
    * because an order spans ledger messages and only their author can count its records. Each must
    * also fit into a message, because a refused record would leave the rest unsent.
    *
-   * @param bodyBytes the broker's maximum body size
+   * @param maxBodyBytes the broker's maximum body size
    */
-  static List<String> problems(CheckResult check, int bodyBytes) {
+  static List<String> problems(CheckResult check, int maxBodyBytes) {
     List<String> problems = new ArrayList<>();
     CheckedRecords.forEach(
         check.files(),
@@ -33,7 +33,7 @@ final class BatchCheck {
           }
           return problems.size() < MAX_REPORTED_PROBLEMS;
         });
-    check.bodySizeProblem(bodyBytes).ifPresent(problems::add);
+    check.bodySizeProblem(maxBodyBytes).ifPresent(problems::add);
     return problems;
   }
 }

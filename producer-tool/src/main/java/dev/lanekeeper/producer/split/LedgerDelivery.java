@@ -18,34 +18,34 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A ledger message in hand, and what can be done with it: acknowledge it, or give it back. An
- * acknowledge that the broker does not take is tried again while the lease lasts, and then left:
- * the message comes again, and all that it is split into is a repeat. For one thread.
+ * A received ledger message, which can be acknowledged or returned. A failed acknowledgement is
+ * retried while the lease lasts. After that the broker redelivers the message, and the worker
+ * deduplicates its records. Not thread-safe.
  */
 public final class LedgerDelivery {
   private static final Logger log = LoggerFactory.getLogger(LedgerDelivery.class);
-  private static final Duration BACK_AT_ONCE = Duration.ofMillis(10);
-  private static final int ACKNOWLEDGE_TRIES = 4;
+  private static final Duration REDELIVERY_DELAY = Duration.ofMillis(10);
+  private static final int MAX_ACKNOWLEDGE_ATTEMPTS = 4;
 
   private final SimpleConsumer consumer;
   private final MessageView view;
   private final Optional<ReceiptHandle> handle;
   private final Lease lease;
-  private final Duration limit;
+  private final Duration callTimeout;
 
-  LedgerDelivery(SimpleConsumer consumer, MessageView view, Lease lease, Duration limit) {
+  LedgerDelivery(SimpleConsumer consumer, MessageView view, Lease lease, Duration callTimeout) {
     this.consumer = consumer;
     this.view = view;
     this.handle = ReceiptHandle.of(view);
     this.lease = lease;
-    this.limit = limit;
+    this.callTimeout = callTimeout;
   }
 
   Optional<ReceiptHandle> handle() {
     return handle;
   }
 
-  /** What it holds. */
+  /** Returns the content of the message. */
   public LedgerBatch batch() {
     ByteBuffer buffer = view.getBody();
     byte[] body = new byte[buffer.remaining()];
@@ -54,17 +54,17 @@ public final class LedgerDelivery {
         view.getMessageId().toString(),
         view.getMessageGroup().orElse(""),
         Optional.ofNullable(view.getProperties().get(MessageAttributes.CONTENT_TYPE)),
-        // A SimpleConsumer delivers a damaged body, and does not say so.
+        // A SimpleConsumer delivers a corrupted body without reporting an error.
         view instanceof MessageViewImpl impl && impl.isCorrupted(),
         body);
   }
 
-  /** Tells the broker that all of it is done; returns whether it took that. */
+  /** Acknowledges the message, and returns whether the broker accepted that. */
   public boolean acknowledge() throws InterruptedException {
     release();
-    for (int attempt = 1; attempt <= ACKNOWLEDGE_TRIES && lease.isOurs(); attempt++) {
+    for (int attempt = 1; attempt <= MAX_ACKNOWLEDGE_ATTEMPTS && lease.isOurs(); attempt++) {
       try {
-        ClientCalls.await(consumer.ackAsync(view), limit);
+        ClientCalls.await(consumer.ackAsync(view), callTimeout);
         return true;
       } catch (ClientException | RuntimeException failure) {
         log.debug("acknowledge {} failed", attempt, failure);
@@ -74,12 +74,13 @@ public final class LedgerDelivery {
     return false;
   }
 
-  /** Gives it back, to be delivered again at once, here or elsewhere. */
-  public void handBack() throws InterruptedException {
+  /** Returns the message to the broker for immediate redelivery. */
+  public void returnToBroker() throws InterruptedException {
     release();
     if (lease.isOurs()) {
       try {
-        ClientCalls.await(consumer.changeInvisibleDurationAsync(view, BACK_AT_ONCE), limit);
+        ClientCalls.await(
+            consumer.changeInvisibleDurationAsync(view, REDELIVERY_DELAY), callTimeout);
       } catch (ClientException | RuntimeException failure) {
         log.debug(
             "the message could not be returned; the broker delivers it again when its lease"

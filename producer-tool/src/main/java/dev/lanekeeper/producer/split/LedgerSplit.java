@@ -35,20 +35,20 @@ public final class LedgerSplit {
 
   private final MessageSender sender;
   private final SendPolicy policy;
-  private final int bodyBytes;
+  private final int maxBodyBytes;
   private final Path folder;
   private final Backoff backoff;
 
   /**
-   * @param bodyBytes the broker's maximum body size
+   * @param maxBodyBytes the broker's maximum body size
    * @param folder the folder for temporary and refused bodies
    * @param backoff waits during a broker outage
    */
   public LedgerSplit(
-      MessageSender sender, SendPolicy policy, int bodyBytes, Path folder, Backoff backoff) {
+      MessageSender sender, SendPolicy policy, int maxBodyBytes, Path folder, Backoff backoff) {
     this.sender = sender;
     this.policy = policy;
-    this.bodyBytes = bodyBytes;
+    this.maxBodyBytes = maxBodyBytes;
     this.folder = folder;
     this.backoff = backoff;
   }
@@ -67,7 +67,7 @@ public final class LedgerSplit {
       }
       CheckResult check = LedgerCheck.of(List.of(file.ledger()));
       List<String> problems =
-          check.isClean() ? BatchCheck.problems(check, bodyBytes) : check.problems();
+          check.isClean() ? BatchCheck.problems(check, maxBodyBytes) : check.problems();
       check.notes().forEach(note -> log.info("{}", note));
       return problems.isEmpty() ? send(check) : new SplitOutcome.Refused(problems, file.keep());
     }
@@ -96,7 +96,7 @@ public final class LedgerSplit {
                   check.files(), sender, policy, sent, Progress.NONE, backoff::stopRequested)
               .orThrow();
       if (result.sent() > 0) {
-        backoff.worked();
+        backoff.reset();
       }
       if (sent.count() == check.records()) {
         return new SplitOutcome.Confirmed(check.records(), check.orders());
@@ -106,9 +106,9 @@ public final class LedgerSplit {
       }
       Throwable cause = result.failure().orElseThrow().cause();
       if (!ClientFailure.of(cause).isPassing()) {
-        return new SplitOutcome.GivenUp(result);
+        return new SplitOutcome.Failed(result);
       }
-      backoff.failed(cause);
+      backoff.awaitRetry(cause);
     }
   }
 

@@ -10,12 +10,12 @@ package dev.lanekeeper.producer.split;
  */
 public record SplitCounts(
     long ledgerMessages, long operations, long leftOutMessages, long unorderedMessages) {
-  SplitCounts and(long moreOperations) {
+  SplitCounts plusConfirmed(long moreOperations) {
     return new SplitCounts(
         ledgerMessages + 1, operations + moreOperations, leftOutMessages, unorderedMessages);
   }
 
-  SplitCounts andOneLeftOut() {
+  SplitCounts plusLeftOut() {
     return new SplitCounts(ledgerMessages, operations, leftOutMessages + 1, unorderedMessages);
   }
 

@@ -14,41 +14,40 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes ledger messages, one at a time, splits each and acknowledges it only once all of its
- * operations are confirmed; if anything happens before then, it comes again (worker/design.md, G3).
- * Ends when a stop is requested, when nothing comes, or at a ledger message that cannot be split.
- * For one thread.
+ * Receives and splits ledger messages one at a time. A message is acknowledged only after all its
+ * operations are confirmed, so any earlier failure causes a redelivery (worker/design.md, G3). The
+ * loop ends on a stop request, when idle, or at a message that cannot be split. Not thread-safe.
  */
 public final class SplitLoop {
   private static final Logger log = LoggerFactory.getLogger(SplitLoop.class);
 
   private final LedgerConsumer consumer;
-  private final LedgerSplit split;
+  private final LedgerSplit splitter;
   private final UnorderedLedgers unordered;
   private final StopSignal stop;
-  private final Backoff receiving;
+  private final Backoff receiveBackoff;
   private final Set<String> leftOut;
   private final LongSupplier nanoTime;
   private SplitCounts counts = new SplitCounts(0, 0, 0, 0);
   private long idleSince;
 
   /**
-   * @param leftOut ids of ledger messages to acknowledge without sending anything of them
+   * @param leftOut the ids of ledger messages to acknowledge without sending their records
    * @param nanoTime a monotonic clock
    */
   public SplitLoop(
       LedgerConsumer consumer,
-      LedgerSplit split,
+      LedgerSplit splitter,
       UnorderedLedgers unordered,
       StopSignal stop,
-      Backoff receiving,
+      Backoff receiveBackoff,
       Set<String> leftOut,
       LongSupplier nanoTime) {
     this.consumer = consumer;
-    this.split = split;
+    this.splitter = splitter;
     this.unordered = unordered;
     this.stop = stop;
-    this.receiving = receiving;
+    this.receiveBackoff = receiveBackoff;
     this.leftOut = Set.copyOf(leftOut);
     this.nanoTime = nanoTime;
   }
@@ -62,20 +61,20 @@ public final class SplitLoop {
    *
    * @param saved the file with its body, if it was delivered unordered and has left the broker
    */
-  public record End(LedgerBatch batch, SplitOutcome outcome, Optional<Path> saved) {}
+  public record Termination(LedgerBatch batch, SplitOutcome outcome, Optional<Path> saved) {}
 
   /**
-   * Runs to the end.
+   * Runs the loop.
    *
-   * @param untilIdle ends it when no ledger message has come for so long
-   * @return the ledger message at which it had to stop; empty when it ended otherwise
+   * @param untilIdle the time without a message after which the loop ends
+   * @return the message that could not be split; empty after a stop request or idle timeout
    */
-  public Optional<End> run(Optional<Duration> untilIdle) throws InterruptedException {
+  public Optional<Termination> run(Optional<Duration> untilIdle) throws InterruptedException {
     idleSince = nanoTime.getAsLong();
     while (!stop.isRequested()) {
       Optional<LedgerDelivery> delivery = receive();
       if (delivery.isPresent()) {
-        Optional<End> end = work(delivery.get());
+        Optional<Termination> end = process(delivery.get());
         if (end.isPresent()) {
           return end;
         }
@@ -92,16 +91,16 @@ public final class SplitLoop {
   private Optional<LedgerDelivery> receive() throws InterruptedException {
     try {
       Optional<LedgerDelivery> delivery = consumer.receive();
-      receiving.worked();
+      receiveBackoff.reset();
       return delivery;
     } catch (ExecutionException failure) {
-      receiving.failed(failure.getCause() == null ? failure : failure.getCause());
+      receiveBackoff.awaitRetry(failure.getCause() == null ? failure : failure.getCause());
       notIdleFor(consumer.invisibleTime()); // The failed call may have locked a queue.
       return Optional.empty();
     }
   }
 
-  private Optional<End> work(LedgerDelivery delivery) throws InterruptedException {
+  private Optional<Termination> process(LedgerDelivery delivery) throws InterruptedException {
     LedgerBatch batch = delivery.batch();
     Optional<ReceiptHandle> unorderedHandle = delivery.handle().filter(handle -> !handle.ordered());
     if (unorderedHandle.isPresent()) {
@@ -111,16 +110,16 @@ public final class SplitLoop {
     }
     if (leftOut.contains(batch.messageId())) {
       log.warn("{} is acknowledged without sending its records, because of --leave-out", batch);
-      counts = counts.andOneLeftOut();
+      counts = counts.plusLeftOut();
       finish(delivery);
       return Optional.empty();
     }
     SplitOutcome outcome =
         unorderedHandle.map(unordered::isInTurn).orElse(true)
-            ? split.split(batch)
+            ? splitter.split(batch)
             : new SplitOutcome.OutOfTurn();
     if (outcome instanceof SplitOutcome.Confirmed confirmed) {
-      counts = counts.and(confirmed.operations());
+      counts = counts.plusConfirmed(confirmed.operations());
       if (!finish(delivery)) {
         log.info(
             "{} was not acknowledged in time; the broker delivers it again, and its records"
@@ -132,12 +131,12 @@ public final class SplitLoop {
     if (unorderedHandle.isPresent()) {
       Path saved = unordered.save(batch);
       delivery.acknowledge();
-      return Optional.of(new End(batch, outcome, Optional.of(saved)));
+      return Optional.of(new Termination(batch, outcome, Optional.of(saved)));
     }
-    delivery.handBack();
+    delivery.returnToBroker();
     return outcome instanceof SplitOutcome.Stopped
         ? Optional.empty()
-        : Optional.of(new End(batch, outcome, Optional.empty()));
+        : Optional.of(new Termination(batch, outcome, Optional.empty()));
   }
 
   private boolean finish(LedgerDelivery delivery) throws InterruptedException {

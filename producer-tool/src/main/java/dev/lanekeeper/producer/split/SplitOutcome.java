@@ -4,17 +4,17 @@ import dev.lanekeeper.producer.send.SendResult;
 import java.nio.file.Path;
 import java.util.List;
 
-/** What became of a ledger message. */
+/** The result of splitting a ledger message. */
 public sealed interface SplitOutcome {
 
-  /** The broker has confirmed each of its operations: it may be acknowledged. */
+  /** All operations are confirmed, so the ledger message can be acknowledged. */
   record Confirmed(long operations, long orders) implements SplitOutcome {}
 
   /**
-   * A record of it is wrong, so none of it was sent.
+   * The ledger message is invalid, so none of its records was sent.
    *
-   * @param problems each with the record it is about
-   * @param kept the file that holds its body
+   * @param problems the problems, each with its position
+   * @param kept the file with the message's body
    */
   record Refused(List<String> problems, Path kept) implements SplitOutcome {
     public Refused {
@@ -22,12 +22,12 @@ public sealed interface SplitOutcome {
     }
   }
 
-  /** It was delivered unordered, and earlier messages of its queue may be missing. */
+  /** The message was delivered unordered, and earlier messages of its queue may be missing. */
   record OutOfTurn() implements SplitOutcome {}
 
-  /** A stop was requested before its last operation. */
+  /** A stop was requested before all operations were sent. */
   record Stopped(long confirmed) implements SplitOutcome {}
 
-  /** One of its operations cannot be sent until somebody corrects something. */
-  record GivenUp(SendResult result) implements SplitOutcome {}
+  /** An operation failed with an error that retries cannot fix. */
+  record Failed(SendResult result) implements SplitOutcome {}
 }

@@ -78,7 +78,7 @@ final class RelayFixture implements AutoCloseable {
         new PageSender(
             sender,
             new SendPolicy(4, 1000, 5, Duration.ZERO, Duration.ZERO),
-            MessageLimits.BODY_BYTES,
+            MessageLimits.MAX_BODY_BYTES,
             () -> false),
         new ClientStart(
             Endpoints.parse("127.0.0.1:8081"), false, false, TOPIC, Optional.empty(), QUIET),

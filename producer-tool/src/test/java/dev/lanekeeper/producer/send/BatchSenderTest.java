@@ -47,7 +47,7 @@ class BatchSenderTest {
     return LedgerFiles.check(LedgerFiles.write(folder, "l.csv", LedgerFiles.HEADER + rows));
   }
 
-  private SendResult send(CheckResult check, int bodyBytes) {
-    return BatchSender.send(check, sender, "L", 500, bodyBytes);
+  private SendResult send(CheckResult check, int maxBodyBytes) {
+    return BatchSender.send(check, sender, "L", 500, maxBodyBytes);
   }
 }

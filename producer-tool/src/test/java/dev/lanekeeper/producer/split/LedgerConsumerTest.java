@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What happens to a ledger message while it is worked on. */
+/** The lease and acknowledgement of a ledger message. */
 @Timeout(60)
 class LedgerConsumerTest {
   private static final Duration INVISIBLE_TIME = Duration.ofMillis(300);

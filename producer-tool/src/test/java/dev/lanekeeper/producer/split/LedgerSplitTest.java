@@ -102,7 +102,7 @@ class LedgerSplitTest {
 
     assertThat(fixture.split(json(THREE)))
         .isInstanceOfSatisfying(
-            SplitOutcome.GivenUp.class,
+            SplitOutcome.Failed.class,
             givenUp -> {
               assertThat(givenUp.result().sent()).isZero();
               assertThat(givenUp.result().hasConfirmed()).isTrue();
@@ -128,7 +128,7 @@ class LedgerSplitTest {
 
     assertThat(fixture.split(json(THREE)))
         .isInstanceOfSatisfying(
-            SplitOutcome.GivenUp.class,
+            SplitOutcome.Failed.class,
             givenUp ->
                 assertThat(givenUp.result().failure().orElseThrow().orderId()).isEqualTo("A"));
     assertThat(sender.sent()).hasSize(1);
@@ -155,7 +155,7 @@ class LedgerSplitTest {
     Path file =
         LedgerFiles.write(
             folder, "l.csv", LedgerFiles.HEADER + "create,A,t1,,1,EUR,,,\nadd,A,t2,,1,EUR,,,\n");
-    BatchMessage batch = new BatchMessage("Ledger 1", 2, MessageLimits.BODY_BYTES);
+    BatchMessage batch = new BatchMessage("Ledger 1", 2, MessageLimits.MAX_BODY_BYTES);
     List<EventMessage> expected = new ArrayList<>();
     CheckedRecords.forEach(
         LedgerFiles.check(file).files(),

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Splits ledger messages in a folder, and what it sends them with. */
+/** Splits ledger messages with a temporary folder and a recording sender. */
 final class SplitFixture {
   static final String CREATE =
       "{\"op\":\"create\",\"order_id\":\"A\",\"txn_id\":\"t1\",\"seq\":1,\"amount\":1,\"currency\":\"EUR\"}";
@@ -28,7 +28,7 @@ final class SplitFixture {
   private final Path folder;
   private final StopSignal stop = new StopSignal();
   private final RecordingSender sender = new RecordingSender();
-  private int bodyBytes = MessageLimits.BODY_BYTES;
+  private int maxBodyBytes = MessageLimits.MAX_BODY_BYTES;
 
   SplitFixture(Path folder) {
     this.folder = folder;
@@ -42,14 +42,14 @@ final class SplitFixture {
     return stop;
   }
 
-  /** Where bodies lie. */
+  /** Returns the folder for message bodies. */
   Path bodies() {
     return folder.resolve("bodies");
   }
 
-  /** From now on a broker that takes no longer ones. */
+  /** Sets the broker's maximum body size. */
   void takesBodiesOf(int bytes) {
-    bodyBytes = bytes;
+    maxBodyBytes = bytes;
   }
 
   Path refused(LedgerBatch batch) throws Exception {
@@ -63,7 +63,7 @@ final class SplitFixture {
   LedgerSplit splitter() {
     SendPolicy policy = new SendPolicy(1, 0, 5, Duration.ZERO, Duration.ZERO);
     return new LedgerSplit(
-        sender, policy, bodyBytes, bodies(), new Backoff("sending", stop, System::nanoTime));
+        sender, policy, maxBodyBytes, bodies(), new Backoff("sending", stop, System::nanoTime));
   }
 
   List<Path> files() throws IOException {

@@ -58,7 +58,8 @@ class UnorderedSplitTest {
               new Backoff("receiving", fixture.stop(), System::nanoTime),
               Set.of(),
               System::nanoTime);
-      Path saved = loop.run(Optional.of(Duration.ZERO)).flatMap(SplitLoop.End::saved).orElseThrow();
+      Path saved =
+          loop.run(Optional.of(Duration.ZERO)).flatMap(SplitLoop.Termination::saved).orElseThrow();
 
       assertThat(saved).hasContent("[" + record + "]");
       assertThat(new UnorderedLedgers(fixture.bodies(), "split").findSaved()).contains(saved);
