@@ -32,6 +32,7 @@ class LayersTest {
           "process",
           "effect",
           "failure",
+          "transaction",
           "handler",
           "database",
           "retention",

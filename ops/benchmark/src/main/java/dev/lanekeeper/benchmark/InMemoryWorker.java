@@ -51,7 +51,7 @@ final class InMemoryWorker implements AutoCloseable {
     Processing processing =
         Processing.of(
             jdbi,
-            Dialect.of(engine).fastPath(FirstSequence.ONE),
+            Dialect.of(engine),
             new Decoder(CONSUMER_GROUP, new DedupKeyRule.CloudEvent()),
             handler,
             new Processing.Rules(

@@ -23,11 +23,16 @@ public interface MessageHandler {
    * Applies one message.
    *
    * <p>The transaction has timeouts, such as {@code --idle-in-transaction-timeout}. Create tables
-   * before the worker starts: on H2, a statement that changes the schema commits the transaction.
+   * before the worker starts: except on PostgreSQL, a statement that changes the schema would
+   * commit the transaction.
+   *
+   * <p>The worker verifies the transaction afterwards. If it was rolled back, the attempt fails. If
+   * a part was committed, the group is parked. To continue after a failed statement, roll back to a
+   * savepoint.
    *
    * @param message the next message of its group
-   * @param handle the open transaction. Do not commit or close it, and do not keep it after the
-   *     call
+   * @param handle the open transaction. Do not commit, roll back or close it, and do not keep it
+   *     after the call
    * @return a result to store, or empty. {@link #repeated} gets it when the message comes again.
    *     The attempt fails if the result is longer than {@link #MAX_RESULT_LENGTH} or contains a NUL
    *     character
@@ -46,7 +51,8 @@ public interface MessageHandler {
    * Returns the message group that the body belongs to. If the message was sent in another group,
    * its order is lost. The worker then rejects it as misrouted, without calling {@link #handle}.
    *
-   * <p>Called before {@link #handle}, in the same transaction.
+   * <p>Called before {@link #handle}, in the same transaction. For a message with an effect, it is
+   * called before {@link EffectHandler#call}, without a transaction.
    *
    * @return the group, compared byte for byte; empty if the body does not contain it
    * @throws RejectedMessageException if the body is unreadable

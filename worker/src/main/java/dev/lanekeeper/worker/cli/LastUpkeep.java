@@ -1,7 +1,7 @@
 package dev.lanekeeper.worker.cli;
 
 import dev.lanekeeper.program.output.CountText;
-import dev.lanekeeper.worker.process.UnreleasedAttempts;
+import dev.lanekeeper.worker.process.PendingWrites;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -20,15 +20,15 @@ final class LastUpkeep {
   private static final Logger log = LoggerFactory.getLogger(LastUpkeep.class);
 
   private final ExecutorService upkeep;
-  private final UnreleasedAttempts debts;
+  private final PendingWrites pendingWrites;
   private final Heartbeat heartbeat;
 
   /**
    * @param upkeep what runs upkeep; ended here
    */
-  LastUpkeep(ExecutorService upkeep, UnreleasedAttempts debts, Heartbeat heartbeat) {
+  LastUpkeep(ExecutorService upkeep, PendingWrites pendingWrites, Heartbeat heartbeat) {
     this.upkeep = upkeep;
-    this.debts = debts;
+    this.pendingWrites = pendingWrites;
     this.heartbeat = heartbeat;
   }
 
@@ -49,16 +49,16 @@ final class LastUpkeep {
       reason = String.valueOf(away.getCause()).lines().findFirst().orElse("");
     }
     upkeep.shutdownNow();
-    if (debts.open() > 0) {
+    if (pendingWrites.size() > 0) {
       log.warn(
           "{} counted although no handler ran, because the database did not remove them: {}",
-          CountText.of(debts.open(), "attempt"),
+          CountText.of(pendingWrites.size(), "attempt"),
           reason);
     }
   }
 
   private void finish() {
-    debts.settle();
+    pendingWrites.flush();
     heartbeat.end();
   }
 }

@@ -89,7 +89,7 @@ final class RegularTasks {
             List.of(
                 () -> processing.heldMessages().groupsToDrain().forEach(lanes::drain),
                 this::parkOverdueGaps,
-                processing.unreleasedAttempts()::settle,
+                processing.pendingWrites()::flush,
                 this::countGroups),
             settling,
             onFatal);
@@ -145,7 +145,7 @@ final class RegularTasks {
     pauseTimer.shutdownNow();
     recoveryTimer.shutdownNow();
     backlogTimer.shutdownNow();
-    new LastUpkeep(upkeep, processing.unreleasedAttempts(), heartbeat).run(limit);
+    new LastUpkeep(upkeep, processing.pendingWrites(), heartbeat).run(limit);
   }
 
   private static void every(

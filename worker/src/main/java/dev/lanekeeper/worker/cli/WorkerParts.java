@@ -140,7 +140,7 @@ final class WorkerParts {
     this.processing =
         Processing.of(
             database.jdbi(),
-            Dialect.of(database.engine()).fastPath(process.firstSequence()),
+            Dialect.of(database.engine()),
             process.decoder(receive.group()),
             handler,
             rules,
@@ -258,7 +258,7 @@ final class WorkerParts {
   private void probe() {
     database.jdbi().useHandle(handle -> handle.execute("select 1"));
     new Schema(database).requireComplete();
-    processing.unreleasedAttempts().settle();
+    processing.pendingWrites().flush();
   }
 
   private int busy() {

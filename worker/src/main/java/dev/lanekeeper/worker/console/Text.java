@@ -67,6 +67,7 @@ public final class Text {
       case "ended" -> "its group had ended";
       case "gap" -> "a message is missing";
       case "replaced" -> "replaced by a corrected message";
+      case "partly applied" -> "may be partly applied";
       case "unknown effect" -> "unknown whether its effect happened";
       case "operator" -> "paused by an operator";
       default -> label;
@@ -81,6 +82,7 @@ public final class Text {
         Reason.CONFLICT,
         Reason.GAP,
         Reason.MISROUTED,
+        Reason.PARTLY_APPLIED,
         Reason.UNKNOWN_EFFECT);
   }
 

@@ -176,10 +176,19 @@ public final class Schema {
   /** Reads with a connection whose current schema is the one with the tables. */
   private <T> T read(Reading<T> reading) {
     try (Connection connection = database.dataSource().getConnection()) {
-      if (connection.getSchema() == null && database.schema().isPresent()) {
-        connection.setCatalog(database.schema().get().name()); // MariaDB has only these.
+      if (connection.getSchema() != null || database.schema().isEmpty()) {
+        return reading.of(connection);
       }
-      return reading.of(connection);
+      // On MariaDB a schema is a catalog. The pool does not reset it, and handlers depend on it.
+      String original = connection.getCatalog();
+      connection.setCatalog(database.schema().get().name());
+      try {
+        return reading.of(connection);
+      } finally {
+        if (original != null && !original.isEmpty()) {
+          connection.setCatalog(original);
+        }
+      }
     } catch (SQLException refusal) {
       throw failure.explain("the schema cannot be read", refusal);
     }

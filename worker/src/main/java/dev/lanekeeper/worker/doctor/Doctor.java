@@ -83,6 +83,7 @@ public final class Doctor {
                 new SchemaCheck(database, needs),
                 new SessionCheck(database),
                 new DurabilityCheck(database),
+                new PacketSizeCheck(database),
                 new ClockCheck(database),
                 new PoolCheck(database, needs),
                 new InboxCheck(database, needs)));

@@ -11,6 +11,7 @@ import dev.lanekeeper.worker.fault.FaultPoints;
 import dev.lanekeeper.worker.fault.Step;
 import dev.lanekeeper.worker.store.EffectKey;
 import dev.lanekeeper.worker.store.Effects;
+import dev.lanekeeper.worker.transaction.MessageTransaction;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -76,9 +77,8 @@ final class EffectCall {
       Exception failure = new EnvironmentException("the call was interrupted", null, interrupted);
       recordFailure(message, epoch, failure, false);
       throw failure;
-    } catch (LinkageError | StackOverflowError | AssertionError handlersOwn) {
-      Exception failure =
-          new IllegalStateException("the handler failed: " + handlersOwn, handlersOwn);
+    } catch (Error error) {
+      Exception failure = HandlerCode.asFailure(error);
       recordFailure(message, epoch, failure, false);
       throw failure;
     } catch (Exception failure) {
@@ -106,11 +106,12 @@ final class EffectCall {
     EffectKey key = EffectKey.of(message);
     try {
       boolean written =
-          jdbi.inTransaction(
-              handle ->
+          MessageTransaction.call(
+              jdbi,
+              transaction ->
                   didNotHappen
-                      ? effects.failed(handle, key, epoch)
-                      : effects.forsake(handle, key, epoch).isPresent());
+                      ? effects.failed(transaction.handle(), key, epoch)
+                      : effects.forsake(transaction.handle(), key, epoch).isPresent());
       if (!written) {
         listeners.tell(listener -> listener.effect(message, EffectOutcome.CLAIM_LOST));
       }

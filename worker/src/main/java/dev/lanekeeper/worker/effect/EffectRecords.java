@@ -8,6 +8,7 @@ import dev.lanekeeper.worker.store.EffectKey;
 import dev.lanekeeper.worker.store.Effects;
 import dev.lanekeeper.worker.store.IncomingMessage;
 import dev.lanekeeper.worker.store.Reason;
+import dev.lanekeeper.worker.transaction.MessageTransaction;
 import java.time.Duration;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;
@@ -62,7 +63,7 @@ public final class EffectRecords {
 
   /** Writes that an effect is done whose message another process will settle. */
   public void keep(EffectResult effect) {
-    jdbi.useTransaction(handle -> keep(handle, effect));
+    MessageTransaction.run(jdbi, handle -> keep(handle, effect));
   }
 
   /**

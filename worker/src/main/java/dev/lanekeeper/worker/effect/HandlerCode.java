@@ -8,16 +8,27 @@ import java.util.concurrent.Callable;
 public final class HandlerCode {
   private HandlerCode() {}
 
-  /** Turns errors that are the handler's own into failures of the message: the JVM is well. */
+  /** Runs the code, and keeps its errors and interrupts from affecting the worker. */
   public static <T> T guarded(Callable<T> code) throws Exception {
     try {
       return code.call();
-    } catch (LinkageError | StackOverflowError | AssertionError error) {
-      throw new IllegalStateException("the handler failed: " + error, error);
+    } catch (Error error) {
+      throw asFailure(error);
+    } finally {
+      Thread
+          .interrupted(); // With the flag set, the pool refuses connections and H2 closes its file.
     }
   }
 
-  /** Tells how long the handler took. */
+  /** Returns an error as a failure of the message, or throws it if the JVM itself has failed. */
+  static Exception asFailure(Error error) {
+    if (error instanceof VirtualMachineError && !(error instanceof StackOverflowError)) {
+      throw error;
+    }
+    return new IllegalStateException("the handler failed: " + error, error);
+  }
+
+  /** Runs the code, and reports its duration to the listeners. */
   public static <T> T timed(Listeners<? extends EffectListener> listeners, Callable<T> code)
       throws Exception {
     listeners.tell(EffectListener::handlerStarted);

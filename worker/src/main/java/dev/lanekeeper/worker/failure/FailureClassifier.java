@@ -11,8 +11,10 @@ import java.sql.SQLTransientConnectionException;
 import java.sql.SQLTransientException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Tells whether a failure says something about the message, or only that the environment is unwell
@@ -55,7 +57,9 @@ public final class FailureClassifier {
    */
   public boolean isOutage(Throwable failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-      if (cause instanceof RejectedMessageException || cause instanceof GroupFullException) {
+      if (cause instanceof RejectedMessageException
+          || cause instanceof GroupFullException
+          || cause instanceof LostConnectionException) {
         return false;
       }
       if (cause instanceof UnusableTablesException) {
@@ -93,6 +97,7 @@ public final class FailureClassifier {
       }
       if (cause instanceof GroupFullException
           || cause instanceof UnusableTablesException
+          || cause instanceof LostConnectionException
           || (cause instanceof SQLException sql && isEnvironment(sql))) {
         return Kind.ENVIRONMENT;
       }
@@ -111,17 +116,35 @@ public final class FailureClassifier {
   }
 
   /**
-   * Whether the database cut the run off for its length. That is a failure of the environment,
-   * until it happens to the same message again and again while others are well.
+   * Returns whether the database ended the attempt by a timeout or by closing its connection. This
+   * is a failure of the environment, unless it keeps happening to the same message.
    */
   public boolean isCutOff(Throwable failure) {
-    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-      if (cause instanceof SQLException sql
-          && environmentFailure(sql).equals(Optional.of(EnvironmentFailure.CUT_OFF))) {
-        return true;
-      }
-    }
-    return false;
+    return failure instanceof LostConnectionException
+        || isCausedBy(EnvironmentFailure.CUT_OFF, failure);
+  }
+
+  public boolean isCausedBy(EnvironmentFailure kind, Throwable failure) {
+    return sqlCauses(failure).anyMatch(sql -> environmentFailure(sql).equals(Optional.of(kind)));
+  }
+
+  /** Returns whether a connection failed, or PostgreSQL terminated its session. */
+  public boolean isConnectionFailure(Throwable failure) {
+    return sqlCauses(failure)
+        .map(sql -> String.valueOf(sql.getSQLState()))
+        .anyMatch(state -> state.startsWith("08") || state.equals("57P01"));
+  }
+
+  /** Returns whether a statement was too large. The drivers have no common code for this. */
+  public boolean isPacketTooLarge(Throwable failure) {
+    return sqlCauses(failure)
+        .anyMatch(sql -> String.valueOf(sql.getMessage()).contains("max_allowed_packet"));
+  }
+
+  private static Stream<SQLException> sqlCauses(Throwable failure) {
+    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+        .filter(SQLException.class::isInstance)
+        .map(SQLException.class::cast);
   }
 
   private boolean isEnvironment(SQLException failure) {

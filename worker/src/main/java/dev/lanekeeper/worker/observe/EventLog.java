@@ -34,6 +34,7 @@ public final class EventLog implements ProcessListener {
   private final AtomicBoolean earlyBefore = new AtomicBoolean();
   private final AtomicBoolean ungroupedBefore = new AtomicBoolean();
   private final RateLimiter resent = atMostOnceAMinute();
+  private final RateLimiter connectionLost = atMostOnceAMinute();
   private final Set<GroupKey> full = ConcurrentHashMap.newKeySet();
 
   /**
@@ -140,6 +141,14 @@ public final class EventLog implements ProcessListener {
   public void failed(FailureClassifier.Kind kind, Throwable cause) {
     if (classifier.isOutage(cause)) {
       outage.failed(cause);
+    }
+  }
+
+  @Override
+  public void connectionLost(RawMessage raw, Throwable cause) {
+    if (connectionLost.acquirePermission()) {
+      MessageFields.add(LogEvent.CONNECTION_LOST.line(), raw)
+          .log("connection lost: {}. The message is tried again", ErrorText.brief(cause));
     }
   }
 

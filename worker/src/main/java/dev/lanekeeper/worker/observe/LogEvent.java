@@ -32,6 +32,9 @@ public enum LogEvent {
       Level.ERROR,
       "a group holds as many messages as `--max-held` allows; logged once for each group"),
   UNDECIDED(Level.ERROR, "a message can be neither applied nor held; logged once for each message"),
+  CONNECTION_LOST(
+      Level.WARN,
+      "a message lost its connection while the database answers; once a minute at most"),
   RESULT_NOT_GIVEN_BACK(
       Level.WARN, "the handler failed when it received the stored result of a duplicate"),
   EFFECT_CLAIM_LOST(

@@ -40,6 +40,7 @@ public final class WorkerMetrics implements ProcessListener, ReceiveListener {
           Reason.CONFLICT,
           Reason.MISROUTED,
           Reason.GAP,
+          Reason.PARTLY_APPLIED,
           Reason.UNKNOWN_EFFECT);
 
   private final Clock clock;

@@ -118,6 +118,15 @@ public final class Explanation {
                       + heldMessages())
               .option("Send the missing messages, which are held too, then:", redrive())
               .option("Or, to continue without them:", skipHead());
+      case PARTLY_APPLIED ->
+          new Advice(
+                  "The handler did not finish "
+                      + name
+                      + " in one transaction: "
+                      + sentence(error)
+                      + heldMessages())
+              .option("Fix the handler and undo what it has stored, then:", redrive())
+              .option("Or complete the changes yourself, then:", skipHead());
       case UNKNOWN_EFFECT ->
           new Advice(
                   "It is unknown whether the effect of "

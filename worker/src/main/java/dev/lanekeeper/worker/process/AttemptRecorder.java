@@ -9,6 +9,7 @@ import dev.lanekeeper.worker.store.GroupEvent;
 import dev.lanekeeper.worker.store.GroupHistory;
 import dev.lanekeeper.worker.store.MessageGroup;
 import dev.lanekeeper.worker.store.Reason;
+import dev.lanekeeper.worker.transaction.MessageTransaction;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -27,7 +28,7 @@ final class AttemptRecorder {
   private final GroupHistory history = new GroupHistory();
   private final Jdbi jdbi;
   private final EffectRecords effects;
-  private final UnreleasedAttempts unreleased;
+  private final PendingWrites pendingWrites;
   private final FailureHandler failures;
   private final FaultPoints faults;
   private final String self;
@@ -47,13 +48,13 @@ final class AttemptRecorder {
   AttemptRecorder(
       Jdbi jdbi,
       EffectRecords effects,
-      UnreleasedAttempts unreleased,
+      PendingWrites pendingWrites,
       FailureHandler failures,
       FaultPoints faults,
       String self) {
     this.jdbi = jdbi;
     this.effects = effects;
-    this.unreleased = unreleased;
+    this.pendingWrites = pendingWrites;
     this.failures = failures;
     this.faults = faults;
     this.self = self;
@@ -71,7 +72,7 @@ final class AttemptRecorder {
     boolean mayHaveCrashed = known.started() > state.used();
     if (known.triedBy().is(self) && mayHaveCrashed) {
       // Nobody has used it: its commit was in doubt, or it could not be taken back yet.
-      unreleased.forget(candidate.incoming().message().dedupKey());
+      pendingWrites.cancel(candidate.incoming().message().dedupKey());
       state.recorded(candidate, known.started());
       return Optional.empty();
     }
@@ -128,7 +129,8 @@ final class AttemptRecorder {
     try {
       state
           .recorded()
-          .ifPresent(attempt -> jdbi.useTransaction(handle -> attempt.release(handle, self)));
+          .ifPresent(
+              attempt -> MessageTransaction.run(jdbi, handle -> attempt.release(handle, self)));
       state.released();
     } catch (RuntimeException unavailable) {
       failure.addSuppressed(unavailable); // The next pass uses the attempt that is recorded.
@@ -136,10 +138,11 @@ final class AttemptRecorder {
   }
 
   /** Records that an attempt failed and another one follows. */
-  void fail(Candidate candidate, int number, Exception failure) {
+  void fail(Candidate candidate, int number, Throwable failure) {
     try {
       String error = ErrorText.of(failure);
-      jdbi.useTransaction(
+      MessageTransaction.run(
+          jdbi,
           handle -> {
             candidate.attempts().fail(handle, number, error, self);
             history.record(handle, candidate.incoming(), GroupEvent.FAILED, "", number, error);
@@ -158,11 +161,11 @@ final class AttemptRecorder {
         .recorded()
         .ifPresent(
             attempt ->
-                unreleased.add(
+                pendingWrites.add(
                     attempt.candidate().incoming().message().dedupKey(),
-                    () -> jdbi.useTransaction(handle -> attempt.release(handle, self))));
+                    () -> MessageTransaction.run(jdbi, handle -> attempt.release(handle, self))));
     state
         .unrecordedEffect()
-        .ifPresent(effect -> unreleased.add(effect.key(), () -> effects.keep(effect)));
+        .ifPresent(effect -> pendingWrites.add(effect.key(), () -> effects.keep(effect)));
   }
 }

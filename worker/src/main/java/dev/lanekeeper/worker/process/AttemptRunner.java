@@ -11,6 +11,8 @@ import dev.lanekeeper.worker.store.InboxBody;
 import dev.lanekeeper.worker.store.MessageGroup;
 import dev.lanekeeper.worker.store.Reason;
 import dev.lanekeeper.worker.trace.MessageTraces;
+import dev.lanekeeper.worker.transaction.MessageTransaction;
+import java.util.List;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
@@ -31,6 +33,7 @@ final class AttemptRunner {
   private final EffectRecords effects;
   private final AttemptRecorder attempts;
   private final FailureHandler failures;
+  private final PartialCommits partialCommits;
   private final Listeners<ProcessListener> listeners;
   private final @Nullable AttemptSpans spans;
   private final FaultPoints faults;
@@ -44,6 +47,7 @@ final class AttemptRunner {
       EffectRecords effects,
       AttemptRecorder attempts,
       FailureHandler failures,
+      PartialCommits partialCommits,
       Listeners<ProcessListener> listeners,
       MessageTraces traces,
       FaultPoints faults) {
@@ -55,6 +59,7 @@ final class AttemptRunner {
     this.effects = effects;
     this.attempts = attempts;
     this.failures = failures;
+    this.partialCommits = partialCommits;
     this.listeners = listeners;
     this.spans = traces.areOn() ? new AttemptSpans(traces) : null;
     this.faults = faults;
@@ -88,20 +93,29 @@ final class AttemptRunner {
       return giveUp(message, state, Reason.REJECTED, 0, message.problem().get());
     }
     try {
-      Optional<Outcome> other =
-          state.needsRecord(message.incoming())
-              ? groups.inTransaction(
-                  message.incoming().key(),
-                  (handle, group) ->
-                      settleUnlessNext(handle, group, message, state)
-                          .or(() -> attempts.start(handle, message, group, state)))
-              : Optional.empty();
-      return other.orElseGet(() -> attemptRecorded(message, state));
+      return partialCommits
+          .resolve(message.incoming().key(), state)
+          .or(() -> record(message, state))
+          .orElseGet(() -> attemptRecorded(message, state));
     } catch (RuntimeException unavailable) {
-      return failures.undecided(state, unavailable);
+      return failures.undecided(message, state, unavailable);
     } finally {
       attempts.ended(state);
     }
+  }
+
+  /**
+   * Records the attempt before it starts, if necessary. Returns an outcome if it must not start.
+   */
+  private Optional<Outcome> record(Candidate message, ProcessingState state) {
+    if (!state.needsRecord(message.incoming())) {
+      return Optional.empty();
+    }
+    return groups.inTransaction(
+        message.incoming().key(),
+        (handle, group) ->
+            settleUnlessNext(handle, group, message, state)
+                .or(() -> attempts.start(handle, message, group, state)));
   }
 
   private Outcome attemptRecorded(Candidate message, ProcessingState state) {
@@ -117,17 +131,17 @@ final class AttemptRunner {
       if (failure instanceof ClaimedEffectException) {
         state.forgetEffect();
       }
-      FailureHandler.Decision decision = failures.decide(state, failure, message.getsOneAttempt());
+      FailureHandler.Decision decision = failures.decide(message, state, failure);
       return switch (decision.action()) {
         case WAIT -> {
           attempts.release(state, failure);
           yield new Outcome.TryAgain(decision.delay(), failure);
         }
         case RETRY -> {
-          attempts.fail(message, number, failure);
+          attempts.fail(message, number, decision.cause());
           yield new Outcome.TryAgain(decision.delay(), failure);
         }
-        case GIVE_UP -> giveUp(message, state, decision.reason(), number, failure);
+        case GIVE_UP -> giveUp(message, state, decision.reason(), number, decision.cause());
       };
     }
   }
@@ -142,35 +156,40 @@ final class AttemptRunner {
     if (settled.isPresent()) {
       return settled.get();
     }
-    boolean applied =
-        !message.incoming().isHeld()
-            && state.mayTakeFastPath()
-            && jdbi.inTransaction(handle -> fastPath(handle, message, state));
-    return applied
-        ? new Outcome.Applied(false)
-        : groups.inTransaction(
-            message.incoming().key(), (handle, group) -> slowPath(handle, group, message, state));
+    try {
+      boolean applied =
+          !message.incoming().isHeld()
+              && state.mayTakeFastPath()
+              && MessageTransaction.call(
+                  jdbi, transaction -> fastPath(transaction, message, state));
+      return applied
+          ? new Outcome.Applied(false)
+          : MessageTransaction.call(jdbi, transaction -> slowPath(transaction, message, state));
+    } catch (Exception failure) {
+      return partialCommits.resolve(message.incoming().key(), state).orElseThrow(() -> failure);
+    }
   }
 
-  private boolean fastPath(Handle handle, Candidate message, ProcessingState state)
+  private boolean fastPath(MessageTransaction transaction, Candidate message, ProcessingState state)
       throws Exception {
-    if (!fastPath.enter(handle, inboxBody.of(message.incoming()), state.current())) {
-      handle.rollback();
+    if (!fastPath.enter(transaction.handle(), inboxBody.of(message.incoming()), state.current())) {
+      transaction.setRollbackOnly();
       return false;
     }
-    handler.handle(handle, message.incoming(), state);
+    handler.handle(transaction, List.of(new Attempt(message.incoming(), state, state.current())));
     return true;
   }
 
-  private Outcome slowPath(
-      Handle handle, MessageGroup group, Candidate message, ProcessingState state)
+  private Outcome slowPath(MessageTransaction transaction, Candidate message, ProcessingState state)
       throws Exception {
+    Handle handle = transaction.handle();
+    MessageGroup group = groups.lock(handle, message.incoming().key());
     Optional<Outcome> settled = settleUnlessNext(handle, group, message, state);
     if (settled.isPresent()) {
       return settled.get();
     }
     Outcome applied = message.apply(handle, group, state.current());
-    handler.handle(handle, message.incoming(), state);
+    handler.handle(transaction, List.of(new Attempt(message.incoming(), state, state.current())));
     return applied;
   }
 
@@ -184,7 +203,7 @@ final class AttemptRunner {
   }
 
   private Outcome giveUp(
-      Candidate message, ProcessingState state, Reason reason, int attempts, Exception failure) {
+      Candidate message, ProcessingState state, Reason reason, int attempts, Throwable failure) {
     try {
       return groups.inTransaction(
           message.incoming().key(),
@@ -203,7 +222,7 @@ final class AttemptRunner {
           });
     } catch (RuntimeException unavailable) {
       unavailable.addSuppressed(failure);
-      return failures.undecided(state, unavailable);
+      return failures.undecided(message, state, unavailable);
     }
   }
 }

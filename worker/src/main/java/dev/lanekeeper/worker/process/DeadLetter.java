@@ -74,7 +74,7 @@ final class DeadLetter implements FailurePolicy {
         leave(handle, message, group);
         yield new Outcome.GivenUp(Fate.REJECTED, reason, false);
       }
-      case ATTEMPTS, UNKNOWN_EFFECT ->
+      case ATTEMPTS, PARTLY_APPLIED, UNKNOWN_EFFECT ->
           passed(handle, message, group, Fate.DEAD_LETTERED, reason, attempts);
       case REJECTED, EARLY, BEHIND, REPLACED ->
           passed(handle, message, group, Fate.REJECTED, reason, attempts);

@@ -56,7 +56,13 @@ public final class DeadLetterReplay {
     state.begin(attempt);
     state.recorded(message, attempt);
     try {
-      return runner.apply(message, state) instanceof Outcome.Applied;
+      Outcome outcome = runner.apply(message, state);
+      if (state.isPartlyApplied()) {
+        throw new IllegalStateException(
+            "the handler committed the transaction, so the message may be partly applied; it is"
+                + " held, and its group is parked");
+      }
+      return outcome instanceof Outcome.Applied;
     } catch (Exception failure) {
       effects.keep(state.unrecordedEffect(), failure);
       throw failure;

@@ -4,9 +4,12 @@ import dev.lanekeeper.api.ConflictingMessageException;
 import dev.lanekeeper.program.Listeners;
 import dev.lanekeeper.worker.effect.UnknownEffectException;
 import dev.lanekeeper.worker.failure.FailureClassifier;
+import dev.lanekeeper.worker.failure.LostConnectionException;
 import dev.lanekeeper.worker.failure.RetryPolicy;
 import dev.lanekeeper.worker.failure.UnusableTablesException;
 import dev.lanekeeper.worker.message.ErrorText;
+import dev.lanekeeper.worker.message.RawMessage;
+import dev.lanekeeper.worker.store.EnvironmentFailure;
 import dev.lanekeeper.worker.store.Reason;
 import java.time.Duration;
 import java.util.concurrent.atomic.LongAdder;
@@ -14,11 +17,16 @@ import java.util.concurrent.atomic.LongAdder;
 /** Decides what follows from a failed attempt, by its cause and its number. Thread-safe. */
 final class FailureHandler {
   private final FailureClassifier classifier = new FailureClassifier();
+  private final ConnectionLosses connectionLosses;
   private final RetryPolicy retryPolicy;
   private final Listeners<ProcessListener> listeners;
   private final LongAdder settled = new LongAdder();
 
-  FailureHandler(RetryPolicy retryPolicy, Listeners<ProcessListener> listeners) {
+  FailureHandler(
+      ConnectionLosses connectionLosses,
+      RetryPolicy retryPolicy,
+      Listeners<ProcessListener> listeners) {
+    this.connectionLosses = connectionLosses;
     this.retryPolicy = retryPolicy;
     this.listeners = listeners;
   }
@@ -28,20 +36,9 @@ final class FailureHandler {
    *
    * @param delay before the next attempt
    * @param reason why the message is given up; without a meaning for other actions
+   * @param cause the failure as it is recorded
    */
-  record Decision(Action action, Duration delay, Reason reason) {
-    static Decision waitFor(Duration delay) {
-      return new Decision(Action.WAIT, delay, Reason.ATTEMPTS);
-    }
-
-    static Decision retryAfter(Duration delay) {
-      return new Decision(Action.RETRY, delay, Reason.ATTEMPTS);
-    }
-
-    static Decision giveUp(Reason reason) {
-      return new Decision(Action.GIVE_UP, Duration.ZERO, reason);
-    }
-  }
+  record Decision(Action action, Duration delay, Reason reason, Throwable cause) {}
 
   enum Action {
     /** Try again later; the attempt does not count. */
@@ -61,14 +58,11 @@ final class FailureHandler {
     return retryPolicy.isExhaustedAfter(attempts);
   }
 
-  /**
-   * Decides after an attempt that threw, and updates what is remembered of the message.
-   *
-   * @param isLast whether no other attempt follows, except after a failure of the environment
-   */
-  Decision decide(ProcessingState state, Throwable thrown, boolean isLast) {
+  /** Decides what follows an attempt that threw, and updates the state of the message. */
+  Decision decide(Candidate message, ProcessingState state, Throwable thrown) {
+    Throwable explained = explainConnectionLoss(message, state, thrown);
     Throwable failure =
-        state.hasReachedHandler() ? thrown : UnusableTablesException.explain(thrown);
+        state.hasReachedHandler() ? explained : UnusableTablesException.explain(explained);
     FailureClassifier.Kind kind = kind(state, failure);
     listeners.tell(listener -> listener.failed(kind, failure));
     return switch (kind) {
@@ -77,15 +71,18 @@ final class FailureHandler {
         if (inARow == 1 && failure instanceof UnusableTablesException) {
           listeners.tell(listener -> listener.undecided(failure));
         }
-        yield Decision.waitFor(delay(failure, inARow));
+        yield new Decision(Action.WAIT, delay(failure, inARow), Reason.ATTEMPTS, failure);
       }
-      case REJECTED -> Decision.giveUp(rejection(failure));
+      case REJECTED -> new Decision(Action.GIVE_UP, Duration.ZERO, rejection(failure), failure);
       case FAILED -> {
         int attempt = state.current();
         state.use(attempt, ErrorText.of(failure));
-        yield isLast || retryPolicy.isExhaustedAfter(attempt)
-            ? Decision.giveUp(Reason.ATTEMPTS)
-            : Decision.retryAfter(delay(failure, attempt));
+        boolean isLast = message.getsOneAttempt() || retryPolicy.isExhaustedAfter(attempt);
+        yield new Decision(
+            isLast ? Action.GIVE_UP : Action.RETRY,
+            delay(failure, attempt),
+            Reason.ATTEMPTS,
+            failure);
       }
     };
   }
@@ -95,11 +92,31 @@ final class FailureHandler {
     if (kind == FailureClassifier.Kind.ENVIRONMENT && classifier.isCutOff(failure)) {
       return state.cutOffs().isOwnFault(settled.sum()) ? FailureClassifier.Kind.FAILED : kind;
     }
-    state.cutOffs().reset();
+    resetCutOffs(state, failure);
     return kind;
   }
 
+  /** Keeps the count after a lock timeout: on MySQL, an abandoned update still holds its locks. */
+  private void resetCutOffs(ProcessingState state, Throwable failure) {
+    if (!classifier.isCausedBy(EnvironmentFailure.CONTENTION, failure)) {
+      state.cutOffs().reset();
+    }
+  }
+
+  private Throwable explainConnectionLoss(
+      Candidate message, ProcessingState state, Throwable thrown) {
+    RawMessage raw = message.incoming().raw();
+    Throwable failure = connectionLosses.explain(raw, state, thrown);
+    if (failure instanceof LostConnectionException) {
+      listeners.tell(listener -> listener.connectionLost(raw, failure));
+    }
+    return failure;
+  }
+
   private Duration delay(Throwable failure, int failures) {
+    if (classifier.isCausedBy(EnvironmentFailure.TABLE_CHANGED, failure)) {
+      return retryPolicy.delayAfter(1); // Each pooled connection can fail once.
+    }
     return classifier
         .delayAskedFor(failure)
         .map(retryPolicy::bounded)
@@ -116,9 +133,14 @@ final class FailureHandler {
     return failure instanceof ConflictingMessageException ? Reason.CONFLICT : Reason.REJECTED;
   }
 
-  /** The database took no decision about the message: try again later, whatever the cause. */
+  /** Returns the retry for a message whose result could not be recorded. */
+  Outcome undecided(Candidate message, ProcessingState state, Throwable failure) {
+    return undecided(state, explainConnectionLoss(message, state, failure));
+  }
+
+  /** Returns the retry after one of the worker's own statements failed. No attempt counts. */
   Outcome undecided(ProcessingState state, Throwable failure) {
-    state.cutOffs().reset();
+    resetCutOffs(state, failure);
     listeners.tell(
         listener ->
             listener.failed(

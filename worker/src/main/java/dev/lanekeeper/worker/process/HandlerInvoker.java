@@ -14,6 +14,9 @@ import dev.lanekeeper.worker.fault.Step;
 import dev.lanekeeper.worker.store.Attempts;
 import dev.lanekeeper.worker.store.Inbox;
 import dev.lanekeeper.worker.store.IncomingMessage;
+import dev.lanekeeper.worker.store.TransactionCheck;
+import dev.lanekeeper.worker.transaction.MessageTransaction;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -29,6 +32,8 @@ final class HandlerInvoker {
   private final LockedGroups groups;
   private final MessageHandler handler;
   private final EffectCaller effects;
+  private final TransactionCheck check;
+  private final PartialCommits partialCommits;
   private final Listeners<ProcessListener> listeners;
   private final FaultPoints faults;
 
@@ -36,11 +41,15 @@ final class HandlerInvoker {
       LockedGroups groups,
       MessageHandler handler,
       EffectCaller effects,
+      TransactionCheck check,
+      PartialCommits partialCommits,
       Listeners<ProcessListener> listeners,
       FaultPoints faults) {
     this.groups = groups;
     this.handler = handler;
     this.effects = effects;
+    this.check = check;
+    this.partialCommits = partialCommits;
     this.listeners = listeners;
     this.faults = faults;
   }
@@ -93,12 +102,30 @@ final class HandlerInvoker {
   }
 
   /**
-   * Runs the handler for a message whose inbox row is written. If its effect outside the database
-   * has happened, runs what follows from that.
+   * Runs the handler for messages whose inbox rows are written, and verifies the transaction. For a
+   * message whose effect outside the database has happened, the handler settles that effect.
    *
-   * @throws Exception what the handler threw
+   * @throws Exception what the handler threw, or why the transaction cannot commit
    */
-  void handle(Handle handle, IncomingMessage incoming, ProcessingState state) throws Exception {
+  void handle(MessageTransaction transaction, List<Attempt> attempts) throws Exception {
+    transaction.runHandlers(
+        check,
+        attempts.get(0).message(),
+        handle -> {
+          for (Attempt attempt : attempts) {
+            try {
+              handle(handle, attempt.message(), attempt.state());
+            } catch (Exception failure) {
+              attempt.state().goAlone();
+              throw failure;
+            }
+          }
+        },
+        failure -> partialCommits.suspect(attempts, failure));
+  }
+
+  private void handle(Handle handle, IncomingMessage incoming, ProcessingState state)
+      throws Exception {
     faults.passed(Step.INBOX_WRITTEN);
     Message message = incoming.message().withAttempt(state.current());
     Optional<EffectResult> effect = state.effect();
@@ -112,7 +139,7 @@ final class HandlerInvoker {
                 effect.isPresent()
                     ? effects.settle(handle, message, effect.get())
                     : apply(handle, message));
-    requireOpen(handle);
+
     faults.passed(Step.HANDLER_RAN);
     if (result.isPresent()) {
       inbox.storeResult(handle, message, storable(result.get()));
@@ -120,14 +147,6 @@ final class HandlerInvoker {
     // A message that waited for the claim of its effect has left a record, too.
     if (state.recorded().isPresent() || effect.isPresent()) {
       new Attempts(message).forget(handle);
-    }
-  }
-
-  /** The inbox row, and other messages in the same transaction, would commit too early. */
-  private static void requireOpen(Handle handle) {
-    if (!handle.isInTransaction()) {
-      throw new IllegalStateException(
-          "the handler ended the transaction, by commit or rollback of its handle: throw instead");
     }
   }
 
@@ -166,8 +185,12 @@ final class HandlerInvoker {
    */
   void giveBack(Message message, String result) {
     try {
-      handler.repeated(message, result);
-    } catch (Exception | LinkageError | StackOverflowError | AssertionError failure) {
+      HandlerCode.guarded(
+          () -> {
+            handler.repeated(message, result);
+            return true;
+          });
+    } catch (Exception failure) {
       listeners.tell(listener -> listener.notGivenBack(message, failure));
     }
   }

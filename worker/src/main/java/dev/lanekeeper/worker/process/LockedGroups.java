@@ -11,6 +11,7 @@ import dev.lanekeeper.worker.store.Inbox;
 import dev.lanekeeper.worker.store.IncomingMessage;
 import dev.lanekeeper.worker.store.MessageGroup;
 import dev.lanekeeper.worker.store.MessageGroups;
+import dev.lanekeeper.worker.transaction.MessageTransaction;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
@@ -43,12 +44,15 @@ final class LockedGroups {
 
   /** Locks and reads a group's row, once, and works with it in the same transaction. */
   <T, E extends Exception> T inTransaction(GroupKey key, Work<T, E> work) throws E {
-    return jdbi.inTransaction(
-        handle -> {
-          MessageGroup group = groups.lock(handle, key);
-          faults.passed(Step.GROUP_LOCKED);
-          return work.with(handle, group);
-        });
+    return MessageTransaction.call(
+        jdbi, transaction -> work.with(transaction.handle(), lock(transaction.handle(), key)));
+  }
+
+  /** Locks and reads a group's row. */
+  MessageGroup lock(Handle handle, GroupKey key) {
+    MessageGroup group = groups.lock(handle, key);
+    faults.passed(Step.GROUP_LOCKED);
+    return group;
   }
 
   /** Moves the high-water mark. */

@@ -8,6 +8,7 @@ import dev.lanekeeper.worker.message.RawMessage;
 import dev.lanekeeper.worker.message.UndecodableMessageException;
 import dev.lanekeeper.worker.store.AttemptCounter;
 import dev.lanekeeper.worker.store.Attempts;
+import dev.lanekeeper.worker.store.InboxBody;
 import dev.lanekeeper.worker.store.IncomingMessage;
 import dev.lanekeeper.worker.store.MessageGroup;
 import dev.lanekeeper.worker.store.Reason;
@@ -76,7 +77,8 @@ public final class MessageProcessor {
         RawMessage raw,
         ProcessingState state,
         Optional<UndecodableMessageException> problem) {
-      this.incoming = IncomingMessage.of(message, raw, state.sinceDelivery());
+      IncomingMessage complete = IncomingMessage.of(message, raw, state.sinceDelivery());
+      this.incoming = state.isTooLarge() ? InboxBody.HASH.of(complete) : complete;
       this.problem = problem;
     }
 

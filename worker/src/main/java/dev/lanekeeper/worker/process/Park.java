@@ -90,7 +90,8 @@ final class Park implements FailurePolicy {
     return switch (reason) {
       case CONFLICT -> Fate.CONFLICT;
       case REJECTED, MISROUTED -> Fate.REJECTED;
-      case ATTEMPTS, EARLY, BEHIND, ENDED, GAP, REPLACED, UNKNOWN_EFFECT -> Fate.HELD;
+      case ATTEMPTS, EARLY, BEHIND, ENDED, GAP, REPLACED, PARTLY_APPLIED, UNKNOWN_EFFECT ->
+          Fate.HELD;
     };
   }
 }

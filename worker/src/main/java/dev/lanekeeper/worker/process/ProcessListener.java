@@ -37,6 +37,9 @@ public interface ProcessListener extends EffectListener {
    */
   default void undecided(Throwable cause) {}
 
+  /** The transaction of a message lost its connection while the database answers. */
+  default void connectionLost(RawMessage raw, Throwable cause) {}
+
   /** A group's state changed, and the change is committed. */
   default void groupChanged(
       GroupKey key, GroupState from, GroupState to, Optional<String> reason) {}

@@ -7,6 +7,7 @@ import dev.lanekeeper.worker.effect.OnUnknownEffect;
 import dev.lanekeeper.worker.failure.RetryPolicy;
 import dev.lanekeeper.worker.fault.FaultPoints;
 import dev.lanekeeper.worker.message.Decoder;
+import dev.lanekeeper.worker.store.Dialect;
 import dev.lanekeeper.worker.store.FastPath;
 import dev.lanekeeper.worker.store.FirstSequence;
 import dev.lanekeeper.worker.store.InboxBody;
@@ -24,7 +25,7 @@ import org.jdbi.v3.core.Jdbi;
  * @param heldMessages for held messages, of groups that move and of parked ones
  * @param deadLetters applied on an operator's demand
  * @param gapTimeout for groups that wait too long
- * @param unreleasedAttempts that an outage has left in the database
+ * @param pendingWrites corrections that wait for the database
  */
 public record Processing(
     MessageProcessor processor,
@@ -32,7 +33,7 @@ public record Processing(
     HeldMessageProcessor heldMessages,
     DeadLetterReplay deadLetters,
     GapTimeout gapTimeout,
-    UnreleasedAttempts unreleasedAttempts) {
+    PendingWrites pendingWrites) {
 
   /**
    * The choices that shape processing.
@@ -56,18 +57,18 @@ public record Processing(
   /** Wires the parts by hand, with no fault points and no traces. */
   public static Processing of(
       Jdbi jdbi,
-      FastPath fastPath,
+      Dialect dialect,
       Decoder decoder,
       MessageHandler handler,
       Rules rules,
       Listeners<ProcessListener> listeners) {
     return of(
-        jdbi, fastPath, decoder, handler, rules, listeners, MessageTraces.OFF, FaultPoints.NONE);
+        jdbi, dialect, decoder, handler, rules, listeners, MessageTraces.OFF, FaultPoints.NONE);
   }
 
   public static Processing of(
       Jdbi jdbi,
-      FastPath fastPath,
+      Dialect dialect,
       Decoder decoder,
       MessageHandler handler,
       Rules rules,
@@ -75,13 +76,17 @@ public record Processing(
       MessageTraces traces,
       FaultPoints faults) {
     String self = UUID.randomUUID().toString();
-    UnreleasedAttempts unreleased = new UnreleasedAttempts();
-    FailureHandler failures = new FailureHandler(rules.retryPolicy(), listeners);
+    PendingWrites pendingWrites = new PendingWrites();
+    FastPath fastPath = dialect.fastPath(rules.firstSequence());
+    FailureHandler failures =
+        new FailureHandler(new ConnectionLosses(jdbi, dialect), rules.retryPolicy(), listeners);
     LockedGroups groups = new LockedGroups(jdbi, listeners, faults);
     DeadLetter deadLetter = new DeadLetter(groups, listeners);
+    Park park = new Park(groups, deadLetter, listeners, faults);
+    PartialCommits partialCommits = new PartialCommits(jdbi, park, pendingWrites);
     FailurePolicy policy =
         switch (rules.onExhausted()) {
-          case PARK -> new Park(groups, deadLetter, listeners, faults);
+          case PARK -> park;
           case SKIP -> deadLetter;
         };
     InboxTransaction transaction =
@@ -95,9 +100,17 @@ public record Processing(
             listeners,
             faults,
             System::nanoTime);
-    HandlerInvoker invoker = new HandlerInvoker(groups, handler, effects, listeners, faults);
+    HandlerInvoker invoker =
+        new HandlerInvoker(
+            groups,
+            handler,
+            effects,
+            dialect.transactionCheck(),
+            partialCommits,
+            listeners,
+            faults);
     AttemptRecorder attempts =
-        new AttemptRecorder(jdbi, effects.records(), unreleased, failures, faults, self);
+        new AttemptRecorder(jdbi, effects.records(), pendingWrites, failures, faults, self);
     AttemptRunner runner =
         new AttemptRunner(
             jdbi,
@@ -108,17 +121,27 @@ public record Processing(
             effects.records(),
             attempts,
             failures,
+            partialCommits,
             listeners,
             traces,
             faults);
     return new Processing(
         new MessageProcessor(decoder, transaction, attempts, runner, faults),
         new SharedTransaction(
-            jdbi, decoder, invoker, fastPath, effects, failures, listeners, faults, rules),
+            jdbi,
+            decoder,
+            invoker,
+            fastPath,
+            effects,
+            failures,
+            partialCommits,
+            listeners,
+            faults,
+            rules),
         new HeldMessageProcessor(
             jdbi, rules.consumerGroup(), decoder, groups, transaction, runner, failures, self),
         new DeadLetterReplay(decoder, runner, effects.records(), rules.inboxBody()),
         new GapTimeout(jdbi, rules, groups),
-        unreleased);
+        pendingWrites);
   }
 }

@@ -21,6 +21,8 @@ public final class ProcessingState {
   private boolean cautious;
   private boolean alone;
   private boolean refused;
+  private boolean tooLarge;
+  private volatile boolean partlyApplied;
   private int current;
   private boolean reachedHandler;
   private int used;
@@ -93,6 +95,24 @@ public final class ProcessingState {
 
   boolean mayTakeFastPath() {
     return !refused;
+  }
+
+  /** Records that the database refuses statements with the body of this message. */
+  void markTooLarge() {
+    tooLarge = true;
+  }
+
+  boolean isTooLarge() {
+    return tooLarge;
+  }
+
+  /** Records that the message is held as partly applied. Any thread may call this. */
+  void markPartlyApplied() {
+    partlyApplied = true;
+  }
+
+  boolean isPartlyApplied() {
+    return partlyApplied;
   }
 
   /** Whether this is the state of that message; a new one becomes that of the first it sees. */

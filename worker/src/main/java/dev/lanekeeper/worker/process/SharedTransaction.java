@@ -10,23 +10,25 @@ import dev.lanekeeper.worker.message.Decoder;
 import dev.lanekeeper.worker.message.ErrorText;
 import dev.lanekeeper.worker.message.RawMessage;
 import dev.lanekeeper.worker.store.FastPath;
+import dev.lanekeeper.worker.store.GroupKey;
 import dev.lanekeeper.worker.store.IncomingMessage;
+import dev.lanekeeper.worker.transaction.MessageTransaction;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies several messages in one transaction, or none of them: then each is made a pass over as if
- * nothing had been tried, those at fault alone, and only that counts as an attempt (ops/adr/0010).
- * Thread-safe; the caller makes sure that no other thread has messages of the same groups.
+ * Applies several messages in one transaction, or none of them. A failure counts as no attempt: the
+ * messages are processed again, and those that caused it get their own transactions (ops/adr/0010).
+ * Thread-safe; the caller ensures that no other thread has messages of the same groups.
  */
 public final class SharedTransaction {
   private static final Logger log = LoggerFactory.getLogger(SharedTransaction.class);
@@ -37,10 +39,11 @@ public final class SharedTransaction {
   private final FastPath fastPath;
   private final EffectCaller effects;
   private final FailureHandler failures;
+  private final PartialCommits partialCommits;
   private final Listeners<ProcessListener> listeners;
   private final FaultPoints faults;
   private final Processing.Rules rules;
-  private final Set<Class<?>> told = ConcurrentHashMap.newKeySet();
+  private final Set<Class<?>> loggedFailures = ConcurrentHashMap.newKeySet();
 
   SharedTransaction(
       Jdbi jdbi,
@@ -49,6 +52,7 @@ public final class SharedTransaction {
       FastPath fastPath,
       EffectCaller effects,
       FailureHandler failures,
+      PartialCommits partialCommits,
       Listeners<ProcessListener> listeners,
       FaultPoints faults,
       Processing.Rules rules) {
@@ -58,6 +62,7 @@ public final class SharedTransaction {
     this.fastPath = fastPath;
     this.effects = effects;
     this.failures = failures;
+    this.partialCommits = partialCommits;
     this.listeners = listeners;
     this.faults = faults;
     this.rules = rules;
@@ -65,13 +70,6 @@ public final class SharedTransaction {
 
   /** One message of those that share. */
   public record Part(RawMessage raw, ProcessingState run) {}
-
-  /**
-   * What goes into the transaction for one message.
-   *
-   * @param turn 1 for the first message of its group there
-   */
-  private record Entry(IncomingMessage arrival, ProcessingState run, int turn) {}
 
   /** How many messages share a transaction at most; 1 when none do. */
   public int messages() {
@@ -100,107 +98,93 @@ public final class SharedTransaction {
   }
 
   private boolean isCommitted(List<Part> parts) {
-    Blame blame = new Blame(parts.stream().map(Part::run).toList());
     try {
-      return HandlerCode.guarded(() -> applyAll(parts, blame));
+      List<Attempt> attempts = attemptsInLockOrder(parts);
+      if (attempts.size() == parts.size()
+          && MessageTransaction.call(jdbi, transaction -> applyAll(transaction, attempts))) {
+        return true;
+      }
     } catch (Exception failure) {
-      // Also a commit whose result is unknown: a message that runs again finds itself in the inbox.
-      tell(failure, parts.size());
-      parts.forEach(part -> part.run().undo());
-      blame.runs.forEach(ProcessingState::goAlone);
-      return false;
+      // If the result of the commit is unknown, the next attempts find it in the inbox.
+      logFailure(failure, parts.size());
     }
-  }
-
-  private boolean applyAll(List<Part> parts, Blame blame) throws Exception {
-    List<ProcessingState> all = blame.runs;
-    List<Entry> entries = new ArrayList<>();
-    Map<String, Integer> turns = new HashMap<>();
-    for (Part part : parts) {
-      blame.runs = List.of(part.run());
-      entries.add(entry(part, turns.merge(part.raw().messageGroup(), 1, Integer::sum)));
+    parts.forEach(part -> part.run().undo());
+    boolean isCauseUnknown = parts.stream().allMatch(part -> part.run().mayShare());
+    if (isCauseUnknown) {
+      parts.forEach(part -> part.run().goAlone());
     }
-    entries.sort(IN_ONE_ORDER);
-    blame.runs = all;
-    jdbi.useTransaction(
-        handle -> {
-          enter(handle, entries, blame);
-          for (Entry entry : entries) {
-            blame.runs = List.of(entry.run());
-            handler.handle(handle, entry.arrival(), entry.run());
-          }
-          blame.runs = all;
-        });
-    return true;
-  }
-
-  /** Who is at fault if something fails now: all, where nobody knows. */
-  private static final class Blame {
-    private List<ProcessingState> runs;
-
-    Blame(List<ProcessingState> runs) {
-      this.runs = runs;
-    }
-  }
-
-  /** A failure that comes only of sharing would be found nowhere else: each goes well alone. */
-  private void tell(Exception failure, int number) {
-    boolean expected =
-        failure instanceof GoesAloneException || failure instanceof LostLeaseException;
-    if (!expected && told.add(failure.getClass())) {
-      log.info(
-          "{} messages could not share a transaction, so each runs in its own. This is logged"
-              + " once for each kind of failure: {}",
-          number,
-          ErrorText.brief(failure));
-    }
-    log.debug("{} messages run in their own transactions", number, failure);
+    return false;
   }
 
   /**
-   * Two processes that share groups for a moment lock their rows in one order. The second message
-   * of a group finds its row locked already.
+   * Returns the first message of each group, then the second, and so on. Groups are sorted by name,
+   * so that two workers lock their rows in the same order. Omits messages that cannot share.
    */
-  private static final Comparator<Entry> IN_ONE_ORDER =
-      Comparator.comparingInt(Entry::turn)
-          .thenComparing(entry -> entry.arrival().message().topic())
-          .thenComparing(entry -> entry.arrival().message().messageGroup());
-
-  private Entry entry(Part part, int turn) {
-    Message message = decoder.decode(part.raw());
-    faults.passed(Step.DECODED);
-    if (effects.hasEffect(message)) {
-      throw new GoesAloneException("it has an effect outside the database");
+  private List<Attempt> attemptsInLockOrder(List<Part> parts) {
+    record Ranked(Attempt attempt, int rank) {}
+    Map<String, Integer> counts = new HashMap<>();
+    List<Ranked> ranked = new ArrayList<>();
+    for (Part part : parts) {
+      int rank = counts.merge(part.raw().messageGroup(), 1, Integer::sum);
+      attemptOf(part)
+          .ifPresentOrElse(attempt -> ranked.add(new Ranked(attempt, rank)), part.run()::goAlone);
     }
-    return new Entry(
-        rules.inboxBody().of(IncomingMessage.of(message, part.raw(), part.run().sinceDelivery())),
-        part.run(),
-        turn);
+    return ranked.stream()
+        .sorted(
+            Comparator.comparingInt(Ranked::rank)
+                .thenComparing(entry -> entry.attempt().message().key().name()))
+        .map(Ranked::attempt)
+        .toList();
   }
 
-  /** All before the first handler runs, so that none runs in vain for one that is not in turn. */
-  private void enter(Handle handle, List<Entry> entries, Blame blame) {
-    entries.forEach(entry -> entry.run().begin(1));
+  private Optional<Attempt> attemptOf(Part part) {
+    try {
+      Message message = decoder.decode(part.raw());
+      faults.passed(Step.DECODED);
+      if (partialCommits.resolve(GroupKey.of(message), part.run()).isPresent()
+          || HandlerCode.guarded(() -> effects.hasEffect(message))) {
+        return Optional.empty();
+      }
+      IncomingMessage incoming =
+          IncomingMessage.of(message, part.raw(), part.run().sinceDelivery());
+      return Optional.of(new Attempt(rules.inboxBody().of(incoming), part.run(), 1));
+    } catch (Exception failure) {
+      return Optional.empty(); // The message's own attempt fails in the same way, and reports it.
+    }
+  }
+
+  /** Writes all inbox rows first, so that no handler runs if a message is not next. */
+  private boolean applyAll(MessageTransaction transaction, List<Attempt> attempts)
+      throws Exception {
+    attempts.forEach(attempt -> attempt.state().begin(1));
     List<IncomingMessage> refused =
-        fastPath.enterAll(handle, entries.stream().map(Entry::arrival).toList(), 1);
-    if (!refused.isEmpty()) {
-      List<ProcessingState> runs =
-          entries.stream()
-              .filter(entry -> refused.contains(entry.arrival()))
-              .map(Entry::run)
-              .toList();
-      runs.forEach(ProcessingState::refuse);
-      blame.runs = runs;
-      throw new GoesAloneException("it is not in turn");
+        fastPath.enterAll(
+            transaction.handle(), attempts.stream().map(Attempt::message).toList(), 1);
+    if (refused.isEmpty()) {
+      handler.handle(transaction, attempts);
+      return true;
     }
+    for (Attempt attempt : attempts) {
+      if (refused.contains(attempt.message())) {
+        attempt.state().refuse();
+        attempt.state().goAlone();
+      }
+    }
+    transaction.setRollbackOnly();
+    return false;
   }
 
-  /** Not for a shared transaction. */
-  private static final class GoesAloneException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
-    GoesAloneException(String reason) {
-      super(reason, null, false, false);
+  /**
+   * Logs each kind of failure once, because one that only sharing causes is visible nowhere else.
+   */
+  private void logFailure(Exception failure, int messages) {
+    if (!(failure instanceof LostLeaseException) && loggedFailures.add(failure.getClass())) {
+      log.info(
+          "{} messages could not share a transaction, so each runs in its own. This is logged"
+              + " once for each kind of failure: {}",
+          messages,
+          ErrorText.brief(failure));
     }
+    log.debug("{} messages run in their own transactions", messages, failure);
   }
 }

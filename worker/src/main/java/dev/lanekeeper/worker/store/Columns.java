@@ -35,11 +35,18 @@ public final class Columns {
         .bind("event_id", dedupKey.id());
   }
 
+  /** Binds the key of the inbox row, and the attempt that writes it. */
+  static <S extends SqlStatement<S>> S bindAttempt(S statement, IncomingMessage incoming) {
+    Message message = incoming.message();
+    return bindKey(statement, message.consumerGroup(), message.dedupKey())
+        .bind("attempt_id", incoming.attemptId());
+  }
+
   /** All that the inbox keeps of a message. */
   static <S extends SqlStatement<S>> S bind(S statement, IncomingMessage incoming, int attempts) {
     Message message = incoming.message();
     RawMessage raw = incoming.raw();
-    return bindKey(statement, message.consumerGroup(), message.dedupKey())
+    return bindAttempt(statement, incoming)
         .bind("type", raw.recordedType())
         .bind("topic", message.topic())
         .bind("message_group", message.messageGroup())

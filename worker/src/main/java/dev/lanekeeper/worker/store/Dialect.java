@@ -48,6 +48,14 @@ public interface Dialect {
    */
   Instant now(Handle handle);
 
+  /** Returns how to verify a transaction after its handler. */
+  TransactionCheck transactionCheck();
+
+  /** Returns the server's limit for the size of a statement, if a message can exceed it. */
+  default OptionalLong maxPacketBytes(Handle handle) {
+    return OptionalLong.empty();
+  }
+
   /** Whether transactions wait for one another, whatever they write. */
   default boolean hasOneTransactionAtATime() {
     return false;

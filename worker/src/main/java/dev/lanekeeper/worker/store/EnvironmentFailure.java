@@ -1,11 +1,13 @@
 package dev.lanekeeper.worker.store;
 
-/** What is wrong with a database whose failure says nothing about the message. */
+/** The kinds of database failures that a message does not cause. */
 public enum EnvironmentFailure {
-  /** It can do nothing for anybody at present. */
+  /** The database accepts no work at present. */
   UNAVAILABLE,
-  /** Another transaction was in the way. */
+  /** Another transaction held a lock. */
   CONTENTION,
-  /** It ended the statement or the transaction for its length, or somebody cancelled it. */
+  /** A table was altered after the connection had prepared the statement. */
+  TABLE_CHANGED,
+  /** The statement or the transaction exceeded a timeout, or was cancelled. */
   CUT_OFF
 }

@@ -48,6 +48,11 @@ final class H2Dialect implements Dialect {
   }
 
   @Override
+  public TransactionCheck transactionCheck() {
+    return TransactionCheck.TABLE_LOCK;
+  }
+
+  @Override
   public Instant now(Handle handle) {
     return handle.createQuery(NOW).mapTo(Timestamp.class).one().toInstant();
   }

@@ -38,7 +38,7 @@ public final class HeldMessages {
          source, event_id, type, sequence, fingerprint,
          tag, message_keys, properties, body, message_id, delivery_attempt, born_at,
          attempts, last_error, received_at, held_at)
-      select consumer_group, topic, name, last_position, :status, :why,
+      select consumer_group, topic, name, coalesce(:position, last_position), :status, :why,
              :source, :event_id, :type, :sequence, :fingerprint,
              :tag, :message_keys, :properties, :body, :message_id, :delivery_attempt, :born_at,
              :attempts, :last_error,
@@ -117,7 +117,25 @@ public final class HeldMessages {
   public void add(
       Handle handle, GroupKey key, HeldStatus status, HeldMessage message, Duration sinceDelivery) {
     groups.takePosition(handle, key);
+    insert(handle, key, OptionalLong.empty(), status, message, sinceDelivery);
+  }
+
+  /** Inserts the removed row of a held message again, at its old position. */
+  public void restore(Handle handle, IncomingMessage incoming) {
+    HeldMessage message = incoming.hold(Reason.BEHIND, 0, Optional.empty());
+    insert(
+        handle, incoming.key(), incoming.heldPosition(), HeldStatus.HELD, message, Duration.ZERO);
+  }
+
+  private void insert(
+      Handle handle,
+      GroupKey key,
+      OptionalLong position,
+      HeldStatus status,
+      HeldMessage message,
+      Duration sinceDelivery) {
     Columns.bind(Columns.bindGroup(handle.createUpdate(INSERT), key), message)
+        .bind("position", position)
         .bind("status", status.label())
         .bind("seconds_here", sinceDelivery.toNanos() / 1e9)
         .execute();

@@ -35,14 +35,14 @@ public final class Inbox {
       """
       insert into inbox
         (consumer_group, source, event_id, type, topic, message_group, sequence, fingerprint,
-         fate, attempts, received_at, settled_at, message_id, delivery_attempt, body)
+         fate, attempts, received_at, settled_at, message_id, delivery_attempt, body, attempt_id)
       values
         (:consumer_group, :source, :event_id, :type, :topic, :message_group, :sequence,
          :fingerprint, :fate, :attempts,
          coalesce(
            cast(:received_at as timestamp with time zone),
            current_timestamp - cast(:seconds_here as double precision) * interval '1' second),
-         current_timestamp, :message_id, :delivery_attempt, :body)
+         current_timestamp, :message_id, :delivery_attempt, :body, :attempt_id)
       """;
 
   private static final String SKIP_GAP =
@@ -76,6 +76,13 @@ public final class Inbox {
       """
       delete from inbox
        where consumer_group = :consumer_group and source = :source and event_id = :event_id
+      """;
+
+  private static final String WRITTEN_BY_ATTEMPT =
+      """
+        from inbox
+       where consumer_group = :consumer_group and source = :source and event_id = :event_id
+         and attempt_id = :attempt_id
       """;
 
   private static final String STORE_RESULT =
@@ -143,5 +150,20 @@ public final class Inbox {
     Columns.bindKey(handle.createUpdate(STORE_RESULT), message.consumerGroup(), message.dedupKey())
         .bind("result", result)
         .execute();
+  }
+
+  /** Returns whether the row that this attempt wrote for its message exists. */
+  public boolean hasRowOf(Handle handle, IncomingMessage attempt) {
+    return Columns.bindAttempt(handle.createQuery("select count(*)" + WRITTEN_BY_ATTEMPT), attempt)
+            .mapTo(Long.class)
+            .one()
+        > 0;
+  }
+
+  /** Deletes the row that this attempt wrote for its message, and returns whether it existed. */
+  public boolean deleteRowOf(Handle handle, IncomingMessage attempt) {
+    return Columns.bindAttempt(handle.createUpdate("delete" + WRITTEN_BY_ATTEMPT), attempt)
+            .execute()
+        > 0;
   }
 }

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * A decoded message on its way into the inbox. Immutable.
@@ -17,6 +18,7 @@ import java.util.OptionalLong;
  * @param heldPosition its place among the held messages of its group, when it comes from there
  * @param receivedAt when the broker delivered it, for one that was held
  * @param keepsBody whether its inbox row has its body
+ * @param attemptId a random number by which an attempt recognizes the inbox row that it wrote
  */
 public record IncomingMessage(
     Message message,
@@ -25,7 +27,8 @@ public record IncomingMessage(
     Duration sinceDelivery,
     OptionalLong heldPosition,
     Optional<Instant> receivedAt,
-    boolean keepsBody) {
+    boolean keepsBody,
+    long attemptId) {
 
   /** A message that the broker delivered. */
   public static IncomingMessage of(Message message, RawMessage raw, Duration sinceDelivery) {
@@ -36,7 +39,8 @@ public record IncomingMessage(
         sinceDelivery,
         OptionalLong.empty(),
         Optional.empty(),
-        true);
+        true,
+        ThreadLocalRandom.current().nextLong());
   }
 
   public static IncomingMessage held(Message message, HeldRow row) {
@@ -47,13 +51,14 @@ public record IncomingMessage(
         Duration.ZERO,
         OptionalLong.of(row.position()),
         Optional.of(row.receivedAt()),
-        true);
+        true,
+        ThreadLocalRandom.current().nextLong());
   }
 
   /** The same message, of whose content the inbox has the fingerprint only. */
   IncomingMessage withoutBody() {
     return new IncomingMessage(
-        message, raw, fingerprint, sinceDelivery, heldPosition, receivedAt, false);
+        message, raw, fingerprint, sinceDelivery, heldPosition, receivedAt, false, attemptId);
   }
 
   public GroupKey key() {

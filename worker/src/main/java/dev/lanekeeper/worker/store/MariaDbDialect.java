@@ -61,6 +61,16 @@ final class MariaDbDialect implements Dialect {
   }
 
   @Override
+  public TransactionCheck transactionCheck() {
+    return TransactionCheck.SAVEPOINT;
+  }
+
+  @Override
+  public OptionalLong maxPacketBytes(Handle handle) {
+    return OptionalLong.of(Long.parseLong(text(handle, "@@max_allowed_packet")));
+  }
+
+  @Override
   public Instant now(Handle handle) {
     return handle.createQuery("select current_timestamp").mapTo(Timestamp.class).one().toInstant();
   }
@@ -87,6 +97,9 @@ final class MariaDbDialect implements Dialect {
           3024, // ER_QUERY_TIMEOUT
           4031 -> // ER_CLIENT_INTERACTION_TIMEOUT
           Optional.of(EnvironmentFailure.CUT_OFF);
+      case 1412, // ER_TABLE_DEF_CHANGED
+          1615 -> // ER_NEED_REPREPARE
+          Optional.of(EnvironmentFailure.TABLE_CHANGED);
       default -> Optional.empty();
     };
   }

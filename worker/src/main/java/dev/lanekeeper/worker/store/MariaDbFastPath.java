@@ -30,12 +30,12 @@ final class MariaDbFastPath implements FastPath {
       """
       insert into inbox
         (consumer_group, source, event_id, type, topic, message_group, sequence, fingerprint,
-         fate, attempts, received_at, settled_at, message_id, delivery_attempt, body)
+         fate, attempts, received_at, settled_at, message_id, delivery_attempt, body, attempt_id)
       values
         (<consumer_group>, <source>, <event_id>, <type>, <topic>, <message_group>, <sequence>,
          <fingerprint>, 'applied', <attempts>,
          current_timestamp - interval <micros_here> microsecond, current_timestamp,
-         <message_id>, <delivery_attempt>, <body>)
+         <message_id>, <delivery_attempt>, <body>, <attempt_id>)
       """;
 
   private final FirstSequence firstSequence;
@@ -85,6 +85,7 @@ final class MariaDbFastPath implements FastPath {
         Map.entry("sequence", sequence.isPresent() ? "" + sequence.getAsLong() : "null"),
         Map.entry("fingerprint", text(incoming.fingerprint())),
         Map.entry("attempts", Integer.toString(attempt)),
+        Map.entry("attempt_id", Long.toString(incoming.attemptId())),
         Map.entry("micros_here", Long.toString(incoming.sinceDelivery().toNanos() / 1000)),
         Map.entry("message_id", text(raw.messageId())),
         Map.entry("delivery_attempt", Integer.toString(raw.deliveryAttempt())),

@@ -9,6 +9,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
+import org.postgresql.util.PSQLException;
+import org.postgresql.util.ServerErrorMessage;
 
 /** PostgreSQL; its fast path is in {@link PostgresFastPath}. */
 final class PostgresDialect implements Dialect {
@@ -100,6 +102,11 @@ final class PostgresDialect implements Dialect {
   }
 
   @Override
+  public TransactionCheck transactionCheck() {
+    return TransactionCheck.INBOX_ROW;
+  }
+
+  @Override
   public Instant now(Handle handle) {
     return handle.createQuery("select clock_timestamp()").mapTo(Timestamp.class).one().toInstant();
   }
@@ -116,8 +123,20 @@ final class PostgresDialect implements Dialect {
           "25P03", // idle_in_transaction_session_timeout
           "25P04" -> // transaction_timeout
           Optional.of(EnvironmentFailure.CUT_OFF);
+      case "0A000" -> // feature_not_supported
+          isStalePlan(failure) ? Optional.of(EnvironmentFailure.TABLE_CHANGED) : Optional.empty();
       default -> Optional.empty();
     };
+  }
+
+  /**
+   * Recognizes "cached plan must not change result type" by its routine, because servers translate
+   * the text. The driver then prepares the statements of this connection again.
+   */
+  private static boolean isStalePlan(SQLException failure) {
+    ServerErrorMessage error =
+        failure instanceof PSQLException postgres ? postgres.getServerErrorMessage() : null;
+    return error != null && "RevalidateCachedQuery".equals(error.getRoutine());
   }
 
   @Override

@@ -22,7 +22,9 @@ public enum Reason {
   GAP,
   /** An operator replaced its payload; the original is kept. */
   REPLACED,
-  /** Nobody knows whether its effect outside the database happened. */
+  /** Its handler committed inside the transaction, so a part of its work may be stored. */
+  PARTLY_APPLIED,
+  /** It is unknown whether its effect outside the database happened. */
   UNKNOWN_EFFECT;
 
   private final String label = name().toLowerCase(Locale.ROOT).replace('_', ' ');

@@ -33,7 +33,7 @@ class LastUpkeepTest {
   private final LastUpkeep last =
       new LastUpkeep(
           upkeep,
-          fixture.processing().unreleasedAttempts(),
+          fixture.processing().pendingWrites(),
           new Heartbeat(
               fixture.database().jdbi(),
               new WorkerRow.Identity("group", "topic", "host", 1, "1", "simple", List.of()),
@@ -81,14 +81,14 @@ class LastUpkeepTest {
     assertThat(fixture.query("select started from attempt")).containsExactly("1");
     last.run(LONG);
     assertThat(fixture.query("select started from attempt")).containsExactly("0");
-    assertThat(fixture.processing().unreleasedAttempts().open()).isZero();
+    assertThat(fixture.processing().pendingWrites().size()).isZero();
   }
 
   @Test
   void attemptStaysOnRecordWhileTheDatabaseIsAway() throws Exception {
     oweAnAttempt();
     last.run(LONG);
-    assertThat(fixture.processing().unreleasedAttempts().open()).isEqualTo(1);
+    assertThat(fixture.processing().pendingWrites().size()).isEqualTo(1);
     execute(BRING_BACK);
     assertThat(fixture.query("select started from attempt")).containsExactly("1");
   }
@@ -108,7 +108,7 @@ class LastUpkeepTest {
               assertThat(Duration.ofNanos(System.nanoTime() - begun))
                   .isLessThan(Duration.ofSeconds(3)); // The lock time-out is 5 s.
             });
-    assertThat(fixture.processing().unreleasedAttempts().open()).isEqualTo(1);
+    assertThat(fixture.processing().pendingWrites().size()).isEqualTo(1);
   }
 
   /** A message is handed back whose attempt could not be taken off the record. */
@@ -121,7 +121,7 @@ class LastUpkeepTest {
         });
     assertThat(fixture.process(sequenced("A", 1), run)).isInstanceOf(Outcome.TryAgain.class);
     fixture.processing().processor().handBack(run);
-    assertThat(fixture.processing().unreleasedAttempts().open()).isEqualTo(1);
+    assertThat(fixture.processing().pendingWrites().size()).isEqualTo(1);
   }
 
   private void execute(String sql) {

@@ -137,9 +137,9 @@ class EffectCallsTest {
     ProcessingState run = new ProcessingState(false);
     assertThat(fixture.process(sequenced("A", 1), run)).isInstanceOf(Outcome.TryAgain.class);
     fixture.processing().processor().handBack(run);
-    fixture.processing().unreleasedAttempts().settle();
+    fixture.processing().pendingWrites().flush();
     fixture.processing().processor().handBack(run);
-    fixture.processing().unreleasedAttempts().settle(); // As after a commit that was in doubt.
+    fixture.processing().pendingWrites().flush(); // As after a commit that was in doubt.
     assertThat(fixture.effectOutcomes()).doesNotContain(EffectOutcome.CLAIM_LOST);
     assertThat(effects.states()).containsExactly("done 1");
     fixture.processDies();

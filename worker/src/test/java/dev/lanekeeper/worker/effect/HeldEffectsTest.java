@@ -99,7 +99,7 @@ class HeldEffectsTest {
     HeldMessageProcessor heldMessages = fixture.processing().heldMessages();
     assertThat(heldMessages.drainNext(key("A"), run)).isInstanceOf(Outcome.TryAgain.class);
     fixture.processing().processor().handBack(run);
-    fixture.processing().unreleasedAttempts().settle();
+    fixture.processing().pendingWrites().flush();
     assertThat(effects.states()).containsExactly("done 1", "done 1");
     fixture.processDies();
     assertThat(fixture.drain("A")).hasSize(1).hasOnlyElementsOfType(Outcome.Applied.class);

@@ -80,7 +80,7 @@ class LostLeaseTest {
     assertThat(fixture.runs()).isEqualTo(1);
     assertThat(fixture.effects("A")).containsExactly("1");
     assertThat(fixture.failures()).isEmpty();
-    fixture.processing().unreleasedAttempts().settle();
+    fixture.processing().pendingWrites().flush();
     assertThat(fixture.query("select started from attempt where started > 0")).isEmpty();
 
     assertThat(lanes.submit(new Delivered(sequenced("A", 2), () -> true)).get(30, TimeUnit.SECONDS))

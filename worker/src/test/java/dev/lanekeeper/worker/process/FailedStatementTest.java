@@ -14,7 +14,10 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -64,6 +67,80 @@ class FailedStatementTest {
           return Optional.empty();
         });
     assertNotApplied();
+  }
+
+  @Test
+  void caughtDuplicateKeyIsLegalUnlessTheDatabaseAbortsTheTransaction() {
+    fixture.handlerDoes(
+        (message, handle) -> {
+          assertThatThrownBy(
+                  () -> handle.execute("insert into message_group select * from message_group"))
+              .isNotNull();
+          return Optional.empty();
+        });
+
+    if (fixture.database().engine() == Engine.POSTGRESQL) {
+      assertNotApplied();
+      assertThat(fixture.query("select last_error from held_message").get(0).lines())
+          .first()
+          .asString()
+          .contains("duplicate key", "savepoint", "on conflict");
+    } else {
+      assertThat(fixture.process(sequenced("A", 1))).isInstanceOf(Outcome.Applied.class);
+      assertThat(fixture.effects("A")).containsExactly("1");
+    }
+  }
+
+  /** The handler uses the driver's own connection, whose statements the worker cannot see. */
+  @Test
+  void caughtDeadlockIsNotHiddenByALaterSavepoint() {
+    assumeThat(fixture.database().engine()).isEqualTo(Engine.MARIADB);
+    fixture.process(sequenced("B", 1));
+    String lock =
+        "update message_group set held_count = 0 where consumer_group = 'tests' and topic = 'test' and name = ";
+    try (Handle other = fixture.database().jdbi().open()) {
+      other.begin();
+      IntStream.range(0, 20).forEach(i -> other.execute(WRITE)); // The smaller transaction loses.
+      other.execute(lock + "'B'");
+      fixture.handlerDoes(
+          (message, handle) -> {
+            CompletableFuture<Integer> blocked =
+                CompletableFuture.supplyAsync(() -> other.execute(lock + "'A'"));
+            try (Statement statement =
+                handle.getConnection().unwrap(Connection.class).createStatement()) {
+              assertThatThrownBy(() -> statement.execute(lock + "'B'"))
+                  .hasMessageContaining("Deadlock");
+            }
+            blocked.join();
+            other.rollback();
+            handle.savepoint("later").rollbackToSavepoint("later").execute(WRITE);
+            return Optional.empty();
+          });
+
+      assertThat(fixture.process(sequenced("A", 1))).isInstanceOf(Outcome.TryAgain.class);
+    }
+
+    assertThat(fixture.causes().get(0)).hasMessageContaining("ended inside the handler");
+    assertThat(fixture.effects("A")).isEmpty();
+  }
+
+  @Test
+  void addedColumnCostsNoAttempt() {
+    assumeThat(fixture.database().engine()).isEqualTo(Engine.POSTGRESQL);
+    fixture.handlerDoes(
+        (message, handle) -> {
+          handle.select("select * from effect_log").mapToMap().list();
+          return Optional.empty();
+        });
+    // The driver prepares a statement at the server after its fifth use.
+    IntStream.rangeClosed(1, 9).forEach(sequence -> fixture.process(sequenced("A", sequence)));
+    Jdbi.create(fixture.url())
+        .useHandle(handle -> handle.execute("alter table effect_log add column note text"));
+
+    assertThat(fixture.processToTheEnd(sequenced("A", 10))).isInstanceOf(Outcome.Applied.class);
+
+    assertThat(fixture.failures()).containsExactly(FailureClassifier.Kind.ENVIRONMENT);
+    assertThat(fixture.attempts()).containsOnly(1);
   }
 
   private void assertNotApplied() {

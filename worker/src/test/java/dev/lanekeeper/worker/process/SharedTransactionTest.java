@@ -118,17 +118,17 @@ class SharedTransactionTest {
   }
 
   @Test
-  @DisplayName("after a commit of which nobody knows, each finds itself in the inbox")
-  void commitOfWhichNobodyKnows() {
+  void failedAfterCommitActionLeavesTheMessagesApplied() {
     fixture.handlerDoes(
         (message, handle) -> {
           handle.afterCommit(
               () -> {
-                throw new IllegalStateException("the answer is lost");
+                throw new IllegalStateException("the action failed");
               });
           return Optional.empty();
         });
-    assertThat(apply(sequenced("A", 1), sequenced("B", 1))).isFalse();
+    assertThat(apply(sequenced("A", 1), sequenced("B", 1))).isTrue();
+
     fixture.handlerSucceeds();
 
     assertThat(fixture.process(sequenced("A", 1))).isInstanceOf(Outcome.Duplicate.class);

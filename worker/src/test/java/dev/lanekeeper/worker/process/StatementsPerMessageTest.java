@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.program.database.Engine;
 import dev.lanekeeper.worker.message.RawMessage;
+import dev.lanekeeper.worker.store.Dialect;
 import dev.lanekeeper.worker.store.FirstSequence;
+import dev.lanekeeper.worker.store.TransactionCheck;
 import dev.lanekeeper.worker.testing.EachDatabase;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
 import dev.lanekeeper.worker.testing.TestDatabase;
@@ -18,7 +20,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 
-/** The worker's own statements for a message that is new and next. */
+/** The worker's own statements to record a message that is new and next. */
 @ParameterizedClass
 @EachDatabase
 class StatementsPerMessageTest {
@@ -61,6 +63,8 @@ class StatementsPerMessageTest {
   private int statementsOf(RawMessage message) {
     statements.set(0);
     assertThat(fixture.process(message)).isInstanceOf(Outcome.Applied.class);
-    return statements.get() - OF_THE_HANDLER;
+    // Savepoints are plain JDBC statements, which Jdbi does not log.
+    int ofTheCheck = Dialect.of(engine).transactionCheck() == TransactionCheck.SAVEPOINT ? 0 : 1;
+    return statements.get() - OF_THE_HANDLER - ofTheCheck;
   }
 }

@@ -58,12 +58,13 @@ public final class ProcessingFixture implements AutoCloseable {
   private volatile Processing processing;
   private final AtomicInteger runs = new AtomicInteger();
   private final List<FailureClassifier.Kind> failures = new CopyOnWriteArrayList<>();
+  private final List<Throwable> causes = new CopyOnWriteArrayList<>();
   private final List<Throwable> undecided = new CopyOnWriteArrayList<>();
   private final List<String> changes = new CopyOnWriteArrayList<>();
   private final List<Integer> attempts = new CopyOnWriteArrayList<>();
   private final List<String> resent = new CopyOnWriteArrayList<>();
   private volatile Optional<String> owner = Optional.empty();
-  private volatile MessageHandler before = (message, handle) -> Optional.empty();
+  private volatile MessageHandler lastStep = (message, handle) -> Optional.empty();
 
   public ProcessingFixture(Engine engine, OnExhausted onExhausted, FirstSequence firstSequence) {
     this(engine, TestDatabases.newUrlToOpen(engine), onExhausted, firstSequence);
@@ -108,7 +109,7 @@ public final class ProcessingFixture implements AutoCloseable {
   private Processing wire() {
     return Processing.of(
         database.jdbi(),
-        Dialect.of(engine).fastPath(firstSequence),
+        Dialect.of(engine),
         new Decoder(CONSUMER_GROUP, new DedupKeyRule.CloudEvent()),
         outside.<MessageHandler>map(handler -> handler).orElseGet(Handler::new),
         new Processing.Rules(
@@ -140,12 +141,12 @@ public final class ProcessingFixture implements AutoCloseable {
 
     @Override
     public boolean isIdempotent() {
-      return before.isIdempotent();
+      return lastStep.isIdempotent();
     }
 
     @Override
     public void repeated(Message message, String result) throws Exception {
-      before.repeated(message, result);
+      lastStep.repeated(message, result);
     }
   }
 
@@ -230,25 +231,25 @@ public final class ProcessingFixture implements AutoCloseable {
 
   private Optional<String> run(Message message, Handle handle) throws Exception {
     runs.incrementAndGet();
-    Optional<String> result = before.handle(message, handle);
+
     handle.execute(
         "insert into effect_log (message_group, event_id) values (?, ?)",
         message.messageGroup(),
         message.dedupKey().id());
-    return result;
+    return lastStep.handle(message, handle);
   }
 
-  /** What the handler does before it writes its effect: fail, wait, return a result. */
+  /** Sets what the handler does after it has written its row: fail, wait, return a result. */
   public void handlerDoes(MessageHandler what) {
-    before = what;
+    lastStep = what;
   }
 
   public void handlerSucceeds() {
-    before = (message, handle) -> Optional.empty();
+    lastStep = (message, handle) -> Optional.empty();
   }
 
   public void handlerFails() {
-    before =
+    lastStep =
         (message, handle) -> {
           throw new IllegalStateException("the handler is broken");
         };
@@ -327,6 +328,11 @@ public final class ProcessingFixture implements AutoCloseable {
   /** The first column of a query. */
   public List<String> query(String sql) {
     return TestDatabases.query(database.reading(), sql);
+  }
+
+  /** Returns the causes of {@link #failures}. */
+  public List<Throwable> causes() {
+    return causes;
   }
 
   public int runs() {
@@ -411,6 +417,7 @@ public final class ProcessingFixture implements AutoCloseable {
     @Override
     public void failed(FailureClassifier.Kind kind, Throwable cause) {
       failures.add(kind);
+      causes.add(cause);
     }
 
     @Override

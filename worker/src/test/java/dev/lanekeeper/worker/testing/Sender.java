@@ -47,6 +47,19 @@ public final class Sender implements AutoCloseable {
     send(builder(messageGroup, Long.toString(sequence), type, body).build());
   }
 
+  /** Sends a message without a sequence or other properties, for {@code --dedup-key key}. */
+  public void sendPlain(String messageGroup, String key, String body) {
+    send(
+        client
+            .newMessageBuilder()
+            .setTopic(topic)
+            .setMessageGroup(messageGroup)
+            .setKeys(key)
+            .setTag("plain")
+            .setBody(body.getBytes(UTF_8))
+            .build());
+  }
+
   private void send(Message message) {
     await()
         .atMost(LONG)

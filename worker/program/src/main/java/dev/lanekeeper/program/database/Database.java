@@ -43,11 +43,7 @@ public final class Database implements AutoCloseable {
     this.reading = Jdbi.create(pool);
     this.transactions = connector.transactions(pool, settings);
     ConnectionFactory connections = transactions.orElse(pool::getConnection);
-    this.jdbi =
-        Jdbi.create(
-            connector.refusesFailedTransactions()
-                ? connections
-                : new StrictConnections(connections, connector));
+    this.jdbi = Jdbi.create(new GuardedConnections(connections, connector));
     reading.getConfig(SqlStatements.class).setSqlParser(PARSER);
     jdbi.getConfig(SqlStatements.class).setSqlParser(PARSER);
     connector.configure(reading, settings);

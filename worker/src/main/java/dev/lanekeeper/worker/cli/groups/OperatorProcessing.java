@@ -23,7 +23,7 @@ public final class OperatorProcessing {
       Database database, MessageHandler handler, ProcessOptions process, String consumerGroup) {
     return Processing.of(
         database.jdbi(),
-        Dialect.of(database.engine()).fastPath(process.firstSequence()),
+        Dialect.of(database.engine()),
         process.decoder(consumerGroup),
         handler,
         process.rules(consumerGroup, handler),

@@ -9,32 +9,32 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Attempts that are owed are taken off the record, whatever stands in the way of one of them. */
-class UnreleasedAttemptsTest {
-  private final UnreleasedAttempts debts = new UnreleasedAttempts();
+class PendingWritesTest {
+  private final PendingWrites pendingWrites = new PendingWrites();
   private final List<String> released = new ArrayList<>();
 
   @Test
   void groupThatSomebodyWorksOnDoesNotKeepTheOthersWaiting() {
-    debts.add("A", failing("55P03"));
-    debts.add("B", () -> released.add("B"));
-    debts.settle();
+    pendingWrites.add("A", failing("55P03"));
+    pendingWrites.add("B", () -> released.add("B"));
+    pendingWrites.flush();
 
     assertThat(released).containsExactly("B");
-    assertThat(debts.open()).isEqualTo(1);
+    assertThat(pendingWrites.size()).isEqualTo(1);
   }
 
   @Test
   void databaseThatIsAwayIsSaid() {
-    debts.add("A", failing("08006"));
-    assertThatThrownBy(debts::settle).hasRootCauseMessage("as the test says");
-    assertThat(debts.open()).isEqualTo(1);
+    pendingWrites.add("A", failing("08006"));
+    assertThatThrownBy(pendingWrites::flush).hasRootCauseMessage("as the test says");
+    assertThat(pendingWrites.size()).isEqualTo(1);
   }
 
   @Test
   void attemptThatIsUsedAfterAllIsNotTakenOff() {
-    debts.add("A", () -> released.add("A"));
-    debts.forget("A");
-    debts.settle();
+    pendingWrites.add("A", () -> released.add("A"));
+    pendingWrites.cancel("A");
+    pendingWrites.flush();
     assertThat(released).isEmpty();
   }
 

@@ -1,0 +1,168 @@
+package dev.lanekeeper.program.database;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Implements {@link GuardedConnection} as a proxy. Not thread-safe.
+ *
+ * <p>Unlike PostgreSQL, the other databases undo only a failed statement and would commit the rest.
+ * On these, the guard records failed statements, because a handler that catches duplicate keys
+ * often catches lock timeouts too. Constraint violations are not recorded, and a rollback to a
+ * savepoint clears the record.
+ */
+final class ConnectionGuard implements InvocationHandler {
+  private static final String INVALID_TRANSACTION_TERMINATION = "2D000";
+  private static final String CONSTRAINT_VIOLATION_CLASS = "23";
+  private static final String TRANSACTION_ROLLBACK_CLASS = "40";
+  private static final Pattern ROLLBACK_TO_SAVEPOINT =
+      Pattern.compile("\\brollback\\s+(work\\s+)?to\\b", Pattern.CASE_INSENSITIVE);
+
+  private final Connection connection;
+  private final Connector connector;
+  private boolean active;
+
+  /** The first failure that no savepoint can undo. */
+  private @Nullable SQLException transactionFailure;
+
+  private @Nullable SQLException statementFailure;
+
+  private ConnectionGuard(Connection connection, Connector connector) {
+    this.connection = connection;
+    this.connector = connector;
+  }
+
+  static GuardedConnection wrap(Connection connection, Connector connector) {
+    return proxy(GuardedConnection.class, new ConnectionGuard(connection, connector));
+  }
+
+  private static <T> T proxy(Class<T> type, InvocationHandler handler) {
+    return type.cast(
+        Proxy.newProxyInstance(
+            ConnectionGuard.class.getClassLoader(), new Class<?>[] {type}, handler));
+  }
+
+  @Override
+  public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments)
+      throws Throwable {
+    return switch (method.getName()) {
+      case "startGuard" -> {
+        active = true;
+        transactionFailure = null;
+        statementFailure = null;
+        yield null;
+      }
+      case "stopGuard" -> {
+        active = false;
+        yield Optional.ofNullable(
+            transactionFailure != null ? transactionFailure : statementFailure);
+      }
+      case "equals" -> proxy == firstOf(arguments);
+      default ->
+          active ? callConnection(proxy, method, arguments) : call(connection, method, arguments);
+    };
+  }
+
+  private @Nullable Object callConnection(
+      Object proxy, Method method, Object @Nullable [] arguments) throws Throwable {
+    switch (method.getName()) {
+      case "commit" ->
+          throw refuse("commit() is not allowed: the worker commits when the handler returns");
+      case "setAutoCommit" -> {
+        if (Boolean.TRUE.equals(firstOf(arguments))) {
+          throw refuse("auto-commit is not allowed: the worker commits when the handler returns");
+        }
+      }
+      case "rollback" -> {
+        if (arguments == null) {
+          throw refuse("rollback() is not allowed: throw an exception, or use a savepoint");
+        }
+        statementFailure = null;
+      }
+      case "close" -> refuse("the handler closed the connection, which belongs to the worker");
+      case "createStatement", "prepareStatement", "prepareCall" -> {
+        if (!connector.refusesFailedTransactions()) {
+          return guardedStatement(proxy, method, arguments);
+        }
+      }
+      default -> {}
+    }
+    return call(connection, method, arguments);
+  }
+
+  private Object guardedStatement(
+      Object connectionProxy, Method factory, Object @Nullable [] factoryArguments)
+      throws Throwable {
+    Object statement = requireNonNull(callWithSql(connection, factory, factoryArguments));
+    return proxy(
+        factory.getReturnType(),
+        (proxy, method, arguments) -> {
+          String name = method.getName();
+          if (name.equals("getConnection")) {
+            return connectionProxy;
+          }
+          if (!name.startsWith("execute") && !name.equals("addBatch")) {
+            return call(statement, method, arguments);
+          }
+          Object result = callWithSql(statement, method, arguments);
+          if (statementFailure != null
+              && firstOf(arguments == null ? factoryArguments : arguments) instanceof String sql
+              && ROLLBACK_TO_SAVEPOINT.matcher(sql).find()) {
+            statementFailure = null;
+          }
+          return result;
+        });
+  }
+
+  /** Calls a method that prepares or executes a statement, and records its failure. */
+  private @Nullable Object callWithSql(Object target, Method method, Object @Nullable [] arguments)
+      throws Throwable {
+    if (firstOf(arguments) instanceof String sql && connector.commitsImplicitly(sql)) {
+      throw refuse(
+          "the statement would commit the transaction, and with it a message that is not applied"
+              + " yet; leave it out, or run it before the worker starts: "
+              + sql.strip().lines().findFirst().orElse(""));
+    }
+    try {
+      return call(target, method, arguments);
+    } catch (SQLException failure) {
+      String state = String.valueOf(failure.getSQLState());
+      if (state.startsWith(TRANSACTION_ROLLBACK_CLASS)) {
+        transactionFailure = requireNonNullElse(transactionFailure, failure);
+      } else if (!state.startsWith(CONSTRAINT_VIOLATION_CLASS)) {
+        statementFailure = requireNonNullElse(statementFailure, failure);
+      }
+      throw failure;
+    }
+  }
+
+  /** Records that the transaction must not commit, and returns the reason as an exception. */
+  private SQLException refuse(String reason) {
+    SQLException refusal = new SQLException(reason, INVALID_TRANSACTION_TERMINATION);
+    transactionFailure = requireNonNullElse(transactionFailure, refusal);
+    return refusal;
+  }
+
+  private static @Nullable Object firstOf(Object @Nullable [] arguments) {
+    return arguments == null ? null : arguments[0];
+  }
+
+  private static @Nullable Object call(Object target, Method method, Object @Nullable [] arguments)
+      throws Throwable {
+    try {
+      return method.invoke(target, arguments);
+    } catch (InvocationTargetException thrown) {
+      throw thrown.getCause();
+    }
+  }
+}

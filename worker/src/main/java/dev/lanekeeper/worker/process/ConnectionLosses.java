@@ -1,0 +1,69 @@
+package dev.lanekeeper.worker.process;
+
+import dev.lanekeeper.worker.failure.FailureClassifier;
+import dev.lanekeeper.worker.failure.LostConnectionException;
+import dev.lanekeeper.worker.message.RawMessage;
+import dev.lanekeeper.worker.store.Dialect;
+import dev.lanekeeper.worker.transaction.MessageTransaction;
+import java.util.Locale;
+import org.jdbi.v3.core.Jdbi;
+import org.jdbi.v3.core.JdbiException;
+
+/**
+ * Distinguishes an unavailable database from a message that loses its own connection. MariaDB and
+ * MySQL report an idle timeout, a long update and a large packet only by closing the connection.
+ * Thread-safe.
+ */
+final class ConnectionLosses {
+  /** An upper estimate of what a statement contains besides the body. */
+  private static final int STATEMENT_OVERHEAD_BYTES = 32 * 1024;
+
+  private final FailureClassifier classifier = new FailureClassifier();
+  private final Jdbi jdbi;
+  private final Dialect dialect;
+
+  ConnectionLosses(Jdbi jdbi, Dialect dialect) {
+    this.jdbi = jdbi;
+    this.dialect = dialect;
+  }
+
+  /**
+   * Returns a {@link LostConnectionException} if the failure is a lost connection and the database
+   * answers, otherwise the failure itself. Marks a message that is too large in its state.
+   */
+  Throwable explain(RawMessage message, ProcessingState state, Throwable failure) {
+    boolean isLost =
+        MessageTransaction.lostConnection(failure) && classifier.isConnectionFailure(failure);
+    if (!isLost && !classifier.isPacketTooLarge(failure)) {
+      return failure;
+    }
+    long maxPacket;
+    try {
+      maxPacket =
+          jdbi.withHandle(
+              handle -> {
+                handle.execute("select 1");
+                return dialect.maxPacketBytes(handle).orElse(Long.MAX_VALUE);
+              });
+    } catch (JdbiException unavailable) {
+      return failure;
+    }
+    String name = "message " + message.messageId() + " of group " + message.messageGroup();
+    if (message.body().length + STATEMENT_OVERHEAD_BYTES > maxPacket) {
+      state.markTooLarge();
+      return new LostConnectionException(
+          String.format(
+              Locale.ROOT,
+              "%s has %d bytes, too many for max_allowed_packet = %d; raise it on the server",
+              name,
+              message.body().length,
+              maxPacket),
+          failure);
+    }
+    return new LostConnectionException(
+        name
+            + " lost its connection while the database answers; its handler may exceed"
+            + " --idle-in-transaction-timeout, --statement-timeout or the server's packet size",
+        failure);
+  }
+}

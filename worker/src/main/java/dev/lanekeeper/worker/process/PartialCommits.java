@@ -1,0 +1,118 @@
+package dev.lanekeeper.worker.process;
+
+import static java.util.stream.Collectors.groupingBy;
+
+import dev.lanekeeper.worker.message.ErrorText;
+import dev.lanekeeper.worker.store.Fate;
+import dev.lanekeeper.worker.store.GroupKey;
+import dev.lanekeeper.worker.store.GroupState;
+import dev.lanekeeper.worker.store.HeldMessages;
+import dev.lanekeeper.worker.store.Inbox;
+import dev.lanekeeper.worker.store.IncomingMessage;
+import dev.lanekeeper.worker.store.MessageGroup;
+import dev.lanekeeper.worker.store.MessageGroups;
+import dev.lanekeeper.worker.store.Reason;
+import dev.lanekeeper.worker.transaction.MessageTransaction;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Optional;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.Jdbi;
+
+/**
+ * Parks the groups of messages whose handlers committed inside their transaction. Such a commit
+ * includes the inbox rows, which then wrongly record the messages as applied. A retry could repeat
+ * the committed part, so an operator decides, whatever {@code --on-exhausted} says. Thread-safe.
+ */
+final class PartialCommits {
+  private final Inbox inbox = new Inbox();
+  private final HeldMessages heldMessages = new HeldMessages();
+  private final MessageGroups groups = new MessageGroups();
+  private final Jdbi jdbi;
+  private final Park park;
+  private final PendingWrites pendingWrites;
+
+  PartialCommits(Jdbi jdbi, Park park, PendingWrites pendingWrites) {
+    this.jdbi = jdbi;
+    this.park = park;
+    this.pendingWrites = pendingWrites;
+  }
+
+  /**
+   * Registers the attempts of a transaction that was rolled back without a successful verification.
+   * They remain registered until the database has answered, also through an outage.
+   */
+  void suspect(List<Attempt> attempts, Throwable failure) {
+    attempts.stream()
+        .collect(groupingBy(attempt -> attempt.message().key()))
+        .forEach(
+            (key, ofGroup) ->
+                pendingWrites.add(
+                    key, () -> parkIfCommitted(key, ofGroup, error(attempts.size(), failure))));
+  }
+
+  /**
+   * Examines the registered attempts of a group, if there are any.
+   *
+   * @return the outcome of the message with this state, if it was parked
+   */
+  Optional<Outcome> resolve(GroupKey key, ProcessingState state) {
+    pendingWrites.flush(key);
+    return state.isPartlyApplied()
+        ? Optional.of(new Outcome.Parked(Fate.HELD, Reason.PARTLY_APPLIED))
+        : Optional.empty();
+  }
+
+  private void parkIfCommitted(GroupKey key, List<Attempt> attempts, String error) {
+    if (!jdbi.withHandle(handle -> inbox.hasRowOf(handle, attempts.get(0).message()))) {
+      return;
+    }
+    MessageTransaction.run(
+        jdbi,
+        handle -> {
+          resetSequence(handle, key, attempts);
+          for (Attempt attempt : attempts) {
+            if (inbox.deleteRowOf(handle, attempt.message())) {
+              hold(handle, attempt, error);
+            }
+          }
+        });
+    attempts.forEach(attempt -> attempt.state().markPartlyApplied());
+  }
+
+  /** Moves the group back before these messages, unless another worker has applied later ones. */
+  private void resetSequence(Handle handle, GroupKey key, List<Attempt> attempts) {
+    LongSummaryStatistics sequences =
+        attempts.stream()
+            .flatMapToLong(attempt -> attempt.message().message().sequence().stream())
+            .summaryStatistics();
+    if (groups.lock(handle, key).lastSequence() == sequences.getMax()) {
+      groups.advance(handle, key, sequences.getMin() - 1);
+    }
+  }
+
+  private void hold(Handle handle, Attempt attempt, String error) {
+    IncomingMessage message = attempt.message();
+    if (message.isHeld()) {
+      heldMessages.restore(handle, message);
+      groups.countHeld(handle, message.key(), 1);
+    }
+    MessageGroup group = groups.lock(handle, message.key());
+    if (group.state() != GroupState.PAUSED) {
+      // The commit may have ended the group, and a redriven group is parked for an older reason.
+      group =
+          new MessageGroup(
+              GroupState.OPEN, group.lastSequence(), group.heldCount(), Optional.empty());
+    }
+    park.settle(handle, message, group, Reason.PARTLY_APPLIED, attempt.number(), error);
+  }
+
+  private static String error(int messages, Throwable failure) {
+    return "the message may be partly applied, because "
+        + (messages == 1
+            ? "its handler committed the transaction"
+            : "a handler committed the transaction that " + messages + " messages shared")
+        + ", for example in a stored procedure\ncaused by "
+        + ErrorText.of(failure);
+  }
+}

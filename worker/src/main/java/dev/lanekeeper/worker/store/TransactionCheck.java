@@ -1,0 +1,84 @@
+package dev.lanekeeper.worker.store;
+
+import java.sql.SQLException;
+import java.sql.Statement;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.transaction.TransactionException;
+
+/** The ways to ask a database whether a transaction is still the one that was begun. */
+public enum TransactionCheck {
+  /**
+   * For PostgreSQL, where {@code current_timestamp} is constant within a transaction. The inbox row
+   * is missing after a rollback, and has an earlier time after a commit. A savepoint would cost one
+   * more round trip, and a subtransaction.
+   */
+  INBOX_ROW {
+    private static final String WRITTEN_BY_THIS_TRANSACTION =
+        """
+        select attempt_id = :attempt_id and settled_at = current_timestamp
+          from inbox
+         where consumer_group = :consumer_group and source = :source and event_id = :event_id
+        """;
+
+    @Override
+    public boolean isSameTransaction(Handle handle, IncomingMessage message) {
+      return Columns.bindAttempt(handle.createQuery(WRITTEN_BY_THIS_TRANSACTION), message)
+          .map((row, context) -> row.getBoolean(1))
+          .findOne()
+          .orElse(false);
+    }
+  },
+
+  /** For H2, which shows the tables that a transaction has locked rows of. */
+  TABLE_LOCK {
+    private static final String GROUP_LOCKS =
+        """
+        select count(*)
+          from information_schema.locks
+         where session_id = session_id() and lower(table_name) = 'message_group'
+        """;
+
+    @Override
+    public boolean isSameTransaction(Handle handle, IncomingMessage message) {
+      return handle.createQuery(GROUP_LOCKS).mapTo(Long.class).one() > 0;
+    }
+  },
+
+  /** For MariaDB and MySQL, where every end of a transaction removes its savepoints. */
+  SAVEPOINT {
+    private static final int ER_SP_DOES_NOT_EXIST = 1305;
+
+    @Override
+    public void mark(Handle handle) {
+      execute(handle, "savepoint lanekeeper_handler");
+    }
+
+    @Override
+    public boolean isSameTransaction(Handle handle, IncomingMessage message) {
+      return execute(handle, "release savepoint lanekeeper_handler");
+    }
+
+    /** Returns false if the savepoint does not exist. */
+    private boolean execute(Handle handle, String sql) {
+      try (Statement statement = handle.getConnection().createStatement()) {
+        statement.execute(sql);
+        return true;
+      } catch (SQLException failure) {
+        if (failure.getErrorCode() == ER_SP_DOES_NOT_EXIST) {
+          return false;
+        }
+        throw new TransactionException("the transaction cannot be verified", failure);
+      }
+    }
+  };
+
+  /** Marks the current transaction, before a handler runs. */
+  public void mark(Handle handle) {}
+
+  /**
+   * Returns whether the marked transaction is still open. Throws if it can only roll back.
+   *
+   * @param message a message whose inbox row the marked transaction has written
+   */
+  public abstract boolean isSameTransaction(Handle handle, IncomingMessage message);
+}

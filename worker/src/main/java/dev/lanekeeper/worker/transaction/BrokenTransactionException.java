@@ -1,0 +1,56 @@
+package dev.lanekeeper.worker.transaction;
+
+import dev.lanekeeper.worker.message.ErrorText;
+import java.sql.SQLException;
+import org.jspecify.annotations.Nullable;
+
+/** A handler has ended its transaction, or left it in a state in which it can only roll back. */
+public final class BrokenTransactionException extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+  private static final String INVALID_TRANSACTION_TERMINATION = "2D000";
+
+  /**
+   * PostgreSQL's answer to every statement after a failed one, which the driver adds as the cause.
+   */
+  private static final String IN_FAILED_TRANSACTION = "25P02";
+
+  private BrokenTransactionException(String message, @Nullable Throwable cause) {
+    super(message, cause);
+  }
+
+  static BrokenTransactionException ended() {
+    return new BrokenTransactionException(
+        "the transaction ended inside the handler: by a rollback, a commit, a stored procedure, a"
+            + " change of the schema or a caught deadlock. To undo work, use a savepoint or throw"
+            + " an exception",
+        null);
+  }
+
+  /** Returns the exception for a handler that continued after this failure. */
+  static BrokenTransactionException after(SQLException failure) {
+    String cause = ErrorText.brief(failure);
+    return new BrokenTransactionException(
+        INVALID_TRANSACTION_TERMINATION.equals(failure.getSQLState())
+            ? cause
+            : "the handler continued after a failed statement, so its work was rolled back: "
+                + cause
+                + ". Roll back to a savepoint after such a failure, or avoid it, for example with"
+                + " \"on conflict\"",
+        failure);
+  }
+
+  /** Replaces a failure that only results from a broken transaction; returns others unchanged. */
+  static Exception explain(Exception failure) {
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (cause instanceof SQLException sql) {
+        if (IN_FAILED_TRANSACTION.equals(sql.getSQLState())) {
+          return after(sql.getCause() instanceof SQLException first ? first : sql);
+        }
+        if (INVALID_TRANSACTION_TERMINATION.equals(sql.getSQLState())) {
+          return after(sql);
+        }
+      }
+    }
+    return failure;
+  }
+}

@@ -1,0 +1,204 @@
+package dev.lanekeeper.worker.transaction;
+
+import dev.lanekeeper.program.database.GuardedConnection;
+import dev.lanekeeper.program.settings.Passwords;
+import dev.lanekeeper.worker.message.ErrorText;
+import dev.lanekeeper.worker.store.IncomingMessage;
+import dev.lanekeeper.worker.store.TransactionCheck;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.HandleConsumer;
+import org.jdbi.v3.core.Jdbi;
+import org.jdbi.v3.core.JdbiException;
+import org.jdbi.v3.core.transaction.TransactionException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Owns begin, commit, rollback and the after-commit actions of a transaction that processes
+ * messages. Not thread-safe: an instance exists only during {@link #call}.
+ *
+ * <p>A commit that returns normally does not prove that the work is stored. PostgreSQL answers it
+ * with a rollback after a failed statement, and a handler may have replaced the transaction. {@link
+ * #runHandlers} therefore asks the database, which needs no knowledge of the handler's statements.
+ */
+public final class MessageTransaction {
+  private static final Logger log = LoggerFactory.getLogger(MessageTransaction.class);
+
+  private final Handle handle;
+  private final Connection connection;
+  private boolean wasAutoCommit;
+  private boolean rollbackOnly;
+  private boolean committed;
+  private @Nullable Consumer<Throwable> onUnverified;
+
+  private MessageTransaction(Handle handle) {
+    this.handle = handle;
+    this.connection = handle.getConnection();
+  }
+
+  /** The content of a transaction. */
+  public interface Work<T, X extends Exception> {
+    T in(MessageTransaction transaction) throws X;
+  }
+
+  /**
+   * Runs the work in a new transaction, and commits unless the work throws or asks for a rollback.
+   */
+  public static <T, X extends Exception> T call(Jdbi jdbi, Work<T, X> work) throws X {
+    return jdbi.withHandle(handle -> new MessageTransaction(handle).execute(work));
+  }
+
+  /** Runs statements in a new transaction, and commits unless one of them fails. */
+  public static void run(Jdbi jdbi, Consumer<Handle> statements) {
+    call(
+        jdbi,
+        transaction -> {
+          statements.accept(transaction.handle);
+          return true;
+        });
+  }
+
+  /** Returns whether the transaction that threw this failure has lost its connection. */
+  public static boolean lostConnection(Throwable failure) {
+    return Arrays.stream(failure.getSuppressed())
+        .anyMatch(RollbackFailedException.class::isInstance);
+  }
+
+  /** Returns the handle. Actions of {@link Handle#afterCommit} run only after a verified commit. */
+  public Handle handle() {
+    return handle;
+  }
+
+  public void setRollbackOnly() {
+    rollbackOnly = true;
+  }
+
+  /**
+   * Runs code of handlers, then verifies that this is still the same transaction and that it can
+   * commit.
+   *
+   * @param first a message whose inbox row this transaction has written
+   * @param onUnverified is called after the rollback if the handlers threw or the verification
+   *     failed. They may then have committed a part of their work
+   * @throws BrokenTransactionException if the transaction has ended or can only roll back
+   * @throws Exception what the handlers threw
+   */
+  public void runHandlers(
+      TransactionCheck check,
+      IncomingMessage first,
+      HandleConsumer<Exception> handlers,
+      Consumer<Throwable> onUnverified)
+      throws Exception {
+    check.mark(handle);
+    this.onUnverified = onUnverified;
+    try {
+      runGuarded(handlers);
+      if (!check.isSameTransaction(handle, first)) {
+        throw BrokenTransactionException.ended();
+      }
+    } catch (Exception failure) {
+      throw BrokenTransactionException.explain(failure);
+    }
+    this.onUnverified = null;
+  }
+
+  private void runGuarded(HandleConsumer<Exception> handlers) throws Exception {
+    if (!(connection instanceof GuardedConnection guarded)) {
+      handlers.useHandle(handle);
+      return;
+    }
+    Optional<SQLException> caught;
+    guarded.startGuard();
+    try {
+      handlers.useHandle(handle);
+    } finally {
+      caught = guarded.stopGuard();
+    }
+    if (caught.isPresent()) {
+      throw BrokenTransactionException.after(caught.get());
+    }
+  }
+
+  private <T, X extends Exception> T execute(Work<T, X> work) throws X {
+    try {
+      begin();
+      T result = work.in(this);
+      if (rollbackOnly) {
+        rollBack();
+      } else {
+        commit();
+      }
+      return result;
+    } catch (Throwable failure) {
+
+      try {
+        rollBack();
+      } catch (RuntimeException rollbackFailure) {
+        failure.addSuppressed(rollbackFailure);
+      }
+      if (onUnverified != null) {
+        onUnverified.accept(failure);
+      }
+      throw failure;
+    }
+  }
+
+  /** Turns auto-commit off before Jdbi begins, so that Jdbi never turns it on for a handler. */
+  private void begin() {
+    try {
+      wasAutoCommit = connection.getAutoCommit();
+      connection.setAutoCommit(false);
+    } catch (SQLException failure) {
+      throw new TransactionException("the transaction cannot begin", failure);
+    }
+    handle.begin().afterCommit(() -> committed = true);
+  }
+
+  /** Commits, and runs the after-commit actions. Their failure does not change the result. */
+  private void commit() {
+    try {
+      handle.commit();
+    } catch (RuntimeException | LinkageError | AssertionError failure) {
+      if (!committed) {
+        throw failure;
+      }
+      log.warn(
+          "an after-commit action failed; its transaction is committed: {}",
+          Passwords.masked(ErrorText.brief(failure)));
+    }
+    restoreAutoCommit();
+  }
+
+  private void rollBack() {
+    try {
+      connection.setAutoCommit(false); // A handler may have turned it on.
+      handle.rollback();
+    } catch (SQLException | JdbiException failure) {
+      throw new RollbackFailedException(failure);
+    }
+    restoreAutoCommit();
+  }
+
+  private void restoreAutoCommit() {
+    try {
+      connection.setAutoCommit(wasAutoCommit);
+    } catch (SQLException failure) {
+      log.debug("the connection was lost after its transaction had ended", failure);
+    }
+  }
+
+  /** The connection is closed, so the database rolls back by itself. */
+  private static final class RollbackFailedException extends TransactionException {
+    private static final long serialVersionUID = 1L;
+
+    RollbackFailedException(Exception cause) {
+      super("the transaction cannot roll back", cause);
+    }
+  }
+}

@@ -1,0 +1,91 @@
+package dev.lanekeeper.worker.process;
+
+import static dev.lanekeeper.worker.testing.Messages.sequenced;
+import static dev.lanekeeper.worker.testing.Messages.unsequenced;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.lanekeeper.api.MessageHandler;
+import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.worker.failure.FailureClassifier;
+import dev.lanekeeper.worker.message.RawMessage;
+import dev.lanekeeper.worker.store.FirstSequence;
+import dev.lanekeeper.worker.testing.Messages;
+import dev.lanekeeper.worker.testing.ProcessingFixture;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** One message keeps losing its connection to a MariaDB or MySQL that answers. */
+class LostConnectionTest {
+  private final ProcessingFixture fixture =
+      new ProcessingFixture(Engine.MARIADB, OnExhausted.PARK, FirstSequence.ONE);
+
+  @AfterEach
+  void close() {
+    fixture.close();
+  }
+
+  @Test
+  void handlerAboveTheIdleTimeoutUsesItsAttempts() {
+    assertParkedWithoutOutage(
+        (message, handle) -> {
+          long session = handle.select("select connection_id()").mapTo(Long.class).one();
+          handle.execute("set wait_timeout = 1 /*M! , idle_transaction_timeout = 1 */");
+          await()
+              .until(
+                  () ->
+                      fixture
+                          .query(
+                              "select 1 from information_schema.processlist where id = " + session)
+                          .isEmpty());
+          return Optional.empty();
+        });
+  }
+
+  /** MySQL does not limit updates, so the driver's socket timeout ends them. */
+  @Test
+  void updateAboveTheSocketTimeoutUsesItsAttempts() {
+    assertParkedWithoutOutage(
+        (message, handle) -> {
+          handle.getConnection().setNetworkTimeout(Runnable::run, 20);
+          handle.execute("update message_group set held_count = sleep(0.3) where name = 'A'");
+          return Optional.empty();
+        });
+  }
+
+  private void assertParkedWithoutOutage(MessageHandler slow) {
+    fixture.handlerDoes(
+        (message, handle) ->
+            message.messageGroup().equals("A") ? slow.handle(message, handle) : Optional.empty());
+    RawMessage raw = unsequenced("A", "slow");
+    ProcessingState state = new ProcessingState(false);
+    for (int i = 1; fixture.process(raw, state) instanceof Outcome.TryAgain; i++) {
+      assertThat(i).isLessThan(CutOffs.SUSPICIOUS_ALONE);
+      fixture.process(sequenced("B", i));
+    }
+
+    assertThat(fixture.causes()).noneMatch(new FailureClassifier()::isOutage);
+    assertThat(fixture.query("select why || ': ' || last_error from held_message"))
+        .singleElement()
+        .asString()
+        .startsWith("attempts: message " + raw.messageId() + " of group A lost its connection");
+  }
+
+  @Test
+  void messageAboveThePacketSizeIsNamedAndAppliedWithoutStoringItsBody() {
+    int limit = Integer.parseInt(fixture.query("select @@max_allowed_packet").get(0));
+    RawMessage raw =
+        Messages.with(
+            unsequenced("A", "large", "x".repeat(limit + 1)), "CE_contenttype", "text/plain");
+    ProcessingState state = new ProcessingState(false);
+
+    assertThat(fixture.process(raw, state)).isInstanceOf(Outcome.TryAgain.class);
+    assertThat(fixture.process(raw, state)).isInstanceOf(Outcome.Applied.class);
+
+    assertThat(fixture.causes()).noneMatch(new FailureClassifier()::isOutage);
+    assertThat(fixture.causes().get(0))
+        .hasMessageContainingAll(raw.messageId(), "max_allowed_packet = " + limit);
+    assertThat(fixture.effects("A")).containsExactly("large");
+  }
+}
