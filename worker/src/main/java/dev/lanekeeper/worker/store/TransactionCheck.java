@@ -29,7 +29,7 @@ public enum TransactionCheck {
     }
   },
 
-  /** For H2, which shows the tables that a transaction has locked rows of. */
+  /** For H2, which shows the tables that a transaction has updated. */
   TABLE_LOCK {
     private static final String GROUP_LOCKS =
         """
@@ -37,6 +37,11 @@ public enum TransactionCheck {
           from information_schema.locks
          where session_id = session_id() and lower(table_name) = 'message_group'
         """;
+
+    @Override
+    public void mark(Handle handle) {
+      handle.execute("update message_group set held_count = 0 where false");
+    }
 
     @Override
     public boolean isSameTransaction(Handle handle, IncomingMessage message) {

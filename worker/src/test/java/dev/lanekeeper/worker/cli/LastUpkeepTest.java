@@ -116,7 +116,7 @@ class LastUpkeepTest {
     ProcessingState run = new ProcessingState(true);
     fixture.handlerDoes(
         (message, handle) -> {
-          execute(TAKE_AWAY);
+          fixture.database().reading().useHandle(other -> other.execute(TAKE_AWAY));
           throw new SQLTransientConnectionException("no connection");
         });
     assertThat(fixture.process(sequenced("A", 1), run)).isInstanceOf(Outcome.TryAgain.class);

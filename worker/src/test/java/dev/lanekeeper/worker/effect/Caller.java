@@ -15,7 +15,7 @@ import org.jdbi.v3.core.Handle;
 /** A handler whose calls outside the database do what a test says. Not thread-safe. */
 final class Caller implements EffectHandler {
   /** As SIGKILL would have it: nothing is written after it. */
-  static final class Killed extends Error {
+  static final class Killed extends VirtualMachineError {
     private static final long serialVersionUID = 1L;
   }
 

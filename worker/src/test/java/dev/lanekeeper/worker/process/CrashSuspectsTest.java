@@ -81,7 +81,7 @@ class CrashSuspectsTest {
   }
 
   /** Stands for the end of the process: nobody handles it. */
-  private static final class Death extends Error {
+  private static final class Death extends VirtualMachineError {
     private static final long serialVersionUID = 1L;
   }
 }

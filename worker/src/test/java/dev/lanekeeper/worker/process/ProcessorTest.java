@@ -227,7 +227,7 @@ class ProcessorTest {
     assertThat(fixture.query("select attempts from inbox")).containsExactly("1");
   }
 
-  private static final class Death extends Error {
+  private static final class Death extends VirtualMachineError {
     private static final long serialVersionUID = 1L;
   }
 
@@ -275,7 +275,7 @@ class ProcessorTest {
         });
     assertThat(fixture.processToTheEnd(sequenced("A", 1))).isInstanceOf(Outcome.GivenUp.class);
     assertThat(fixture.query("select last_error from held_message").toString())
-        .contains("the handler ended the transaction");
+        .contains("rollback() is not allowed");
   }
 
   @Test

@@ -8,7 +8,6 @@ import dev.lanekeeper.program.database.Engine;
 import dev.lanekeeper.worker.message.RawMessage;
 import dev.lanekeeper.worker.store.Dialect;
 import dev.lanekeeper.worker.store.FirstSequence;
-import dev.lanekeeper.worker.store.TransactionCheck;
 import dev.lanekeeper.worker.testing.EachDatabase;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
 import dev.lanekeeper.worker.testing.TestDatabase;
@@ -64,7 +63,12 @@ class StatementsPerMessageTest {
     statements.set(0);
     assertThat(fixture.process(message)).isInstanceOf(Outcome.Applied.class);
     // Savepoints are plain JDBC statements, which Jdbi does not log.
-    int ofTheCheck = Dialect.of(engine).transactionCheck() == TransactionCheck.SAVEPOINT ? 0 : 1;
+    int ofTheCheck =
+        switch (Dialect.of(engine).transactionCheck()) {
+          case SAVEPOINT -> 0;
+          case INBOX_ROW -> 1;
+          case TABLE_LOCK -> 2;
+        };
     return statements.get() - OF_THE_HANDLER - ofTheCheck;
   }
 }

@@ -2,6 +2,7 @@ package dev.lanekeeper.program.database;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import com.zaxxer.hikari.SQLExceptionOverride;
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.settings.Passwords;
@@ -26,6 +27,7 @@ import org.slf4j.LoggerFactory;
 final class H2Connector implements Connector {
   private static final Logger log = LoggerFactory.getLogger(H2Connector.class);
   private static final int ALREADY_OPEN = 90020;
+  private static final int OBJECT_CLOSED = 90007;
   private static final int CORRUPT = 90030;
 
   @Override
@@ -53,6 +55,7 @@ final class H2Connector implements Connector {
     pool.setJdbcUrl(H2Url.durable(settings.url()));
     settings.user().ifPresent(pool::setUsername);
     settings.password().get().ifPresent(pool::setPassword);
+    pool.setExceptionOverride(new ClosedConnectionEviction());
     pool.setConnectionInitSql(
         String.format(
             Locale.ROOT,
@@ -132,6 +135,16 @@ final class H2Connector implements Connector {
       statement.execute("shutdown immediately");
     } catch (SQLException closed) {
       log.debug("the embedded database ends while it answers", closed);
+    }
+  }
+
+  /** Evicts a connection that a handler has closed. The pool does not know H2's code for this. */
+  private static final class ClosedConnectionEviction implements SQLExceptionOverride {
+    @java.lang.Override // The interface declares its own type named Override.
+    public Override adjudicate(SQLException failure) {
+      return failure.getErrorCode() == OBJECT_CLOSED
+          ? Override.MUST_EVICT
+          : Override.CONTINUE_EVICT;
     }
   }
 }
