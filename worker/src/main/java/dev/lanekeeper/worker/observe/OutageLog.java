@@ -2,6 +2,7 @@ package dev.lanekeeper.worker.observe;
 
 import dev.lanekeeper.program.database.DatabaseFailure;
 import dev.lanekeeper.program.output.DurationText;
+import dev.lanekeeper.worker.failure.UnusableTablesException;
 import dev.lanekeeper.worker.message.ErrorText;
 import dev.lanekeeper.worker.receive.CircuitBreaker;
 import java.time.Duration;
@@ -52,6 +53,9 @@ public final class OutageLog implements CircuitBreaker.Listener {
   }
 
   private static String line(Throwable cause) {
+    if (cause instanceof UnusableTablesException) {
+      return String.valueOf(cause.getMessage()); // Includes the remedy.
+    }
     return DatabaseFailure.reason(cause).orElseGet(() -> ErrorText.brief(cause));
   }
 }

@@ -180,6 +180,7 @@ class OutageIT {
       worker.terminate();
       assertThat(worker.await(SOON).exitCode()).as(worker.stderr()).isZero();
       assertToldOnce(worker, "nothing could be received", "receiving works");
+      assertThat(worker.stderr()).contains("1 receive call failed", "UNAVAILABLE");
     }
     Path log = clientLog.resolve("rocketmq-client.log");
     assertThat(Files.size(log)).isLessThan(CLIENT_LOG_BYTES);
@@ -256,6 +257,7 @@ class OutageIT {
             .dropWhile(line -> !line.contains("receiving:")) // What the preflight says is no event,
             .skip(1) // and that it receives is not looked for here.
             .filter(line -> line.contains(" WARN ") || line.contains(" events: "))
+            .filter(line -> !line.contains("receive call")) // Logged once a minute.
             .toList();
     assertThat(lines).as(worker.stderr()).hasSize(2);
     assertThat(lines.get(0)).contains("WARN", begin);
