@@ -9,15 +9,15 @@ import dev.lanekeeper.worker.failure.RetryPolicy;
 import dev.lanekeeper.worker.lane.Delivered;
 import dev.lanekeeper.worker.lane.LaneScheduler;
 import dev.lanekeeper.worker.message.Decoder;
-import dev.lanekeeper.worker.message.DedupKeyRule;
+import dev.lanekeeper.worker.message.KeyRules;
 import dev.lanekeeper.worker.message.RawMessage;
 import dev.lanekeeper.worker.process.CrashDetection;
 import dev.lanekeeper.worker.process.OnExhausted;
 import dev.lanekeeper.worker.process.Outcome;
 import dev.lanekeeper.worker.process.Processing;
 import dev.lanekeeper.worker.store.Dialect;
-import dev.lanekeeper.worker.store.FirstSequence;
 import dev.lanekeeper.worker.store.InboxBody;
+import dev.lanekeeper.worker.store.SequencePolicy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -52,11 +52,11 @@ final class InMemoryWorker implements AutoCloseable {
         Processing.of(
             jdbi,
             Dialect.of(engine),
-            new Decoder(CONSUMER_GROUP, new DedupKeyRule.CloudEvent()),
+            new Decoder(CONSUMER_GROUP, KeyRules.DEFAULT),
             handler,
             new Processing.Rules(
                 CONSUMER_GROUP,
-                FirstSequence.ONE,
+                SequencePolicy.DEFAULT,
                 OnExhausted.PARK,
                 OnUnknownEffect.AUTO,
                 new RetryPolicy(

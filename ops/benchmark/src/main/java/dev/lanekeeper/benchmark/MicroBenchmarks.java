@@ -12,7 +12,7 @@ import dev.lanekeeper.producer.read.LedgerFile;
 import dev.lanekeeper.program.database.Engine;
 import dev.lanekeeper.worker.lane.Delivered;
 import dev.lanekeeper.worker.message.Decoder;
-import dev.lanekeeper.worker.message.DedupKeyRule;
+import dev.lanekeeper.worker.message.KeyRules;
 import dev.lanekeeper.worker.message.RawMessage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,8 +60,7 @@ public class MicroBenchmarks {
       "occurred_at":"2026-01-01T08:00:00Z","op":"add","order_id":"order-1","seq":42,"txn_id":"t42"}"""
           .getBytes(UTF_8);
 
-  private final Decoder decoder =
-      new Decoder(InMemoryWorker.CONSUMER_GROUP, new DedupKeyRule.CloudEvent());
+  private final Decoder decoder = new Decoder(InMemoryWorker.CONSUMER_GROUP, KeyRules.DEFAULT);
   private final RawMessage raw = message("order-1");
   private final InMemoryWorker worker =
       new InMemoryWorker(
@@ -126,10 +125,10 @@ public class MicroBenchmarks {
         });
   }
 
-  /** Checks the attributes of a received message and makes what a handler gets. */
+  /** Decodes a received message, which includes its fingerprint. */
   @Benchmark
   public Message decode() {
-    return decoder.decode(raw);
+    return decoder.decode(raw.withBody(BODY)).message();
   }
 
   /** Brings a body into canonical JSON and hashes it. */

@@ -176,7 +176,6 @@ class RunningBrokerIT {
   private static Stream<String> commandsOfMessages() {
     return Stream.of(
         Mqadmin.createTopic("managed"),
-        Mqadmin.makeFifo("managed").replaceFirst(".* shown by ", ""),
         Mqadmin.openTopic("managed"),
         Mqadmin.newGroup("managing", "managed"),
         Mqadmin.brokerSettings(),

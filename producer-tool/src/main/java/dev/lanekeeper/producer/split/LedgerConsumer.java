@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
+import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 import org.apache.rocketmq.client.apis.consumer.SimpleConsumer;
 import org.apache.rocketmq.client.apis.message.MessageView;
 import org.apache.rocketmq.client.java.impl.consumer.OrderedSimpleConsumer;
@@ -69,7 +70,10 @@ public final class LedgerConsumer implements AutoCloseable {
     ClientConfiguration configuration = broker.clientConfiguration();
     SimpleConsumer consumer =
         ClientStart.ofConsumer(broker, topic, group)
-            .start(() -> OrderedSimpleConsumer.start(configuration, group, topic, LONG_POLL));
+            .start(
+                () ->
+                    OrderedSimpleConsumer.start(
+                        configuration, group, topic, FilterExpression.SUB_ALL, LONG_POLL));
     return new LedgerConsumer(
         consumer, invisibleTime, LONG_POLL.plus(broker.requestTimeout()).plus(MARGIN), nanoTime);
   }

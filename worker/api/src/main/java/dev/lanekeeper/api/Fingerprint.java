@@ -5,7 +5,6 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 
@@ -29,7 +28,7 @@ public record Fingerprint(String hex) {
    * @param body the body, as it was sent
    */
   public static Fingerprint of(@Nullable String contentType, byte[] body) {
-    if (isJson(contentType)) {
+    if (CanonicalJson.isJsonType(contentType)) {
       try {
         String canonical = CanonicalJson.fingerprintForm(CanonicalJson.read(body));
         return ofBytes(canonical.getBytes(StandardCharsets.US_ASCII));
@@ -38,20 +37,6 @@ public record Fingerprint(String hex) {
       }
     }
     return ofBytes(body);
-  }
-
-  private static boolean isJson(@Nullable String contentType) {
-    if (contentType == null) {
-      return false;
-    }
-    int parameters = contentType.indexOf(';');
-    String mediaType =
-        (parameters < 0 ? contentType : contentType.substring(0, parameters))
-            .trim()
-            .toLowerCase(Locale.ROOT);
-    return mediaType.equals(MessageAttributes.JSON)
-        || mediaType.equals("text/json")
-        || mediaType.endsWith("+json");
   }
 
   private static Fingerprint ofBytes(byte[] bytes) {

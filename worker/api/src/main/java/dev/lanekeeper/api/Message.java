@@ -17,16 +17,17 @@ import org.jspecify.annotations.Nullable;
  * @param topic the topic that it came from
  * @param messageGroup the ordering key. Messages of one group are handled one after the other
  * @param dedupKey identifies the event, also when it is sent or delivered again
- * @param type the CloudEvents type, or the RocketMQ tag if the message is not a CloudEvent
+ * @param type the CloudEvents type, or the RocketMQ tag if the message is not a CloudEvent, unless
+ *     {@code --type-key} names another field
  * @param subject the CloudEvents subject
  * @param time when the event happened, according to its sender
- * @param sequence the position in the message group, from 1. If absent, messages are handled in the
- *     order in which they arrive
+ * @param sequence the position in the message group, by default from 1. If absent, messages are
+ *     handled in the order in which they arrive
  * @param lastInSequence whether it is the last message of its group
  * @param contentType the media type of the body
  * @param traceParent the W3C trace context
  * @param properties all properties of the message
- * @param body the body, as it was sent
+ * @param body the body, as it was sent. For a CloudEvent in structured mode, its data
  * @param messageId the RocketMQ message id. Use it for logs only: a resend can have another one
  * @param attempt the number of this attempt, from 1
  */

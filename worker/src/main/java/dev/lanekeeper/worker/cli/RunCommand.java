@@ -30,6 +30,7 @@ import dev.lanekeeper.worker.store.Fate;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -167,7 +168,7 @@ final class RunCommand implements Callable<Integer>, Checked {
   private static Table summary(Summary summary) {
     List<String> columns = new ArrayList<>();
     List<Object> values = new ArrayList<>();
-    for (Fate fate : Fate.values()) {
+    for (Fate fate : EnumSet.range(Fate.APPLIED, Fate.DEAD_LETTERED)) {
       columns.add(fate.label());
       values.add(summary.of(fate));
     }
@@ -175,6 +176,11 @@ final class RunCommand implements Callable<Integer>, Checked {
     values.add(summary.attempts());
     values.add(BigDecimal.valueOf(summary.busy().toMillis(), 3));
     values.add(BigDecimal.valueOf(Math.round(summary.perSecond())));
+    // Scripts read the older columns by position, so newer fates come last.
+    for (Fate fate : List.of(Fate.STALE, Fate.IGNORED)) {
+      columns.add(fate.label());
+      values.add(summary.of(fate));
+    }
     return new Table(columns.toArray(String[]::new)).row(values.toArray());
   }
 }

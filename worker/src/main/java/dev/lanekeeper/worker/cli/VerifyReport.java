@@ -86,13 +86,15 @@ final class VerifyReport implements AutoCloseable {
 
   private void text(Tally tally, PrintWriter out) {
     if (tally.isRight()) {
+      long ignored = tally.of(Kind.IGNORED);
       long discarded = tally.of(Kind.DISCARDED);
       out.printf(
           Locale.ROOT,
-          "%d sent, %d applied once, in order%s%n",
+          "%d sent, %d applied once, in order%s%s%n",
           tally.sent(),
           tally.right(),
-          discarded == 0 ? "" : ", " + discarded + " discarded by operators");
+          discarded == 0 ? "" : ", " + discarded + " discarded by operators",
+          ignored == 0 ? "" : ", " + ignored + " ignored");
       return;
     }
     out.printf(

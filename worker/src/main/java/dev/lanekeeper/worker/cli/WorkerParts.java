@@ -14,10 +14,13 @@ import dev.lanekeeper.worker.config.ProcessOptions;
 import dev.lanekeeper.worker.config.ReceiveOptions;
 import dev.lanekeeper.worker.config.RetentionOptions;
 import dev.lanekeeper.worker.consumer.ConsumerPauses;
+import dev.lanekeeper.worker.consumer.ConsumerRules;
+import dev.lanekeeper.worker.consumer.Rule;
 import dev.lanekeeper.worker.consumer.WorkerRow;
 import dev.lanekeeper.worker.database.Schema;
 import dev.lanekeeper.worker.fault.FaultPoints;
 import dev.lanekeeper.worker.lane.LaneScheduler;
+import dev.lanekeeper.worker.message.Decoder;
 import dev.lanekeeper.worker.observe.EventLog;
 import dev.lanekeeper.worker.observe.GroupMetrics;
 import dev.lanekeeper.worker.observe.Health;
@@ -96,7 +99,13 @@ final class WorkerParts {
     FaultPoints faults = FaultPoints.ofThisProcess();
     this.database = database;
     ClientConfiguration client = broker.clientConfiguration();
-    Processing.Rules rules = process.rules(receive.group(), handler);
+    ConsumerRules consumerRules =
+        WorkerRules.adopt(
+            database.jdbi(),
+            receive.group(),
+            process.configuredRules().with(Rule.TAGS, String.join(",", receive.tags())));
+    Decoder decoder = new Decoder(receive.group(), consumerRules.keys());
+    Processing.Rules rules = process.rules(receive.group(), handler, consumerRules.sequences());
     ReceiveSettings settings = receive.settings(rules.messagesPerTransaction());
     String mode = receive.mode().name().toLowerCase(Locale.ROOT);
     this.registry = Registry.create(database.dataSource(), ThisProcess.version(), mode);
@@ -141,7 +150,7 @@ final class WorkerParts {
         Processing.of(
             database.jdbi(),
             Dialect.of(database.engine()),
-            process.decoder(receive.group()),
+            decoder,
             handler,
             rules,
             Listeners.of(new EventLog(settling), metrics),
@@ -192,11 +201,7 @@ final class WorkerParts {
             stopSignal::fail);
     this.order =
         new OrderTask(
-            database,
-            settings,
-            new OffsetExemption(process.decoder(receive.group()), process.firstSequence()),
-            lanes,
-            registry);
+            database, settings, new OffsetExemption(decoder, rules.sequences()), lanes, registry);
     Duration invisibleTime =
         switch (receive.mode()) {
           case SIMPLE -> settings.invisibleTime();

@@ -52,6 +52,7 @@ final class WorkerRuntime {
             parts.health,
             this::slowest)) {
       parts.pause.run();
+      parts.processing.heldMessages().regroupParkedQueues();
       parts.heartbeat.run();
       if (parts.pause.isPaused()) {
         parts.lanes.pause();

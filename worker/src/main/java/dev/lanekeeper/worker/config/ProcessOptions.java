@@ -1,17 +1,16 @@
 package dev.lanekeeper.worker.config;
 
 import dev.lanekeeper.api.MessageHandler;
-import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
+import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.help.InSection;
 import dev.lanekeeper.program.help.Section;
 import dev.lanekeeper.program.settings.Problems;
-import dev.lanekeeper.worker.message.Decoder;
-import dev.lanekeeper.worker.message.DedupKeyRule;
-import dev.lanekeeper.worker.message.GroupKeyRule;
+import dev.lanekeeper.worker.consumer.ConsumerRules;
+import dev.lanekeeper.worker.consumer.RecordedRules;
 import dev.lanekeeper.worker.process.Processing;
-import dev.lanekeeper.worker.store.FirstSequence;
 import dev.lanekeeper.worker.store.InboxBody;
+import dev.lanekeeper.worker.store.SequencePolicy;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -31,31 +30,7 @@ public final class ProcessOptions {
           "How many messages may share one transaction, from 1 to 64. More than 1 is faster when handlers only use the database. If one message fails, all of them are rolled back and retried one by one. Default: 8 if the handler allows it, as the ledger handler does, or else 1.")
   private @Nullable Integer messagesPerTransaction;
 
-  @Option(
-      names = "--first-sequence",
-      paramLabel = "1|any",
-      defaultValue = "1",
-      description =
-          "The first sequence number of a new message group: 1 or any. Use any for a topic whose first messages are gone. Default: ${DEFAULT-VALUE}.")
-  @InSection(Section.RARE)
-  private String firstSequence = "1";
-
-  @Option(
-      names = "--dedup-key",
-      paramLabel = "RULE",
-      defaultValue = "cloudevents",
-      description =
-          "Where to find the stable ID of a message: cloudevents (source and id), message-id, key or property:NAME. With message-id, an event that the application sends twice is applied twice. Default: ${DEFAULT-VALUE}.")
-  @InSection(Section.RARE)
-  private String dedupKey = "cloudevents";
-
-  @Option(
-      names = "--group-key",
-      paramLabel = "FIELD",
-      description =
-          "Where to find the message group of messages that were sent without one: key or property:NAME. Without this option, each of these messages is processed on its own, in no particular order.")
-  @InSection(Section.RARE)
-  private @Nullable String groupKey;
+  @Mixin private KeyOptions keys = new KeyOptions();
 
   @Option(
       names = "--cautious-start",
@@ -82,45 +57,22 @@ public final class ProcessOptions {
     return cautiousStart;
   }
 
-  /**
-   * Reads messages by {@code --dedup-key} and {@code --group-key}.
-   *
-   * @throws ProgramException when one of them is not a rule
-   */
-  public Decoder decoder(String consumerGroup) {
-    return new Decoder(consumerGroup, dedupKeyRule(), groupKeyRule());
-  }
-
-  private DedupKeyRule dedupKeyRule() {
-    try {
-      return DedupKeyRule.parse(dedupKey);
-    } catch (IllegalArgumentException unknown) {
-      throw usage("--dedup-key: " + unknown.getMessage(), unknown);
-    }
-  }
-
-  private GroupKeyRule groupKeyRule() {
-    try {
-      return groupKey == null ? GroupKeyRule.NONE : GroupKeyRule.parse(groupKey);
-    } catch (IllegalArgumentException unknown) {
-      throw usage("--group-key: " + unknown.getMessage(), unknown);
-    }
+  /** Returns the rules for keys and sequences that the settings name. */
+  public ConsumerRules configuredRules() {
+    return keys.rules();
   }
 
   /**
-   * The sequence with which a new group may start.
+   * Returns the rules for an operator's command: those of the workers, unless settings name others.
    *
-   * @throws ProgramException when it is neither 1 nor any
+   * @throws ProgramException if the rules are invalid
    */
-  public FirstSequence firstSequence() {
-    return switch (firstSequence) {
-      case "1" -> FirstSequence.ONE;
-      case "any" -> FirstSequence.ANY;
-      default ->
-          throw usage(
-              "--first-sequence is \"" + firstSequence + "\"; write 1 or any",
-              new IllegalArgumentException(firstSequence));
-    };
+  public ConsumerRules operatorRules(Database database, String consumerGroup) {
+    ConsumerRules recorded =
+        database.reading().withHandle(handle -> new RecordedRules().read(handle, consumerGroup));
+    ConsumerRules rules = keys.rules().orElse(recorded);
+    KeyOptions.check(rules);
+    return rules;
   }
 
   /**
@@ -134,9 +86,7 @@ public final class ProcessOptions {
             messagesPerTransaction == null
                 || (messagesPerTransaction >= 1 && messagesPerTransaction <= 64),
             "--messages-per-transaction has to be from 1 to 64")
-        .collect(this::firstSequence)
-        .collect(this::dedupKeyRule)
-        .collect(this::groupKeyRule)
+        .collect(keys::check)
         .collect(failures::check)
         .throwIfAny();
   }
@@ -146,12 +96,13 @@ public final class ProcessOptions {
    *
    * @throws ProgramException when one is out of its bounds
    */
-  public Processing.Rules rules(String consumerGroup, MessageHandler handler) {
+  public Processing.Rules rules(
+      String consumerGroup, MessageHandler handler, SequencePolicy sequences) {
     check();
     int shared = handler.canShareTransactions() ? MESSAGES_THAT_SHARE : 1;
     return new Processing.Rules(
         consumerGroup,
-        firstSequence(),
+        sequences,
         failures.onExhausted(),
         failures.onUnknownEffect(),
         failures.retries(),
@@ -159,9 +110,5 @@ public final class ProcessOptions {
         messagesPerTransaction == null ? shared : messagesPerTransaction,
         failures.gapTimeout(),
         inboxBody);
-  }
-
-  private static ProgramException usage(String message, Throwable cause) {
-    return new ProgramException(ExitCode.USAGE, message, cause);
   }
 }

@@ -11,9 +11,12 @@ import dev.lanekeeper.worker.receive.PushReceiver;
 import dev.lanekeeper.worker.receive.ReceiveSettings;
 import dev.lanekeeper.worker.receive.SimpleReceiver;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
+import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -30,7 +33,7 @@ public final class ReceiveOptions {
       names = "--topic",
       paramLabel = "NAME",
       defaultValue = "ledger",
-      description = "The FIFO topic to receive messages from. Default: ${DEFAULT-VALUE}.")
+      description = "The FIFO or NORMAL topic to receive messages from. Default: ${DEFAULT-VALUE}.")
   private String topic = "ledger";
 
   @Option(
@@ -81,6 +84,14 @@ public final class ReceiveOptions {
   private @Nullable Endpoints adminEndpoint;
 
   @Option(
+      names = "--tags",
+      paramLabel = "TAGS",
+      description =
+          "The tags that the broker delivers, separated by commas. Other messages leave gaps in consecutive sequences, so use --ignore-types for those. Default: all tags.")
+  @InSection(Section.RARE)
+  private @Nullable String tags;
+
+  @Option(
       names = "--receive-loops",
       paramLabel = "N",
       description =
@@ -112,6 +123,15 @@ public final class ReceiveOptions {
       case SIMPLE -> SimpleReceiver.LONG_POLL;
       case PUSH -> PushReceiver.LONG_POLL.plus(requestTimeout);
     };
+  }
+
+  /**
+   * Returns the tags to receive, or an empty list for all. RocketMQ's own syntax is accepted too.
+   */
+  public List<String> tags() {
+    return tags == null || tags.isBlank() || tags.strip().equals("*")
+        ? List.of()
+        : Stream.of(tags.split(",|\\|\\|", -1)).map(String::strip).sorted().toList();
   }
 
   public Mode mode() {
@@ -177,10 +197,18 @@ public final class ReceiveOptions {
         watchdog.toSeconds() >= leastWatchdog,
         "--watchdog",
         "at least " + leastWatchdog + "s in this mode");
+    require(
+        problems,
+        tags().stream().noneMatch(tag -> tag.isEmpty() || tag.equals("*") || tag.contains("|")),
+        "--tags",
+        "a list such as paid,shipped");
     problems.throwIfAny();
     return new ReceiveSettings(
         topic,
         group,
+        tags().isEmpty()
+            ? FilterExpression.SUB_ALL
+            : new FilterExpression(String.join("||", tags())),
         receiveLoops,
         batch == null ? OptionalInt.empty() : OptionalInt.of(batch),
         invisibleTime,

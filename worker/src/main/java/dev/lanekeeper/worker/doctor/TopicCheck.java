@@ -10,9 +10,13 @@ import dev.lanekeeper.program.output.CountText;
 import java.util.List;
 import java.util.Locale;
 
-/** Whether the topic exists and takes FIFO messages. */
+/**
+ * Checks that the topic exists and has a type whose queues keep their order. {@link GroupCheck}
+ * checks the other requirement, an ordered consumer group.
+ */
 final class TopicCheck implements Check {
   private static final String FIFO = "FIFO";
+  private static final String NORMAL = "NORMAL";
 
   private final BrokerAnswers answers;
   private final Needs needs;
@@ -37,16 +41,17 @@ final class TopicCheck implements Check {
   }
 
   private Finding examine(TopicRoute route) {
-    if (!route.types().contains(FIFO)) {
+    String type = route.types().contains(FIFO) ? FIFO : NORMAL;
+    if (!route.types().contains(type)) {
       return Finding.error(
           name(),
           String.format(
               Locale.ROOT,
-              "topic '%s' takes %s messages, not FIFO",
+              "topic '%s' takes %s messages, not FIFO or NORMAL",
               needs.topic(),
               String.join(", ", route.types())),
           "the broker does not keep the order of its messages",
-          Mqadmin.makeFifo(needs.topic(), route.perBroker()));
+          "send the messages to a new topic: " + Mqadmin.createTopic("NEW_TOPIC"));
     }
     if (route.queues() == 0) {
       return Finding.unreachable(
@@ -58,7 +63,11 @@ final class TopicCheck implements Check {
     return Finding.ok(
         name(),
         String.format(
-            Locale.ROOT, "'%s' is FIFO, %s", needs.topic(), CountText.of(route.queues(), "queue")));
+            Locale.ROOT,
+            "'%s' is %s, %s",
+            needs.topic(),
+            type,
+            CountText.of(route.queues(), "queue")));
   }
 
   private Finding failed(Failed<TopicRoute> failed) {
@@ -75,6 +84,6 @@ final class TopicCheck implements Check {
     }
     return failed.isInconclusive() || failed.kind() == ClientFailure.UNAUTHORIZED
         ? Finding.notChecked(name(), failed.reason())
-        : Finding.unknown(name(), failed.reason(), "only a FIFO topic keeps the order");
+        : Finding.unknown(name(), failed.reason(), "only a FIFO or NORMAL topic keeps the order");
   }
 }

@@ -1,144 +1,209 @@
 package dev.lanekeeper.worker.message;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.MessageAttributes;
-import java.time.DateTimeException;
-import java.time.OffsetDateTime;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
 
 /**
- * Makes sense of a raw message by the message contract (worker/design.md). Nothing is repaired:
- * what breaks the contract is undecodable, with the reason. Immutable and thread-safe.
- *
- * <p>The limits on lengths are those of the database's keys, in UTF-8 bytes, so that an id is never
- * cut and a message that cannot be recorded is refused before anything is done.
+ * Reads raw messages with the key rules of a consumer group. It repairs nothing: a message that
+ * does not fit the rules is undecodable, and the result has the reason. Immutable and thread-safe.
  */
 public final class Decoder {
-  private static final int MAX_SOURCE_BYTES = 1000;
-  private static final int MAX_ID_BYTES = 250;
-  private static final int MAX_GROUP_BYTES = 250;
-
   private final String consumerGroup;
-  private final DedupKeyRule dedupKeyRule;
-  private final GroupKeyRule groupKeyRule;
+  private final KeyRules rules;
+  private final boolean readsStructuredEvents;
 
-  /** A decoder for topics in which every message has a message group. */
-  public Decoder(String consumerGroup, DedupKeyRule dedupKeyRule) {
-    this(consumerGroup, dedupKeyRule, GroupKeyRule.NONE);
-  }
-
-  public Decoder(String consumerGroup, DedupKeyRule dedupKeyRule, GroupKeyRule groupKeyRule) {
+  public Decoder(String consumerGroup, KeyRules rules) {
     this.consumerGroup = consumerGroup;
-    this.dedupKeyRule = dedupKeyRule;
-    this.groupKeyRule = groupKeyRule;
+    this.rules = rules;
+    // With an id from outside the body, existing handlers expect the body as it was sent.
+    this.readsStructuredEvents = rules.dedupKey().map(KeyExpression::readsBody).orElse(true);
   }
 
-  /** The message in its message group, also where it was sent without one. */
+  /**
+   * Returns the message in its final message group. A message without a value for the group key
+   * stays in the group of its queue, and {@link #decode(RawMessage)} reports the problem.
+   */
   public RawMessage grouped(RawMessage raw) {
-    return groupKeyRule.apply(raw);
+    RawMessage message = raw.messageGroup().isEmpty() ? raw.inGroup(QueueGroup.UNKNOWN) : raw;
+    try {
+      return message.isGroupedByQueue()
+          ? message.inGroup(rules.groupKey().groupOf(message))
+          : message;
+    } catch (UndecodableMessageException noGroupKey) {
+      return message;
+    }
+  }
+
+  /** Decodes a message that {@link #grouped} has returned. */
+  public DecodedMessage decode(RawMessage raw) {
+    try {
+      if (raw.properties().containsKey(RawMessage.DAMAGED)) {
+        throw new UndecodableMessageException("its body does not match its checksum");
+      }
+      KeyLimit.MESSAGE_GROUP.check(raw.messageGroup());
+      boolean isStructured = readsStructuredEvents && Event.isStructured(raw);
+      Event event = Event.of(raw, isStructured ? MessageFormat.STRUCTURED : MessageFormat.PLAIN);
+      String type = type(event);
+      if (rules.ignoredTypes().contains(type)) {
+        // Unwanted types, such as heartbeats, often lack the fields that the rules name.
+        return decoded(
+            event, readOr(() -> dedupKey(event), raw.copyKey()), type, sequenceIfValid(event));
+      }
+      if (raw.isGroupedByQueue()) {
+        rules.groupKey().groupOf(raw); // Throws if the message is here for lack of a group key.
+      }
+      return decoded(event, dedupKey(event), type, sequence(event));
+    } catch (UndecodableMessageException problem) {
+      return undecodable(raw, problem);
+    }
   }
 
   /**
-   * Decodes a message.
-   *
-   * @throws UndecodableMessageException when it breaks the contract
+   * Decodes a stored message. It keeps its keys; the current rules supply only those that it lacks.
    */
-  public Message decode(RawMessage raw) {
-    Map<String, String> properties = raw.properties();
-    if (properties.containsKey(RawMessage.DAMAGED)) {
-      throw new UndecodableMessageException("its body does not match its checksum");
-    }
-    bounded("message group", raw.messageGroup(), MAX_GROUP_BYTES);
-    DedupKey dedupKey = dedupKeyRule.of(raw);
-    bounded("source", dedupKey.source(), MAX_SOURCE_BYTES);
-    bounded("id", dedupKey.id(), MAX_ID_BYTES);
-    Extensions extensions = new Extensions(properties);
-    return new Message(
-        consumerGroup,
-        raw.topic(),
-        raw.messageGroup(),
-        dedupKey,
-        type(raw),
-        Optional.ofNullable(properties.get(MessageAttributes.SUBJECT)),
-        time(properties.get(MessageAttributes.TIME)),
-        raw.isUngrouped() ? OptionalLong.empty() : extensions.sequence(),
-        extensions.lastInSequence(),
-        Optional.ofNullable(properties.get(MessageAttributes.CONTENT_TYPE)),
-        extensions.traceParent(),
-        properties,
-        raw.body(),
-        raw.messageId(),
-        1);
-  }
-
-  /**
-   * The message under which an undecodable one is recorded: identified by its one copy, and without
-   * a place in its group.
-   */
-  public Message undecodable(RawMessage raw) {
-    return new Message(
-        consumerGroup,
-        raw.topic(),
-        raw.messageGroup(),
-        new DedupKey(raw.topic(), raw.messageId()),
-        "",
-        Optional.empty(),
-        Optional.empty(),
-        OptionalLong.empty(),
-        false,
-        Optional.empty(),
-        Optional.empty(),
-        raw.properties(),
-        raw.body(),
-        raw.messageId(),
-        1);
-  }
-
-  private String type(RawMessage raw) {
-    if (dedupKeyRule instanceof DedupKeyRule.CloudEvent) {
-      String version = raw.properties().get(MessageAttributes.SPEC_VERSION);
-      if (!"1.0".equals(version)) {
-        throw new UndecodableMessageException(
-            MessageAttributes.SPEC_VERSION + " is " + quoted(version) + ", not \"1.0\"");
-      }
-      if (raw.properties().getOrDefault(MessageAttributes.TYPE, "").isBlank()) {
-        throw new UndecodableMessageException("no " + MessageAttributes.TYPE);
-      }
-    }
-    return raw.type();
-  }
-
-  private static Optional<OffsetDateTime> time(@Nullable String text) {
-    if (text == null) {
-      return Optional.empty();
+  public DecodedMessage decode(RawMessage raw, StoredKeys stored) {
+    if (stored.format() == MessageFormat.UNDECODABLE) {
+      return decode(raw);
     }
     try {
-      return Optional.of(OffsetDateTime.parse(text));
-    } catch (DateTimeException malformed) {
-      throw new UndecodableMessageException(
-          MessageAttributes.TIME + " is " + quoted(text) + ": RFC 3339 with an offset is expected",
-          malformed);
+      Event event = Event.of(raw, stored.format());
+      OptionalLong sequence =
+          stored.sequence().isPresent() ? stored.sequence() : sequenceIfValid(event);
+      return decoded(
+          event, stored.dedupKey(), restoredType(event, stored.type().orElse("")), sequence);
+    } catch (UndecodableMessageException problem) {
+      return undecodable(raw, problem);
     }
   }
 
-  private static void bounded(String name, String value, int maxBytes) {
-    int bytes = value.getBytes(UTF_8).length;
-    if (bytes > maxBytes) {
-      throw new UndecodableMessageException(
-          name + " has " + bytes + " bytes; at most " + maxBytes + " can be recorded");
+  private String restoredType(Event event, String stored) {
+    if (stored.isEmpty()) {
+      return readOr(() -> type(event), stored);
     }
-    if (value.indexOf('\0') >= 0) {
-      throw new UndecodableMessageException(name + " contains a NUL character");
+    // The database may have only the beginning of a long type.
+    return stored.equals(StoredKeys.storableType(event.type())) ? event.type() : stored;
+  }
+
+  private String type(Event event) {
+    return rules
+        .typeKey()
+        .map(rule -> KeyLimit.TYPE.check(rule.key(event.raw())))
+        .orElseGet(event::type);
+  }
+
+  /**
+   * Returns the dedup key. A structured CloudEvent without the rule's fields keeps its own
+   * identity.
+   */
+  private DedupKey dedupKey(Event event) {
+    RawMessage raw = event.raw();
+    DedupKey key =
+        rules
+            .dedupKey()
+            .filter(rule -> event.format() != MessageFormat.STRUCTURED || rule.isPresentIn(raw))
+            .map(rule -> new DedupKey(raw.topic(), rule.key(raw)))
+            .orElseGet(event::identity);
+    KeyLimit.SOURCE.check(key.source());
+    KeyLimit.ID.check(key.id());
+    return key;
+  }
+
+  private OptionalLong sequence(Event event) {
+    if (!hasSequence(event.raw())) {
+      return OptionalLong.empty();
+    }
+    return rules
+        .sequenceKey()
+        .map(rule -> OptionalLong.of(SequenceNumbers.read(rule, event.raw(), rules.minSequence())))
+        .orElseGet(() -> event.extensions().sequence(rules.minSequence()));
+  }
+
+  private boolean hasSequence(RawMessage raw) {
+    if (rules.sequenceRule() == SequenceRule.NONE || raw.isUngrouped()) {
+      return false;
+    }
+    // A queue mixes the sequences of many entities, so it has one only if the rules ask for that.
+    return !raw.isGroupedByQueue()
+        || (rules.groupKey() instanceof GroupKeyRule.ByQueue && rules.sequenceKey().isPresent());
+  }
+
+  private OptionalLong sequenceIfValid(Event event) {
+    return readOr(() -> sequence(event), OptionalLong.empty());
+  }
+
+  private static <T> T readOr(Supplier<T> reader, T fallback) {
+    try {
+      return reader.get();
+    } catch (UndecodableMessageException missing) {
+      return fallback;
     }
   }
 
-  private static String quoted(@Nullable String text) {
-    return text == null ? "missing" : "\"" + text + "\"";
+  private DecodedMessage decoded(
+      Event event, DedupKey dedupKey, String type, OptionalLong sequence) {
+    RawMessage raw = event.raw();
+    Message message =
+        new Message(
+            consumerGroup,
+            raw.topic(),
+            raw.messageGroup(),
+            dedupKey,
+            type,
+            event.attribute(MessageAttributes.SUBJECT),
+            event.time(),
+            sequence,
+            event.extensions().lastInSequence() && !raw.isGroupedByQueue(),
+            event.attribute(MessageAttributes.CONTENT_TYPE),
+            event.extensions().traceParent(),
+            event.attributes(),
+            event.payload().bytes(),
+            raw.messageId(),
+            1);
+    boolean hasUnsortedKeys =
+        rules.dedupKey().filter(KeyExpression::readsKeysAsSent).isPresent()
+            && dedupKey.id().equals(raw.keys())
+            && MessageKeys.split(raw.keys()).size() > 1;
+    return new DecodedMessage(
+        raw,
+        message,
+        event.format(),
+        event.fingerprint(),
+        rules.sequenceRule(),
+        rules.ignoredTypes().contains(type),
+        hasUnsortedKeys,
+        Optional.empty());
+  }
+
+  private DecodedMessage undecodable(RawMessage raw, UndecodableMessageException problem) {
+    Message placeholder =
+        new Message(
+            consumerGroup,
+            raw.topic(),
+            raw.messageGroup(),
+            raw.copyKey(),
+            Event.of(raw, MessageFormat.PLAIN).type(),
+            Optional.empty(),
+            Optional.empty(),
+            OptionalLong.empty(),
+            false,
+            Optional.empty(),
+            Optional.empty(),
+            raw.properties(),
+            raw.body(),
+            raw.messageId(),
+            1);
+    return new DecodedMessage(
+        raw,
+        placeholder,
+        MessageFormat.UNDECODABLE,
+        placeholder.fingerprint().hex(),
+        rules.sequenceRule(),
+        false,
+        false,
+        Optional.of(problem));
   }
 }

@@ -8,29 +8,28 @@ import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.regex.Pattern;
+import tools.jackson.databind.json.JsonMapper;
 
-/**
- * Puts errors into words for the person who reads them: what the handler said itself, without the
- * names of exception classes. Stateless.
- */
+/** Formats errors for operators: the messages of the exceptions, without their class names. */
 public final class ErrorText {
   private static final int MAX_LENGTH = 4000;
+  private static final int MAX_QUOTED_LENGTH = 80;
   private static final String NO_MESSAGE = "the handler failed without a message";
 
-  /** How earlier versions recorded an error: with the class of the exception in front. */
+  /** Matches the class name that earlier versions stored in front of an error. */
   private static final Pattern CLASS_NAME =
       Pattern.compile("^(?:[a-z][a-z0-9_]*\\.)+[A-Z][\\w$]*(?:: |$)");
 
   private ErrorText() {}
 
   /**
-   * What went wrong in the first line, below it the causes, and where an error came from that no
-   * handler threw on purpose.
+   * Returns the message in the first line and its causes below. For an unexpected exception, the
+   * last line names the code that threw it.
    */
   public static String of(Throwable error) {
     Set<String> messages = new LinkedHashSet<>();
     for (Throwable cause = error; cause != null; cause = cause.getCause()) {
-      String message = words(cause);
+      String message = messageOf(cause);
       if (!message.isBlank()) {
         messages.add(message);
       }
@@ -38,23 +37,23 @@ public final class ErrorText {
     String text = messages.isEmpty() ? NO_MESSAGE : String.join("\ncaused by ", messages);
     boolean deliberate =
         error instanceof RejectedMessageException || error instanceof TryAgainException;
-    return fitting(deliberate ? text : text + place(error));
+    return fitting(deliberate ? text : text + location(error));
   }
 
-  /** The first line of a recorded error. */
+  /** Returns the first line of a recorded error. */
   public static String brief(String recorded) {
     String line = recorded.lines().findFirst().orElse("");
     String words = CLASS_NAME.matcher(line).replaceFirst("");
     return words.isBlank() ? NO_MESSAGE : words;
   }
 
-  /** What went wrong, in one line. */
+  /** Returns the error in one line. */
   public static String brief(Throwable error) {
     return brief(of(error));
   }
 
-  /** An exception's own words; some classes give only a name, which says little by itself. */
-  private static String words(Throwable error) {
+  /** Returns the message of an exception, with an explanation if the message is only a name. */
+  private static String messageOf(Throwable error) {
     String message = error.getMessage();
     Throwable cause = error.getCause();
     if (message == null || (cause != null && message.equals(cause.toString()))) {
@@ -69,7 +68,7 @@ public final class ErrorText {
     return error instanceof NoSuchFileException ? "no such file: " + message : message;
   }
 
-  private static String place(Throwable error) {
+  private static String location(Throwable error) {
     return Arrays.stream(error.getStackTrace())
         .filter(frame -> !frame.getClassName().startsWith("java."))
         .findFirst()
@@ -77,11 +76,18 @@ public final class ErrorText {
         .orElse("");
   }
 
-  /**
-   * The beginning of a text, as much as its column takes, without the NULs that no database takes.
-   */
+  /** Cuts a text to the length of an error column, and replaces NUL, which PostgreSQL refuses. */
   public static String fitting(String text) {
     String clean = text.replace('\0', ' ');
     return clean.length() <= MAX_LENGTH ? clean : clean.substring(0, MAX_LENGTH);
+  }
+
+  /** Quotes a value from a message. The result is short and has one line. */
+  static String quoted(String value) {
+    return JsonMapper.shared()
+        .writeValueAsString(
+            value.length() <= MAX_QUOTED_LENGTH
+                ? value
+                : value.substring(0, MAX_QUOTED_LENGTH) + "...");
   }
 }

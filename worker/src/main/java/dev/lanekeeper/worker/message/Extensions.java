@@ -13,36 +13,41 @@ import org.jspecify.annotations.Nullable;
  * of the attributes, others, such as the CloudEvents SDK for Java, without. Both are read.
  * Immutable.
  */
-public record Extensions(Map<String, String> properties) {
+record Extensions(Map<String, String> properties) {
 
   /**
-   * The place of the message in its group.
+   * Returns the position of the message in its group.
    *
-   * @throws UndecodableMessageException when it is no decimal integer from 1, or there are two
+   * @throws UndecodableMessageException if it is not an integer from {@code min}, or its two forms
+   *     differ
    */
-  OptionalLong sequence() {
-    Long sequence = read(MessageAttributes.SEQUENCE, Extensions::sequence);
+  OptionalLong sequence(int min) {
+    Long sequence =
+        read(MessageAttributes.SEQUENCE, (name, text) -> SequenceNumbers.parse(name, text, min));
     return sequence == null ? OptionalLong.empty() : OptionalLong.of(sequence);
   }
 
   /**
-   * Whether the group ends with the message.
+   * Returns whether the group ends with the message.
    *
-   * @throws UndecodableMessageException when it is neither true nor false, or both
+   * @throws UndecodableMessageException if the value is not a boolean, or its two forms differ
    */
   boolean lastInSequence() {
     return Boolean.TRUE.equals(read(MessageAttributes.LAST_IN_SEQUENCE, Extensions::last));
   }
 
-  /** The W3C trace context. Two may differ: of the event, and of the request that sent it. */
+  /**
+   * Returns the W3C trace context. Its two forms may differ: one can belong to the event, and one
+   * to the request that sent it.
+   */
   Optional<String> traceParent() {
     String name = MessageAttributes.TRACE_PARENT;
     return Optional.ofNullable(properties.get(name))
         .or(() -> Optional.ofNullable(properties.get(MessageAttributes.PREFIX + name)));
   }
 
-  /** Whether a message that may break the contract ends its group; never throws. */
-  public boolean saysLast() {
+  /** Returns whether either form marks the last message, without validating them. */
+  boolean isMarkedLast() {
     String name = MessageAttributes.LAST_IN_SEQUENCE;
     return "true".equals(properties.get(name))
         || "true".equals(properties.get(MessageAttributes.PREFIX + name));
@@ -68,15 +73,6 @@ public record Extensions(Map<String, String> properties) {
               + "\": send one of them");
     }
     return value;
-  }
-
-  /** Zeros before it are as the sequence extension recommends: texts then sort like numbers. */
-  private static Long sequence(String name, String text) {
-    if (!text.matches("0*[1-9][0-9]{0,17}")) {
-      throw new UndecodableMessageException(
-          name + " is \"" + text + "\": a decimal integer from 1 is expected");
-    }
-    return Long.valueOf(text);
   }
 
   private static Boolean last(String name, String text) {

@@ -1,37 +1,43 @@
 package dev.lanekeeper.worker.message;
 
-import java.util.Optional;
-
-/**
- * Gives a message group to messages that were sent without one, as clients of RocketMQ 4 do.
- * Without a value in the field, or without a field, the message is a group of its own: it has no
- * order, and never waits for another message. Immutable.
- *
- * @param field where the group is; empty when no field has it
- */
-public record GroupKeyRule(Optional<MessageField> field) {
-
-  /** Every message without a message group is a group of its own. */
-  public static final GroupKeyRule NONE = new GroupKeyRule(Optional.empty());
+/** Chooses the message group of a message that was sent without one. Immutable. */
+public sealed interface GroupKeyRule {
+  String QUEUE = "queue";
+  String MESSAGE = "message";
 
   /**
-   * Reads a rule as it is written in the settings.
+   * Returns the group for a message that is in its {@link QueueGroup}.
    *
-   * @throws IllegalArgumentException when it is neither {@code key} nor {@code property:NAME}
+   * @throws UndecodableMessageException if the message has no usable value
    */
-  public static GroupKeyRule parse(String text) {
-    Optional<MessageField> field =
-        MessageField.parse(text).filter(known -> !known.equals(MessageField.MESSAGE_ID));
-    if (field.isEmpty()) {
-      throw new IllegalArgumentException("\"" + text + "\": write key or property:NAME");
+  String groupOf(RawMessage raw);
+
+  /** Keeps the order of each queue. */
+  record ByQueue() implements GroupKeyRule {
+    @Override
+    public String groupOf(RawMessage raw) {
+      return raw.messageGroup();
     }
-    return new GroupKeyRule(field);
   }
 
-  /** The same message where it has a message group, else a copy that has one. */
-  public RawMessage apply(RawMessage raw) {
-    return raw.messageGroup().isEmpty()
-        ? raw.inGroup(field.flatMap(known -> known.of(raw)).orElse(raw.messageId()))
-        : raw;
+  /** Makes each message a group by itself, which keeps no order. */
+  record ByMessage() implements GroupKeyRule {
+    @Override
+    public String groupOf(RawMessage raw) {
+      return raw.messageId();
+    }
+  }
+
+  /** Reads the group from fields of the message. */
+  record ByFields(KeyExpression fields) implements GroupKeyRule {
+    @Override
+    public String groupOf(RawMessage raw) {
+      String group = KeyLimit.MESSAGE_GROUP.check(fields.key(raw));
+      if (QueueGroup.matches(group)) {
+        throw new UndecodableMessageException(
+            "the value of " + fields + " starts with the reserved prefix " + QueueGroup.PREFIX);
+      }
+      return group;
+    }
   }
 }

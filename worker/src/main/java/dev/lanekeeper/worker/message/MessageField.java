@@ -1,42 +1,61 @@
 package dev.lanekeeper.worker.message;
 
+import java.math.BigDecimal;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonPointer;
+import tools.jackson.databind.JsonNode;
 
 /**
- * A field of a RocketMQ message in which its producer writes an id. Immutable.
+ * One place in a message that can contain a key. Immutable.
  *
- * @param label the field as an error message calls it
- * @param value reads it; null when a message has none
+ * @param name the field as the settings spell it, such as {@code json:/order/id}
+ * @param reader returns the value, or null if the message has none
  */
-public record MessageField(String label, Function<RawMessage, @Nullable String> value) {
+record MessageField(String name, Function<RawMessage, @Nullable String> reader) {
+  static final MessageField MESSAGE_ID = new MessageField("message-id", RawMessage::messageId);
+  static final MessageField KEYS = new MessageField("key", raw -> MessageKeys.sorted(raw.keys()));
+  static final MessageField KEYS_AS_SENT = new MessageField("key", RawMessage::keys);
+  private static final MessageField TAG = new MessageField("tag", RawMessage::tag);
+
   private static final String PROPERTY = "property:";
+  private static final String JSON = "json:";
 
-  /** RocketMQ's message id: each message that is built has another one. */
-  static final MessageField MESSAGE_ID = new MessageField("message id", RawMessage::messageId);
+  /** A number with a larger exponent is not written out, because it could fill the memory. */
+  private static final int MAX_SCALE = 250;
 
-  /** The RocketMQ keys of the message, all of them, as the broker stores them. */
-  private static final MessageField KEYS = new MessageField("message key", RawMessage::keys);
-
-  /** The field's value; empty when the message has none. */
-  Optional<String> of(RawMessage raw) {
-    return Optional.ofNullable(value.apply(raw)).filter(text -> !text.isBlank());
+  /** Returns the field with this name, or empty if the name is invalid. */
+  static Optional<MessageField> parse(String name) {
+    if (name.startsWith(PROPERTY) && name.length() > PROPERTY.length()) {
+      String property = name.substring(PROPERTY.length());
+      return Optional.of(new MessageField(name, raw -> raw.properties().get(property)));
+    }
+    if (name.startsWith(JSON + "/")) {
+      JsonPointer pointer = JsonPointer.compile(name.substring(JSON.length()));
+      return Optional.of(new MessageField(name, raw -> text(raw.content().json().at(pointer))));
+    }
+    return Stream.of(KEYS, TAG, MESSAGE_ID).filter(field -> field.name.equals(name)).findFirst();
   }
 
-  /** Reads {@code message-id}, {@code key} or {@code property:NAME}; empty for anything else. */
-  static Optional<MessageField> parse(String text) {
-    return switch (text) {
-      case "message-id" -> Optional.of(MESSAGE_ID);
-      case "key" -> Optional.of(KEYS);
-      default ->
-          text.startsWith(PROPERTY) && text.length() > PROPERTY.length()
-              ? Optional.of(property(text.substring(PROPERTY.length())))
-              : Optional.empty();
-    };
+  /** Returns the value, or empty if it is absent or blank. */
+  Optional<String> read(RawMessage raw) {
+    return Optional.ofNullable(reader.apply(raw)).filter(text -> !text.isBlank());
   }
 
-  private static MessageField property(String name) {
-    return new MessageField("property " + name, raw -> raw.properties().get(name));
+  boolean isInBody() {
+    return name.startsWith(JSON);
+  }
+
+  /** Returns a JSON string, number or boolean as text, and null for any other node. */
+  static @Nullable String text(JsonNode node) {
+    if (node.isFloatingPointNumber()) {
+      BigDecimal number = node.decimalValue();
+      return Math.abs((long) number.scale()) > MAX_SCALE
+          ? number.toString()
+          : number.stripTrailingZeros().toPlainString();
+    }
+    return node.isString() || node.isNumber() || node.isBoolean() ? node.asString() : null;
   }
 }

@@ -1,24 +1,22 @@
 package dev.lanekeeper.worker.message;
 
-import dev.lanekeeper.api.MessageAttributes;
+import dev.lanekeeper.api.DedupKey;
 import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message as the broker delivered it, before anybody has made sense of it: what is kept when it
- * cannot be applied. Immutable, but for the body's bytes, which nobody may change.
+ * A message as the broker delivered it. The worker stores this form if it cannot apply the message.
+ * Immutable; callers must not change the bytes of the body.
  *
- * @param topic where it came from
- * @param messageGroup its ordering key; its own message id when it has no order ({@link
- *     GroupKeyRule})
+ * @param messageGroup the ordering key. A message that was sent without one starts in its {@link
+ *     QueueGroup}, and {@link Decoder#grouped} assigns its final group
  * @param tag the RocketMQ tag
  * @param keys the RocketMQ keys joined by spaces, as the broker stores them
- * @param properties the user properties, byte for byte
- * @param body the raw bytes
+ * @param properties the user properties
  * @param messageId RocketMQ's id of this copy
- * @param deliveryAttempt the broker's count of deliveries, from 1; a signal, never a truth
- * @param bornAt when the sender's client built it
+ * @param deliveryAttempt the broker's count of deliveries, from 1; it can be too high or too low
+ * @param bornAt when the producer's client built the message
  */
 public record RawMessage(
     String topic,
@@ -26,43 +24,75 @@ public record RawMessage(
     @Nullable String tag,
     String keys,
     Map<String, String> properties,
-    byte[] body,
+    MessageBody content,
     String messageId,
     int deliveryAttempt,
     Instant bornAt) {
 
   /**
-   * A property that is added to a message whose body does not match its checksum, and kept with it,
-   * so that no later pass takes the bytes for good.
+   * The property that marks a body which does not match its checksum. It is stored with the
+   * message, so that a redrive also refuses the body.
    */
   public static final String DAMAGED = "lanekeeper-damaged";
-
-  private static final int MAX_TYPE_LENGTH = 255;
 
   public RawMessage {
     properties = Map.copyOf(properties);
   }
 
-  /** Its CloudEvents type, or else its tag. */
-  String type() {
-    return properties.getOrDefault(MessageAttributes.TYPE, tag == null ? "" : tag);
+  public RawMessage(
+      String topic,
+      String messageGroup,
+      @Nullable String tag,
+      String keys,
+      Map<String, String> properties,
+      byte[] body,
+      String messageId,
+      int deliveryAttempt,
+      Instant bornAt) {
+    this(
+        topic,
+        messageGroup,
+        tag,
+        keys,
+        properties,
+        new MessageBody(body),
+        messageId,
+        deliveryAttempt,
+        bornAt);
   }
 
-  /** As much of its type as the database takes. */
-  public String recordedType() {
-    String clean = type().replace('\0', ' ');
-    return clean.length() <= MAX_TYPE_LENGTH ? clean : clean.substring(0, MAX_TYPE_LENGTH);
+  /** Returns the body as it was sent. */
+  public byte[] body() {
+    return content.bytes();
   }
 
-  /** The same message in a group. */
+  /** Returns a copy with another body. */
+  public RawMessage withBody(byte[] body) {
+    return new RawMessage(
+        topic, messageGroup, tag, keys, properties, body, messageId, deliveryAttempt, bornAt);
+  }
+
+  /** Returns a copy in another message group. */
   RawMessage inGroup(String group) {
     return new RawMessage(
-        topic, group, tag, keys, properties, body, messageId, deliveryAttempt, bornAt);
+        topic, group, tag, keys, properties, content, messageId, deliveryAttempt, bornAt);
   }
 
-  /** Whether it was sent without a message group, and so has no order and no successor. */
+  /** Returns whether the message is a group by itself, and therefore has no order. */
   public boolean isUngrouped() {
     return messageGroup.equals(messageId);
+  }
+
+  /** Returns whether the message's group is its queue. */
+  public boolean isGroupedByQueue() {
+    return QueueGroup.matches(messageGroup);
+  }
+
+  /**
+   * Returns the dedup key that identifies this copy only. Undecodable messages are stored under it.
+   */
+  public DedupKey copyKey() {
+    return new DedupKey(topic, messageId);
   }
 
   @Override

@@ -1,4 +1,4 @@
-/** What came off the wire, and what it means: raw messages, and their decoding. */
+/** Raw messages, the rules that locate their keys, and their decoding. */
 @NullMarked
 package dev.lanekeeper.worker.message;
 

@@ -5,6 +5,7 @@ import dev.lanekeeper.program.settings.Passwords;
 import dev.lanekeeper.worker.effect.EffectOutcome;
 import dev.lanekeeper.worker.failure.FailureClassifier;
 import dev.lanekeeper.worker.message.ErrorText;
+import dev.lanekeeper.worker.message.QueueGroup;
 import dev.lanekeeper.worker.message.RawMessage;
 import dev.lanekeeper.worker.process.Outcome;
 import dev.lanekeeper.worker.process.ProcessListener;
@@ -33,6 +34,8 @@ public final class EventLog implements ProcessListener {
   private final CircuitBreaker outage;
   private final AtomicBoolean earlyBefore = new AtomicBoolean();
   private final AtomicBoolean ungroupedBefore = new AtomicBoolean();
+  private final AtomicBoolean groupedByQueueBefore = new AtomicBoolean();
+  private final RateLimiter stale = atMostOnceAMinute();
   private final RateLimiter resent = atMostOnceAMinute();
   private final RateLimiter connectionLost = atMostOnceAMinute();
   private final Set<GroupKey> full = ConcurrentHashMap.newKeySet();
@@ -58,12 +61,30 @@ public final class EventLog implements ProcessListener {
               raw.messageGroup(),
               raw.messageId());
     }
+    if (outcome instanceof Outcome.Skipped
+        && outcome.fate() == Fate.STALE
+        && stale.acquirePermission()) {
+      MessageFields.add(LogEvent.STALE.line(), raw)
+          .log(
+              "stale: topic={} message_group={} message_id={}: its sequence number is not higher"
+                  + " than the last one of its group, so it is not applied. The inbox keeps its body",
+              raw.topic(),
+              raw.messageGroup(),
+              raw.messageId());
+    }
+    if (raw.isGroupedByQueue() && groupedByQueueBefore.compareAndSet(false, true)) {
+      MessageFields.add(LogEvent.GROUPED_BY_QUEUE.line(), raw)
+          .log(
+              "no message group: topic={}: such messages keep the order of their queue. {}",
+              raw.topic(),
+              QueueGroup.ADVICE);
+    }
     if (raw.isUngrouped() && ungroupedBefore.compareAndSet(false, true)) {
       MessageFields.add(LogEvent.UNGROUPED.line(), raw)
           .log(
               "no message group: topic={} message_id={}: such messages are processed without an"
-                  + " order. Set a message group in the producer, or name the field that contains"
-                  + " it with --group-key",
+                  + " order. Use --group-key queue to keep the order of each queue, or name the"
+                  + " field that contains the group",
               raw.topic(),
               raw.messageId());
     }

@@ -21,6 +21,14 @@ public enum LogEvent {
   EARLY(Level.WARN, "a message came before its predecessors; logged for the first one only"),
   UNGROUPED(
       Level.WARN, "messages without a message group are processed without an order; logged once"),
+  GROUPED_BY_QUEUE(
+      Level.INFO, "messages without a message group keep the order of their queue; logged once"),
+  STALE(
+      Level.INFO,
+      "an event was not applied, because a newer one came first; at most once a minute"),
+  RULE_CHANGED(Level.WARN, "the worker starts with another `rule` than the database had recorded"),
+  TAGS_FILTERED(Level.WARN, "`--tags` can leave gaps in consecutive sequences"),
+  RULE_KEPT(Level.WARN, "the consumer group keeps `--group-key message`, which gives no order"),
   RESENT(
       Level.INFO,
       "a producer sent a message again, or used an id for several events; at most once a minute"),

@@ -1,15 +1,13 @@
 package dev.lanekeeper.worker.operate;
 
-import dev.lanekeeper.api.DedupKey;
-import dev.lanekeeper.api.MessageAttributes;
 import dev.lanekeeper.program.output.CountText;
 import dev.lanekeeper.program.output.ShellCommand;
-import dev.lanekeeper.worker.message.DedupKeyRule;
 import dev.lanekeeper.worker.message.ErrorText;
-import dev.lanekeeper.worker.message.RawMessage;
+import dev.lanekeeper.worker.message.ProducerHints;
+import dev.lanekeeper.worker.message.QueueGroup;
 import dev.lanekeeper.worker.store.GroupKey;
-import dev.lanekeeper.worker.store.HeldMessage;
 import dev.lanekeeper.worker.store.Reason;
+import java.util.Map;
 import java.util.Optional;
 
 /** Explains why a group does not move, and what to do, with the commands for it. */
@@ -36,7 +34,13 @@ public final class Explanation {
 
   /** The same in its parts. */
   public static Advice advice(GroupReport.Detail detail, CommandHints commands) {
-    return new Explanation(detail, commands).advice();
+    Advice advice = new Explanation(detail, commands).advice();
+    return QueueGroup.matches(detail.group().key().name())
+        ? advice.option(
+            "This group has all messages of one queue that have no group of their own. "
+                + QueueGroup.ADVICE
+                + ".")
+        : advice;
   }
 
   private Advice advice() {
@@ -102,13 +106,7 @@ public final class Explanation {
                           + heldMessages())
                   .option("Fix the cause, then:", redrive()));
       case REJECTED -> rejected(name, error);
-      case MISROUTED ->
-          new Advice(
-                  name
-                      + " was sent under this message group, but belongs to another: "
-                      + sentence(error)
-                      + heldMessages())
-              .option("Send it again under its own group, then:", skipHead());
+      case MISROUTED -> misrouted(name, error);
       case CONFLICT -> conflict(name, error);
       case GAP ->
           new Advice(
@@ -144,7 +142,7 @@ public final class Explanation {
                       .operand("KEY"))
               .option("Or let the handler find out:", commands.topic("effects reconcile", key))
               .option("Then:", redrive());
-      case EARLY, BEHIND, ENDED, REPLACED ->
+      case EARLY, BEHIND, ENDED, STALE, REPLACED ->
           new Advice("It is parked, and no reason is recorded. " + heldMessages())
               .option("Try:", redrive());
     };
@@ -153,16 +151,8 @@ public final class Explanation {
   private Advice rejected(String name, String error) {
     Advice advice =
         new Advice(name + " can never succeed as it is: " + sentence(error) + heldMessages());
-    Optional<String> dedupKey = detail.firstMessage().flatMap(Explanation::fittingDedupKey);
-    if (dedupKey.isPresent()) {
-      return advice
-          .option(
-              "It is not a CloudEvent. Restart the workers with --dedup-key "
-                  + dedupKey.get()
-                  + " ("
-                  + requirement(dedupKey.get())
-                  + "), then:",
-              redrive().option("--dedup-key", dedupKey.get()))
+    if (detail.hint().isPresent()) {
+      return withOtherRules(advice, detail.hint().get())
           .option("Or, to continue without it:", skipHead());
     }
     return withOtherContent(
@@ -177,22 +167,31 @@ public final class Explanation {
             .option("Or, to continue without it:", skipHead()));
   }
 
-  /** The setting that reads a head which was kept because it is no CloudEvent. */
-  private static Optional<String> fittingDedupKey(HeldMessage head) {
-    RawMessage raw = head.raw();
-    boolean undecodable =
-        head.reason() == Reason.REJECTED
-            && head.dedupKey().equals(new DedupKey(raw.topic(), raw.messageId()))
-            && (head.attempts() == 0 || head.lastError().orElse("").contains("--dedup-key"));
-    return undecodable && !raw.properties().containsKey(MessageAttributes.SPEC_VERSION)
-        ? Optional.of(DedupKeyRule.fitting(raw))
-        : Optional.empty();
+  private Advice withOtherRules(Advice advice, ProducerHints.Hint hint) {
+    String restart =
+        "It looks like " + hint.producer() + ". Restart the workers with " + hint.settings();
+    if (hint.options().containsKey("--group-key") && QueueGroup.matches(key.name())) {
+      return advice.option(restart + ". They then process the held messages.");
+    }
+    ShellCommand redrive = redrive();
+    for (Map.Entry<String, String> option : hint.options().entrySet()) {
+      redrive = redrive.option(option.getKey(), option.getValue());
+    }
+    return advice.option(restart + ", then:", redrive);
   }
 
-  private static String requirement(String dedupKey) {
-    return dedupKey.equals("key")
-        ? "every event needs a key of its own, which stays the same when it is sent again"
-        : "an event that the application sends twice is applied twice; a unique key is better";
+  private Advice misrouted(String name, String error) {
+    Advice advice =
+        new Advice(
+            name
+                + " was sent under this message group, but belongs to another: "
+                + sentence(error)
+                + heldMessages());
+    return QueueGroup.matches(key.name())
+        ? advice.option(
+            "Restart the workers with a --group-key that gives the group which the handler"
+                + " expects. They then process the held messages.")
+        : advice.option("Send it again under its own group, then:", skipHead());
   }
 
   private Advice conflict(String name, String error) {

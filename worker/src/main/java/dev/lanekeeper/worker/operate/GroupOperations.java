@@ -164,7 +164,10 @@ public final class GroupOperations {
         message.reason() != Reason.MISROUTED && message.reason() != Reason.CONFLICT;
     if (ofThisGroup) {
       inbox.settleDead(handle, key, head.position(), Fate.DEAD_LETTERED);
-      groups.advance(handle, key, Math.max(group.lastSequence(), message.sequence().orElse(0)));
+      groups.advance(
+          handle,
+          key,
+          Math.max(group.lastSequence(), message.sequence().orElse(group.lastSequence())));
     }
     if (ofThisGroup && message.isLast()) {
       heldMessages

@@ -1,9 +1,11 @@
 package dev.lanekeeper.worker.operate;
 
+import dev.lanekeeper.worker.message.ProducerHints;
 import dev.lanekeeper.worker.operate.blocked.GroupHeads;
 import dev.lanekeeper.worker.store.Columns;
 import dev.lanekeeper.worker.store.GroupKey;
 import dev.lanekeeper.worker.store.GroupState;
+import dev.lanekeeper.worker.store.HeldKeys;
 import dev.lanekeeper.worker.store.HeldMessage;
 import dev.lanekeeper.worker.store.HeldRow;
 import dev.lanekeeper.worker.store.Reason;
@@ -92,12 +94,14 @@ public final class GroupReport {
    * A group with all that belongs to it. Immutable.
    *
    * @param firstMessage the held message that is the cause of the group's state, with its payload
+   * @param hint settings that can read the first message, if that is undecodable
    * @param contradicted the content that it contradicts, where that was settled
    */
   public record Detail(
       Group group,
       List<Held> held,
       Optional<HeldMessage> firstMessage,
+      Optional<ProducerHints.Hint> hint,
       Optional<SettledContent> contradicted,
       List<OperatorActions.Entry> actions) {
 
@@ -152,7 +156,22 @@ public final class GroupReport {
             .map((row, context) -> Held.read(row))
             .list();
     return new Detail(
-        group, Held.current(rows), head, contradicted, actions.last(handle, group.key()));
+        group,
+        Held.current(rows),
+        head,
+        head.flatMap(message -> hint(handle, group.key(), message)),
+        contradicted,
+        actions.last(handle, group.key()));
+  }
+
+  private static Optional<ProducerHints.Hint> hint(Handle handle, GroupKey key, HeldMessage head) {
+    // The hints choose a dedup key, so they do not help with other errors.
+    boolean needsOtherRules =
+        !head.hasKeys() && head.lastError().orElse("").contains("--dedup-key");
+    return needsOtherRules
+        ? ProducerHints.suggest(
+            head.raw(), !new HeldKeys().keysRepeat(handle, key.consumerGroup(), key.topic()))
+        : Optional.empty();
   }
 
   private static Group group(ResultSet row) throws SQLException {

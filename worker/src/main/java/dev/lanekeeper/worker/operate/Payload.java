@@ -1,6 +1,5 @@
 package dev.lanekeeper.worker.operate;
 
-import dev.lanekeeper.api.Fingerprint;
 import dev.lanekeeper.api.MessageAttributes;
 import dev.lanekeeper.api.internal.CanonicalJson;
 import dev.lanekeeper.worker.store.HeldMessage;
@@ -12,8 +11,7 @@ public record Payload(byte[] body) {
 
   /** Its fingerprint in place of the message's own payload. */
   String fingerprint(HeldMessage message) {
-    String contentType = message.raw().properties().get(MessageAttributes.CONTENT_TYPE);
-    return Fingerprint.of(contentType, body).hex();
+    return message.keys().format().fingerprint(message.raw().withBody(body));
   }
 
   /**

@@ -3,11 +3,11 @@ package dev.lanekeeper.worker.order;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.worker.message.Decoder;
 import dev.lanekeeper.worker.message.RawMessage;
-import dev.lanekeeper.worker.message.UndecodableMessageException;
 import dev.lanekeeper.worker.store.FirstSequence;
 import dev.lanekeeper.worker.store.GroupKey;
 import dev.lanekeeper.worker.store.HeldMessages;
 import dev.lanekeeper.worker.store.Inbox;
+import dev.lanekeeper.worker.store.SequencePolicy;
 import org.jdbi.v3.core.Handle;
 
 /**
@@ -16,13 +16,13 @@ import org.jdbi.v3.core.Handle;
  */
 public final class OffsetExemption {
   private final Decoder decoder;
-  private final FirstSequence firstSequence;
+  private final SequencePolicy sequences;
   private final Inbox inbox = new Inbox();
   private final HeldMessages heldMessages = new HeldMessages();
 
-  public OffsetExemption(Decoder decoder, FirstSequence firstSequence) {
+  public OffsetExemption(Decoder decoder, SequencePolicy sequences) {
     this.decoder = decoder;
-    this.firstSequence = firstSequence;
+    this.sequences = sequences;
   }
 
   /**
@@ -30,19 +30,13 @@ public final class OffsetExemption {
    */
   boolean appliesTo(Handle handle, RawMessage delivered) {
     RawMessage raw = decoder.grouped(delivered);
-    Message message = decode(raw);
+    Message message = decoder.decode(raw).message();
     GroupKey group = new GroupKey(message.consumerGroup(), raw.topic(), raw.messageGroup());
     return raw.isUngrouped()
-        || (message.sequence().isPresent() && firstSequence != FirstSequence.ANY)
+        || (message.sequence().isPresent()
+            && sequences.isConsecutive()
+            && sequences.first() != FirstSequence.ANY)
         || !heldMessages.find(handle, group, message.dedupKey()).isEmpty()
         || inbox.find(handle, message.consumerGroup(), message.dedupKey()).isPresent();
-  }
-
-  private Message decode(RawMessage raw) {
-    try {
-      return decoder.decode(raw);
-    } catch (UndecodableMessageException undecodable) {
-      return decoder.undecodable(raw);
-    }
   }
 }

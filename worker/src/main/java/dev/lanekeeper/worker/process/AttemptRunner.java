@@ -108,7 +108,8 @@ final class AttemptRunner {
    * Records the attempt before it starts, if necessary. Returns an outcome if it must not start.
    */
   private Optional<Outcome> record(Candidate message, ProcessingState state) {
-    if (!state.needsRecord(message.incoming())) {
+    // An ignored message is settled here, before any code of the handler sees it.
+    if (!state.needsRecord(message.incoming()) && !message.incoming().decoded().isIgnored()) {
       return Optional.empty();
     }
     return groups.inTransaction(

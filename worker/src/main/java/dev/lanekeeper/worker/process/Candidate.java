@@ -20,7 +20,7 @@ interface Candidate {
 
   /** Why it can never be applied. */
   default Optional<UndecodableMessageException> problem() {
-    return Optional.empty();
+    return incoming().decoded().problem();
   }
 
   /** Where its attempts are counted. */

@@ -54,10 +54,7 @@ final class DeadLetter implements FailurePolicy {
       Handle handle, IncomingMessage message, MessageGroup group, Reason reason, int attempts) {
     return switch (reason) {
       case CONFLICT -> {
-        boolean isOnRecord =
-            inbox
-                .find(handle, message.message().consumerGroup(), message.message().dedupKey())
-                .isPresent();
+        boolean isOnRecord = inbox.find(handle, message).isPresent();
         if (isOnRecord) {
           leave(handle, message, group); // The record of the message that was settled stays.
           yield new Outcome.GivenUp(Fate.CONFLICT, reason, group.heldCount() > 0);
@@ -68,6 +65,11 @@ final class DeadLetter implements FailurePolicy {
       case MISROUTED -> {
         leave(handle, message, group);
         yield new Outcome.GivenUp(Fate.REJECTED, reason, group.heldCount() > 0);
+      }
+      case STALE -> {
+        inbox.settle(handle, message, Fate.STALE, attempts);
+        yield new Outcome.GivenUp(
+            Fate.STALE, reason, message.isHeld() && groups.release(handle, message, group));
       }
       case ENDED, GAP -> {
         inbox.settle(handle, message, Fate.REJECTED, attempts);

@@ -1,6 +1,5 @@
 package dev.lanekeeper.worker.process;
 
-import dev.lanekeeper.api.Message;
 import dev.lanekeeper.worker.effect.EffectRecords;
 import dev.lanekeeper.worker.message.Decoder;
 import dev.lanekeeper.worker.store.AttemptCounter;
@@ -50,7 +49,11 @@ public final class DeadLetterReplay {
   public boolean apply(GroupKey key, HeldRow row, Consumer<Handle> record) throws Exception {
     DeadLetterMessage message =
         new DeadLetterMessage(
-            key, row, IncomingMessage.held(decoder.decode(row.message().raw()), row), record);
+            key,
+            row,
+            IncomingMessage.held(
+                decoder.decode(row.message().raw(), row.message().keys()).orThrow(), row),
+            record);
     ProcessingState state = new ProcessingState(true);
     int attempt = row.message().attempts() + 1;
     state.begin(attempt);
@@ -102,8 +105,7 @@ public final class DeadLetterReplay {
     }
 
     private Optional<KnownMessage> onRecord(Handle handle) {
-      Message message = incoming.message();
-      return inbox.find(handle, message.consumerGroup(), message.dedupKey());
+      return inbox.find(handle, incoming);
     }
 
     @Override

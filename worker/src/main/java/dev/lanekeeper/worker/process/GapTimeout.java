@@ -5,9 +5,11 @@ import dev.lanekeeper.worker.failure.FailureClassifier;
 import dev.lanekeeper.worker.store.GroupHistory;
 import dev.lanekeeper.worker.store.GroupKey;
 import dev.lanekeeper.worker.store.GroupState;
+import dev.lanekeeper.worker.store.HeldKeys;
 import dev.lanekeeper.worker.store.HeldMessages;
 import dev.lanekeeper.worker.store.MessageGroups;
 import dev.lanekeeper.worker.store.Reason;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;
@@ -17,7 +19,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Parks groups whose gap stays open for too long. Only the time in which a worker was receiving
- * counts, since a missing message can come only then. Thread-safe.
+ * counts, since a missing message can come only then. After a change to a rule that allows gaps,
+ * waiting groups continue instead. Thread-safe.
  */
 public final class GapTimeout {
   private static final Logger log = LoggerFactory.getLogger(GapTimeout.class);
@@ -28,6 +31,7 @@ public final class GapTimeout {
   private final LockedGroups groups;
   private final HeldMessages heldMessages = new HeldMessages();
   private final MessageGroups messageGroups = new MessageGroups();
+  private final HeldKeys heldKeys = new HeldKeys();
   private final GroupHistory history = new GroupHistory();
   private final ReceivingPeriods periods = new ReceivingPeriods();
 
@@ -48,6 +52,9 @@ public final class GapTimeout {
   }
 
   private List<GroupKey> overdue(Handle handle) {
+    if (!rules.sequences().isConsecutive()) {
+      return messageGroups.waitingLongerThan(handle, rules.consumerGroup(), Duration.ZERO);
+    }
     return periods
         .timeToReceiveFor(handle, rules.consumerGroup(), rules.gapTimeout())
         .map(time -> messageGroups.waitingLongerThan(handle, rules.consumerGroup(), time))
@@ -70,6 +77,10 @@ public final class GapTimeout {
     groups.inTransaction(
         key,
         (handle, group) -> {
+          if (!rules.sequences().isConsecutive()) {
+            heldKeys.stopWaitingForGaps(handle, key);
+            return false;
+          }
           boolean isGapOpen = heldMessages.next(handle, key, group.lastSequence()).isEmpty();
           if (group.state() == GroupState.WAITING && isGapOpen) {
             groups.change(

@@ -1,9 +1,7 @@
 package dev.lanekeeper.worker.process;
 
-import dev.lanekeeper.api.Message;
 import dev.lanekeeper.worker.fault.Step;
 import dev.lanekeeper.worker.message.Decoder;
-import dev.lanekeeper.worker.message.UndecodableMessageException;
 import dev.lanekeeper.worker.store.AttemptCounter;
 import dev.lanekeeper.worker.store.Fate;
 import dev.lanekeeper.worker.store.GroupEvent;
@@ -44,6 +42,7 @@ public final class HeldMessageProcessor {
   private final AttemptRunner runner;
   private final FailureHandler failures;
   private final String self;
+  private final Rekeying rekeying;
 
   /**
    * @param self names this process, and no other before or after it
@@ -65,6 +64,7 @@ public final class HeldMessageProcessor {
     this.runner = runner;
     this.failures = failures;
     this.self = self;
+    this.rekeying = new Rekeying(jdbi, decoder, lockedGroups, transaction);
   }
 
   /** Why a held message is processed. */
@@ -118,7 +118,20 @@ public final class HeldMessageProcessor {
     return runner.run(next.get(), new ProcessingState(true));
   }
 
+  /**
+   * Moves messages that are parked for lack of a group key into their groups. A worker calls this
+   * before it receives, so that new messages cannot overtake them.
+   */
+  public void regroupParkedQueues() {
+    rekeying.regroupParkedQueues(consumerGroup);
+  }
+
   private Optional<Held> next(GroupKey key, Purpose purpose) {
+    Optional<Held> next = read(key, purpose);
+    return next.isPresent() && rekeying.rekey(key, next.get().row) ? read(key, purpose) : next;
+  }
+
+  private Optional<Held> read(GroupKey key, Purpose purpose) {
     return jdbi.withHandle(
         handle ->
             groups
@@ -153,32 +166,18 @@ public final class HeldMessageProcessor {
     private final HeldRow row;
     private final Purpose purpose;
     private final IncomingMessage incoming;
-    private final Optional<UndecodableMessageException> problem;
 
     Held(GroupKey key, HeldRow row, Purpose purpose) {
       this.key = key;
       this.row = row;
       this.purpose = purpose;
-      Message message;
-      Optional<UndecodableMessageException> found = Optional.empty();
-      try {
-        message = decoder.decode(row.message().raw());
-      } catch (UndecodableMessageException undecodable) {
-        message = decoder.undecodable(row.message().raw());
-        found = Optional.of(undecodable);
-      }
-      this.problem = found;
-      this.incoming = IncomingMessage.held(message, row);
+      this.incoming =
+          IncomingMessage.held(decoder.decode(row.message().raw(), row.message().keys()), row);
     }
 
     @Override
     public IncomingMessage incoming() {
       return incoming;
-    }
-
-    @Override
-    public Optional<UndecodableMessageException> problem() {
-      return problem;
     }
 
     @Override
@@ -205,6 +204,7 @@ public final class HeldMessageProcessor {
           ? transaction
               .settledBefore(handle, incoming, group)
               .map(known -> settleAgain(handle, group, known))
+              .or(() -> transaction.skipHeld(handle, incoming, group))
           : Optional.of(new Outcome.Nothing());
     }
 

@@ -12,15 +12,18 @@ import dev.lanekeeper.worker.store.GroupEvent;
 import dev.lanekeeper.worker.store.GroupHistory;
 import dev.lanekeeper.worker.store.GroupKey;
 import dev.lanekeeper.worker.store.GroupState;
+import dev.lanekeeper.worker.store.HeldKeys;
 import dev.lanekeeper.worker.store.HeldMessages;
 import dev.lanekeeper.worker.store.HeldStatus;
 import dev.lanekeeper.worker.store.Inbox;
 import dev.lanekeeper.worker.store.IncomingMessage;
 import dev.lanekeeper.worker.store.KnownMessage;
 import dev.lanekeeper.worker.store.MessageGroup;
+import dev.lanekeeper.worker.store.MessageGroups;
 import dev.lanekeeper.worker.store.Reason;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.jdbi.v3.core.Handle;
 
 /**
@@ -31,6 +34,8 @@ final class InboxTransaction {
   private final Inbox inbox = new Inbox();
   private final HeldMessages heldMessages = new HeldMessages();
   private final GroupHistory history = new GroupHistory();
+  private final HeldKeys heldKeys = new HeldKeys();
+  private final MessageGroups groupRows = new MessageGroups();
   private final LockedGroups groups;
   private final FailurePolicy policy;
   private final DeadLetter deadLetter;
@@ -59,12 +64,22 @@ final class InboxTransaction {
 
   /** Settles a delivered message that is not next; empty if it is, and nothing was written. */
   Optional<Outcome> settleUnlessNext(Handle handle, IncomingMessage message, MessageGroup row) {
-    MessageGroup group = begin(handle, message, row);
+    // With any first sequence, a held message that arrived earlier decides the start.
+    boolean mayStart =
+        row.heldCount() == 0
+            || rules.sequences().first() != FirstSequence.ANY
+            || !rules.sequences().isConsecutive();
+    MessageGroup group = mayStart ? startSequence(handle, message, row) : row;
     OrderDecision decision =
         OrderDecision.of(
-            message, group, settledBefore(handle, message, group), held(handle, message));
+            rules.sequences(),
+            message,
+            group,
+            settledBefore(handle, message, group),
+            held(handle, message));
     return switch (decision.order()) {
-      case IN_ORDER -> Optional.empty();
+      case IN_ORDER -> ignoreIfUnwanted(handle, message, group);
+      case STALE -> Optional.of(stale(handle, message, group));
       case DUPLICATE -> Optional.of(duplicate(handle, message, decision.known(), false));
       case DUPLICATE_IN_ORDER ->
           Optional.of(
@@ -78,19 +93,65 @@ final class InboxTransaction {
     };
   }
 
-  /** A group that may begin anywhere begins with the first sequence that is seen of it. */
-  private MessageGroup begin(Handle handle, IncomingMessage message, MessageGroup group) {
-    long sequence = message.message().sequence().orElse(1);
-    boolean begins =
-        rules.firstSequence() == FirstSequence.ANY
-            && group.lastSequence() == 0
-            && group.heldCount() == 0
-            && sequence > 1;
-    if (!begins) {
-      return group;
+  /**
+   * Settles the next held message if it is stale or of an ignored type.
+   *
+   * @return empty if its handler has to run
+   */
+  Optional<Outcome> skipHeld(Handle handle, IncomingMessage message, MessageGroup row) {
+    MessageGroup group = startSequence(handle, message, row);
+    OptionalLong sequence = message.message().sequence();
+    return sequence.isPresent() && rules.sequences().isStale(group, sequence.getAsLong())
+        ? Optional.of(stale(handle, message, group))
+        : ignoreIfUnwanted(handle, message, group);
+  }
+
+  /** Decides where a group's sequence starts, if this message is its first with a number. */
+  MessageGroup startSequence(Handle handle, IncomingMessage message, MessageGroup group) {
+    OptionalLong sequence = message.message().sequence();
+    OptionalLong first =
+        sequence.isPresent()
+            ? rules.sequences().start(group, sequence.getAsLong())
+            : OptionalLong.empty();
+    return first.isPresent() ? groupRows.start(handle, message.key(), first.getAsLong()) : group;
+  }
+
+  private Optional<Outcome> ignoreIfUnwanted(
+      Handle handle, IncomingMessage message, MessageGroup group) {
+    if (!message.decoded().isIgnored()) {
+      return Optional.empty();
     }
-    groups.advance(handle, message.key(), sequence - 1);
-    return new MessageGroup(group.state(), sequence - 1, 0, group.reason());
+    recordSkipped(handle, rules.inboxBody().of(message), Fate.IGNORED);
+    return Optional.of(new Outcome.Skipped(Fate.IGNORED, groups.pass(handle, message, group)));
+  }
+
+  /**
+   * Settles a stale message with its body. A newer version supersedes a rising one. In a
+   * consecutive sequence every event counts, so the message becomes a dead letter that an operator
+   * can replay.
+   */
+  private Outcome stale(Handle handle, IncomingMessage message, MessageGroup group) {
+    Fate fate = message.decoded().isIgnored() ? Fate.IGNORED : Fate.STALE;
+    if (fate == Fate.STALE && rules.sequences().isConsecutive()) {
+      return deadLetter.settle(
+          handle,
+          message,
+          group,
+          Reason.STALE,
+          0,
+          "its id is unknown, but the group is already past its sequence number. If several"
+              + " counters share a group, use --sequence-rule none");
+    }
+    recordSkipped(handle, message, fate);
+    return new Outcome.Skipped(fate, message.isHeld() && groups.release(handle, message, group));
+  }
+
+  private void recordSkipped(Handle handle, IncomingMessage message, Fate fate) {
+    inbox.settle(handle, message, fate, 0);
+    new Attempts(message.message()).forget(handle);
+    message
+        .heldPosition()
+        .ifPresent(position -> heldMessages.remove(handle, message.key(), position));
   }
 
   /** What was settled with the message's dedup key, or failing that with its sequence. */
@@ -98,9 +159,11 @@ final class InboxTransaction {
       Handle handle, IncomingMessage incoming, MessageGroup group) {
     Message message = incoming.message();
     boolean isBehind =
-        message.sequence().isPresent() && message.sequence().getAsLong() <= group.lastSequence();
+        rules.sequences().isConsecutive()
+            && message.sequence().isPresent()
+            && message.sequence().getAsLong() <= group.lastSequence();
     return inbox
-        .find(handle, message.consumerGroup(), message.dedupKey())
+        .find(handle, incoming)
         .or(
             () ->
                 isBehind
@@ -134,18 +197,22 @@ final class InboxTransaction {
     return switch (group.state()) {
       case OPEN, WAITING -> groups.pass(handle, message, group);
       case PARKED, PAUSED -> {
-        groups.advance(handle, message.key(), group.lastSequence() + 1);
+        groups.advance(handle, message.key(), message.message().sequence().orElseThrow());
         yield false;
       }
       case ENDED -> false;
     };
   }
 
-  private Outcome hold(Handle handle, IncomingMessage message, MessageGroup group, Reason reason) {
+  /** Stores a message after the held messages of its group. */
+  Outcome hold(Handle handle, IncomingMessage message, MessageGroup group, Reason reason) {
     GroupKey key = message.key();
     if (group.heldCount() >= rules.maxHeld()) {
       listeners.tell(listener -> listener.groupFull(key));
       throw new GroupFullException(key, group.heldCount());
+    }
+    if (group.heldCount() > 0 && !rules.sequences().isConsecutive()) {
+      heldKeys.stopWaitingForGaps(handle, key); // Otherwise this message would overtake them.
     }
     int started = new Attempts(message.message()).read(handle).started();
     heldMessages.keep(handle, message, HeldStatus.HELD, reason, started, Optional.empty());

@@ -83,9 +83,19 @@ final class LockedGroups {
       change(handle, key, group, GroupState.ENDED, 0, Optional.empty());
       return false;
     }
+    return release(handle, message, group);
+  }
+
+  /**
+   * Updates the state and the number of held messages after a message was settled.
+   *
+   * @return whether held messages are left
+   */
+  boolean release(Handle handle, IncomingMessage message, MessageGroup group) {
     int left = group.heldCount() - message.heldBefore();
     GroupState held = group.state() == GroupState.PARKED ? GroupState.PARKED : GroupState.WAITING;
-    change(handle, key, group, left == 0 ? GroupState.OPEN : held, left, Optional.empty());
+    change(
+        handle, message.key(), group, left == 0 ? GroupState.OPEN : held, left, Optional.empty());
     return left > 0;
   }
 

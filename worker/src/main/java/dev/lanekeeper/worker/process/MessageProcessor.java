@@ -1,11 +1,10 @@
 package dev.lanekeeper.worker.process;
 
-import dev.lanekeeper.api.Message;
 import dev.lanekeeper.worker.fault.FaultPoints;
 import dev.lanekeeper.worker.fault.Step;
+import dev.lanekeeper.worker.message.DecodedMessage;
 import dev.lanekeeper.worker.message.Decoder;
 import dev.lanekeeper.worker.message.RawMessage;
-import dev.lanekeeper.worker.message.UndecodableMessageException;
 import dev.lanekeeper.worker.store.AttemptCounter;
 import dev.lanekeeper.worker.store.Attempts;
 import dev.lanekeeper.worker.store.InboxBody;
@@ -51,13 +50,11 @@ public final class MessageProcessor {
   }
 
   private Delivered decode(RawMessage raw, ProcessingState state) {
-    try {
-      Message message = decoder.decode(raw);
+    DecodedMessage decoded = decoder.decode(raw);
+    if (decoded.problem().isEmpty()) {
       faults.passed(Step.DECODED);
-      return new Delivered(message, raw, state, Optional.empty());
-    } catch (UndecodableMessageException problem) {
-      return new Delivered(decoder.undecodable(raw), raw, state, Optional.of(problem));
     }
+    return new Delivered(decoded, state);
   }
 
   /**
@@ -70,26 +67,15 @@ public final class MessageProcessor {
 
   private final class Delivered implements Candidate {
     private final IncomingMessage incoming;
-    private final Optional<UndecodableMessageException> problem;
 
-    Delivered(
-        Message message,
-        RawMessage raw,
-        ProcessingState state,
-        Optional<UndecodableMessageException> problem) {
-      IncomingMessage complete = IncomingMessage.of(message, raw, state.sinceDelivery());
+    Delivered(DecodedMessage decoded, ProcessingState state) {
+      IncomingMessage complete = IncomingMessage.of(decoded, state.sinceDelivery());
       this.incoming = state.isTooLarge() ? InboxBody.HASH.of(complete) : complete;
-      this.problem = problem;
     }
 
     @Override
     public IncomingMessage incoming() {
       return incoming;
-    }
-
-    @Override
-    public Optional<UndecodableMessageException> problem() {
-      return problem;
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.lanekeeper.worker.process;
 
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.RejectedMessageException;
+import dev.lanekeeper.worker.message.QueueGroup;
 
 /** The message's body belongs to another message group than the one it was sent under. */
 final class MisroutedMessageException extends RejectedMessageException {
@@ -10,6 +11,7 @@ final class MisroutedMessageException extends RejectedMessageException {
   MisroutedMessageException(Message message, String belongsTo) {
     super(
         (message.messageGroup().equals(message.messageId())
+                    || QueueGroup.matches(message.messageGroup())
                 ? "sent without a message group (see --group-key)"
                 : "sent under message group \"" + message.messageGroup() + "\"")
             + ", but its body belongs to \""

@@ -4,6 +4,7 @@ import dev.lanekeeper.worker.store.IncomingMessage;
 import dev.lanekeeper.worker.store.KnownMessage;
 import dev.lanekeeper.worker.store.MessageGroup;
 import dev.lanekeeper.worker.store.Reason;
+import dev.lanekeeper.worker.store.SequencePolicy;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -26,6 +27,8 @@ record OrderDecision(Order order, Optional<KnownMessage> known, Optional<Reason>
     DUPLICATE_IN_ORDER,
     /** Its dedup key or its sequence is known with other content. */
     CONFLICT,
+    /** It is a new event, but its group has passed its sequence number. */
+    STALE,
     /** It has to wait for others. */
     EARLY,
     /** Its group has ended, or an operator let the group go on without it. */
@@ -40,6 +43,7 @@ record OrderDecision(Order order, Optional<KnownMessage> known, Optional<Reason>
    * @param held what is held, or dead, with its dedup key
    */
   static OrderDecision of(
+      SequencePolicy sequences,
       IncomingMessage message,
       MessageGroup group,
       Optional<KnownMessage> settled,
@@ -49,7 +53,7 @@ record OrderDecision(Order order, Optional<KnownMessage> known, Optional<Reason>
       return known(Order.DUPLICATE, same.get());
     }
     OptionalLong sequence = message.message().sequence();
-    boolean isNext = sequence.isPresent() && sequence.getAsLong() == group.lastSequence() + 1;
+    boolean isNext = sequence.isPresent() && sequences.isNext(group, sequence.getAsLong());
     if (settled.isPresent()) {
       KnownMessage known = settled.get();
       if (known.isSkippedGap()) {
@@ -58,20 +62,23 @@ record OrderDecision(Order order, Optional<KnownMessage> known, Optional<Reason>
       if (!known.isSame(message)) {
         return known(Order.CONFLICT, known);
       }
-      return known(isNext ? Order.DUPLICATE_IN_ORDER : Order.DUPLICATE, known);
+      // Passing a rising number would make the held messages before it stale.
+      boolean advances = isNext && (sequences.isConsecutive() || group.heldCount() == 0);
+      return known(advances ? Order.DUPLICATE_IN_ORDER : Order.DUPLICATE, known);
     }
     if (!held.isEmpty()) {
       return known(Order.CONFLICT, held.get(0));
     }
     if (sequence.isPresent() && sequence.getAsLong() <= group.lastSequence()) {
-      // Its inbox row was purged; the high-water mark is left.
-      return new OrderDecision(Order.DUPLICATE, Optional.empty(), Optional.empty());
+      // A number that the group has settled is unknown only because its inbox row was purged.
+      Order order = sequences.isStale(group, sequence.getAsLong()) ? Order.STALE : Order.DUPLICATE;
+      return new OrderDecision(order, Optional.empty(), Optional.empty());
     }
     return switch (group.state()) {
       case PARKED, PAUSED -> early(Reason.BEHIND);
       case ENDED -> late(Reason.ENDED);
       case OPEN, WAITING -> {
-        if (sequence.isEmpty()) {
+        if (sequence.isEmpty() || !sequences.isConsecutive()) {
           yield group.heldCount() > 0 ? early(Reason.BEHIND) : inOrder();
         }
         yield isNext ? inOrder() : early(Reason.EARLY);

@@ -40,6 +40,9 @@ public sealed interface Outcome {
     }
   }
 
+  /** It is recorded as stale or ignored, and the handler did not run. */
+  record Skipped(Fate fate, boolean moreMayFollow) implements Settled {}
+
   /** It is held in the database, in order. */
   record Held(Reason reason) implements Settled {
     @Override

@@ -89,6 +89,7 @@ final class Park implements FailurePolicy {
   private static Fate fate(Reason reason) {
     return switch (reason) {
       case CONFLICT -> Fate.CONFLICT;
+      case STALE -> Fate.STALE;
       case REJECTED, MISROUTED -> Fate.REJECTED;
       case ATTEMPTS, EARLY, BEHIND, ENDED, GAP, REPLACED, PARTLY_APPLIED, UNKNOWN_EFFECT ->
           Fate.HELD;

@@ -102,7 +102,11 @@ final class PartialCommits {
       // The commit may have ended the group, and a redriven group is parked for an older reason.
       group =
           new MessageGroup(
-              GroupState.OPEN, group.lastSequence(), group.heldCount(), Optional.empty());
+              GroupState.OPEN,
+              group.firstSequence(),
+              group.lastSequence(),
+              group.heldCount(),
+              Optional.empty());
     }
     park.settle(handle, message, group, Reason.PARTLY_APPLIED, attempt.number(), error);
   }

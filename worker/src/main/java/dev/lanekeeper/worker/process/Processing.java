@@ -9,8 +9,9 @@ import dev.lanekeeper.worker.fault.FaultPoints;
 import dev.lanekeeper.worker.message.Decoder;
 import dev.lanekeeper.worker.store.Dialect;
 import dev.lanekeeper.worker.store.FastPath;
-import dev.lanekeeper.worker.store.FirstSequence;
 import dev.lanekeeper.worker.store.InboxBody;
+import dev.lanekeeper.worker.store.KeyOrderFastPath;
+import dev.lanekeeper.worker.store.SequencePolicy;
 import dev.lanekeeper.worker.trace.MessageTraces;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -45,7 +46,7 @@ public record Processing(
    */
   public record Rules(
       String consumerGroup,
-      FirstSequence firstSequence,
+      SequencePolicy sequences,
       OnExhausted onExhausted,
       OnUnknownEffect onUnknownEffect,
       RetryPolicy retryPolicy,
@@ -77,7 +78,7 @@ public record Processing(
       FaultPoints faults) {
     String self = UUID.randomUUID().toString();
     PendingWrites pendingWrites = new PendingWrites();
-    FastPath fastPath = dialect.fastPath(rules.firstSequence());
+    FastPath fastPath = new KeyOrderFastPath(dialect.fastPath(rules.sequences()));
     FailureHandler failures =
         new FailureHandler(new ConnectionLosses(jdbi, dialect), rules.retryPolicy(), listeners);
     LockedGroups groups = new LockedGroups(jdbi, listeners, faults);

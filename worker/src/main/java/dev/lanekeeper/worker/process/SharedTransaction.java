@@ -6,6 +6,7 @@ import dev.lanekeeper.worker.effect.EffectCaller;
 import dev.lanekeeper.worker.effect.HandlerCode;
 import dev.lanekeeper.worker.fault.FaultPoints;
 import dev.lanekeeper.worker.fault.Step;
+import dev.lanekeeper.worker.message.DecodedMessage;
 import dev.lanekeeper.worker.message.Decoder;
 import dev.lanekeeper.worker.message.ErrorText;
 import dev.lanekeeper.worker.message.RawMessage;
@@ -139,14 +140,15 @@ public final class SharedTransaction {
 
   private Optional<Attempt> attemptOf(Part part) {
     try {
-      Message message = decoder.decode(part.raw());
+      DecodedMessage decoded = decoder.decode(part.raw()).orThrow();
+      Message message = decoded.message();
       faults.passed(Step.DECODED);
       if (partialCommits.resolve(GroupKey.of(message), part.run()).isPresent()
+          || decoded.isIgnored()
           || HandlerCode.guarded(() -> effects.hasEffect(message))) {
         return Optional.empty();
       }
-      IncomingMessage incoming =
-          IncomingMessage.of(message, part.raw(), part.run().sinceDelivery());
+      IncomingMessage incoming = IncomingMessage.of(decoded, part.run().sinceDelivery());
       return Optional.of(new Attempt(rules.inboxBody().of(incoming), part.run(), 1));
     } catch (Exception failure) {
       return Optional.empty(); // The message's own attempt fails in the same way, and reports it.

@@ -146,6 +146,7 @@ public final class PushReceiver implements Receiver {
                         parts.client(),
                         settings.consumerGroup(),
                         settings.topic(),
+                        settings.filter(),
                         settings.threads(),
                         longPoll,
                         built));

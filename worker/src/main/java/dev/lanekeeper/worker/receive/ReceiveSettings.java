@@ -2,12 +2,14 @@ package dev.lanekeeper.worker.receive;
 
 import java.time.Duration;
 import java.util.OptionalInt;
+import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 
 /**
  * What shapes receiving. Immutable.
  *
- * @param topic the FIFO topic
+ * @param topic a FIFO or NORMAL topic
  * @param consumerGroup the consumer group, which has to be orderly
+ * @param filter the tags that the broker delivers
  * @param loops receive loops of simple mode; more than the topic has queues only wait
  * @param batch messages for one receive of simple mode, 1 to 32; empty for as many as are settled
  *     soon
@@ -19,6 +21,7 @@ import java.util.OptionalInt;
 public record ReceiveSettings(
     String topic,
     String consumerGroup,
+    FilterExpression filter,
     int loops,
     OptionalInt batch,
     Duration invisibleTime,

@@ -80,6 +80,7 @@ public final class SimpleReceiver implements Receiver {
                     parts.client(),
                     parts.settings().consumerGroup(),
                     parts.settings().topic(),
+                    parts.settings().filter(),
                     LONG_POLL));
   }
 

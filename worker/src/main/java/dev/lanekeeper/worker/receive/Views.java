@@ -1,5 +1,7 @@
 package dev.lanekeeper.worker.receive;
 
+import dev.lanekeeper.program.broker.ReceiptHandle;
+import dev.lanekeeper.worker.message.QueueGroup;
 import dev.lanekeeper.worker.message.RawMessage;
 import java.nio.ByteBuffer;
 import java.time.Instant;
@@ -18,7 +20,7 @@ final class Views {
     buffer.get(body);
     return new RawMessage(
         view.getTopic(),
-        view.getMessageGroup().orElse(""),
+        view.getMessageGroup().filter(group -> !group.isEmpty()).orElseGet(() -> queueGroup(view)),
         view.getTag().orElse(null),
         String.join(" ", view.getKeys()),
         properties(view),
@@ -26,6 +28,12 @@ final class Views {
         view.getMessageId().toString(),
         view.getDeliveryAttempt(),
         Instant.ofEpochMilli(view.getBornTimestamp()));
+  }
+
+  private static String queueGroup(MessageView view) {
+    return ReceiptHandle.of(view)
+        .map(handle -> QueueGroup.name(handle.brokerName(), handle.queueId()))
+        .orElse(QueueGroup.UNKNOWN);
   }
 
   /** A SimpleConsumer delivers bodies that do not match their checksum, and does not say so. */

@@ -12,9 +12,9 @@ import org.jdbi.v3.core.statement.PreparedBatch;
 import org.jdbi.v3.core.statement.Query;
 
 /**
- * The rules of retention: which rows may go once they are old enough, a batch at a time. What was
- * not applied or not done stays, whatever its age. Each method returns how many rows it removed.
- * Stateless and thread-safe.
+ * The rules of retention: which rows may go once they are old enough, a batch at a time. Rows that
+ * may still need an operator stay, whatever their age. Each method returns how many rows it
+ * removed. Stateless and thread-safe.
  */
 final class ExpiredRows {
 
@@ -50,13 +50,18 @@ final class ExpiredRows {
        fetch first :batch rows only
       """;
 
+  /** Each fate has its own query, so that an index returns the rows in order. */
+  static final String FIND_STALE = FIND_MESSAGES.replace("'applied'", "'stale'");
+
+  static final String FIND_IGNORED = FIND_MESSAGES.replace("'applied'", "'ignored'");
+
   private static final String DELETE_MESSAGE =
       """
       delete from inbox
        where consumer_group = :consumer_group
          and source = :source
          and event_id = :event_id
-         and fate = 'applied'
+         and fate in ('applied', 'stale', 'ignored')
       """;
 
   /**
@@ -163,10 +168,19 @@ final class ExpiredRows {
          and source = 'lanekeeper:skipped-gap'
       """;
 
-  /** Removes inbox rows of messages that were applied before, and what happened before. */
+  /**
+   * Removes inbox rows of messages that were applied, stale or ignored before a time, and their
+   * history.
+   */
   int purgeMessages(Handle handle, String consumerGroup, Instant before) {
     purge(handle, FIND_HISTORY, DELETE_HISTORY, consumerGroup, before);
-    return purge(handle, FIND_MESSAGES, DELETE_MESSAGE, consumerGroup, before);
+    int removed = 0;
+    for (String find : List.of(FIND_MESSAGES, FIND_STALE, FIND_IGNORED)) {
+      if (removed < BATCH) {
+        removed += purge(handle, find, DELETE_MESSAGE, consumerGroup, before);
+      }
+    }
+    return removed;
   }
 
   /** Removes records of effects outside the database that were done before. */

@@ -47,11 +47,12 @@ public final class Columns {
     Message message = incoming.message();
     RawMessage raw = incoming.raw();
     return bindAttempt(statement, incoming)
-        .bind("type", raw.recordedType())
+        .bind("type", incoming.decoded().recordedType())
         .bind("topic", message.topic())
         .bind("message_group", message.messageGroup())
         .bind("sequence", message.sequence())
         .bind("fingerprint", incoming.fingerprint())
+        .bind("json_fingerprint", incoming.storedJsonFingerprint().orElse(null))
         .bind("attempts", attempts)
         .bind("received_at", incoming.receivedAt().map(Timestamp::from))
         .bind("seconds_here", incoming.sinceDelivery().toNanos() / 1e9)
@@ -67,8 +68,11 @@ public final class Columns {
         .bind("why", message.reason().label())
         .bind("source", message.dedupKey().source())
         .bind("event_id", message.dedupKey().id())
-        .bind("type", raw.recordedType())
-        .bind("sequence", message.sequence())
+        .bind("type", message.keys().type().orElse(null))
+        .bind("message_format", message.keys().format().label())
+        .bind("sequence", message.isConsecutive() ? message.sequence() : OptionalLong.empty())
+        .bind(
+            "rising_sequence", message.isConsecutive() ? OptionalLong.empty() : message.sequence())
         .bind("fingerprint", message.fingerprint())
         .bind("tag", raw.tag())
         .bind("message_keys", raw.keys())

@@ -40,7 +40,7 @@ public interface Dialect {
   }
 
   /** The fastest way to record a message that is new and next in its group. */
-  FastPath fastPath(FirstSequence firstSequence);
+  FastPath fastPath(SequencePolicy sequences);
 
   /**
    * The time of a statement. {@code current_timestamp} is that of the beginning of the transaction,

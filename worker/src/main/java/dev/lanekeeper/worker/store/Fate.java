@@ -9,7 +9,11 @@ public enum Fate {
   CONFLICT,
   REJECTED,
   HELD,
-  DEAD_LETTERED;
+  DEAD_LETTERED,
+  /** A new event whose group had already passed its sequence number. The inbox keeps its body. */
+  STALE,
+  /** A message of a type that the consumer group does not want. */
+  IGNORED;
 
   private final String label = name().toLowerCase(Locale.ROOT).replace('_', '-');
 

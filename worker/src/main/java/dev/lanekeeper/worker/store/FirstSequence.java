@@ -1,19 +1,11 @@
 package dev.lanekeeper.worker.store;
 
-import dev.lanekeeper.api.Message;
-
-/** Which sequence number a group that was never seen may start with. */
+/** The number with which the consecutive sequence of a new message group starts. */
 public enum FirstSequence {
-  /** Sequence 1; a later one waits for it. */
+  /** Sequence 0. Later messages wait for it. */
+  ZERO,
+  /** Sequence 1. Later messages wait for it. */
   ONE,
-  /** Whichever comes first; for topics whose beginning is gone. */
-  ANY;
-
-  /** Whether the message may open a group that does not exist yet. */
-  boolean opens(Message message) {
-    return switch (this) {
-      case ONE -> message.sequence().orElse(1) == 1;
-      case ANY -> true;
-    };
-  }
+  /** The first number that arrives, for topics whose first messages are gone. */
+  ANY
 }

@@ -43,8 +43,8 @@ final class H2Dialect implements Dialect {
       """;
 
   @Override
-  public FastPath fastPath(FirstSequence firstSequence) {
-    return new PlainFastPath(firstSequence);
+  public FastPath fastPath(SequencePolicy sequences) {
+    return new PlainFastPath(sequences);
   }
 
   @Override

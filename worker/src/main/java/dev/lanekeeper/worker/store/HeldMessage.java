@@ -2,43 +2,55 @@ package dev.lanekeeper.worker.store;
 
 import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.worker.message.ErrorText;
-import dev.lanekeeper.worker.message.Extensions;
+import dev.lanekeeper.worker.message.MessageFormat;
 import dev.lanekeeper.worker.message.RawMessage;
+import dev.lanekeeper.worker.message.StoredKeys;
 import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * A message that was taken off the broker without being applied, with everything that is needed to
+ * A message that was taken from the broker without being applied, with everything that is needed to
  * process it later. Immutable.
  *
- * @param why why it is kept
- * @param dedupKey its identity
- * @param sequence its place in the group, where it has one
- * @param fingerprint of the payload, 64 hexadecimal digits
- * @param raw what the broker delivered
+ * @param reason why the message is stored
+ * @param isConsecutive whether its sequence number decides when it is next. Otherwise its position
+ *     among the held messages decides
+ * @param fingerprint the fingerprint of the payload, 64 hexadecimal digits
  * @param attempts how often the handler was started for it
- * @param lastError what went wrong last, for people
+ * @param lastError the last error, for operators
  */
 public record HeldMessage(
     Reason reason,
-    DedupKey dedupKey,
-    OptionalLong sequence,
+    StoredKeys keys,
+    boolean isConsecutive,
     String fingerprint,
     RawMessage raw,
     int attempts,
     Optional<String> lastError) {
-
   public HeldMessage {
     lastError = lastError.map(ErrorText::fitting);
   }
 
-  /** The same message, kept for another reason. */
-  public HeldMessage as(Reason other) {
-    return new HeldMessage(other, dedupKey, sequence, fingerprint, raw, attempts, lastError);
+  public DedupKey dedupKey() {
+    return keys.dedupKey();
   }
 
-  /** Whether its group ends with it. */
+  public OptionalLong sequence() {
+    return keys.sequence();
+  }
+
+  /** Returns whether the message could be decoded when it was stored. */
+  public boolean hasKeys() {
+    return keys.format() != MessageFormat.UNDECODABLE;
+  }
+
+  /** Returns a copy with another reason. */
+  public HeldMessage as(Reason other) {
+    return new HeldMessage(other, keys, isConsecutive, fingerprint, raw, attempts, lastError);
+  }
+
+  /** Returns whether the group ends with this message. */
   public boolean isLast() {
-    return raw.isUngrouped() || new Extensions(raw.properties()).saysLast();
+    return keys.format().endsGroup(raw);
   }
 }

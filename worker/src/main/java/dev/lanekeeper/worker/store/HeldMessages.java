@@ -35,11 +35,11 @@ public final class HeldMessages {
       """
       insert into held_message
         (consumer_group, topic, message_group, position, status, why,
-         source, event_id, type, sequence, fingerprint,
+         source, event_id, type, sequence, rising_sequence, message_format, fingerprint,
          tag, message_keys, properties, body, message_id, delivery_attempt, born_at,
          attempts, last_error, received_at, held_at)
       select consumer_group, topic, name, coalesce(:position, last_position), :status, :why,
-             :source, :event_id, :type, :sequence, :fingerprint,
+             :source, :event_id, :type, :sequence, :rising_sequence, :message_format, :fingerprint,
              :tag, :message_keys, :properties, :body, :message_id, :delivery_attempt, :born_at,
              :attempts, :last_error,
              current_timestamp - cast(:seconds_here as double precision) * interval '1' second,
@@ -72,7 +72,7 @@ public final class HeldMessages {
        where consumer_group = :consumer_group and topic = :topic
          and message_group = :message_group
          and status = 'held'
-         and (sequence is null or sequence <= :last_sequence + 1)
+         and (sequence is null or sequence <= :next_sequence)
        order by sequence nulls first, position
        fetch first 1 row only
       """,
@@ -173,7 +173,7 @@ public final class HeldMessages {
   /** The first held message of a group that is in turn. */
   public Optional<HeldRow> next(Handle handle, GroupKey key, long lastSequence) {
     return Columns.bindGroup(handle.createQuery(NEXT), key)
-        .bind("last_sequence", lastSequence)
+        .bind("next_sequence", lastSequence + 1)
         .map((row, context) -> HeldRow.inTurn(row))
         .findOne();
   }

@@ -1,13 +1,16 @@
 package dev.lanekeeper.worker.store;
 
 import dev.lanekeeper.api.DedupKey;
+import dev.lanekeeper.worker.message.MessageFormat;
 import dev.lanekeeper.worker.message.RawMessage;
+import dev.lanekeeper.worker.message.StoredKeys;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -50,14 +53,34 @@ public record HeldRow(long position, HeldMessage message, Instant receivedAt, Tr
   }
 
   static HeldMessage message(ResultSet row) throws SQLException {
+    RawMessage raw = raw(row);
     return new HeldMessage(
         Reason.ofLabel(row.getString("why")),
-        new DedupKey(row.getString("source"), row.getString("event_id")),
-        Columns.optionalLong(row, "sequence"),
+        keys(row, raw),
+        Columns.optionalLong(row, "sequence").isPresent(),
         row.getString("fingerprint"),
-        raw(row),
+        raw,
         row.getInt("attempts"),
         Optional.ofNullable(row.getString("last_error")));
+  }
+
+  private static StoredKeys keys(ResultSet row, RawMessage raw) throws SQLException {
+    DedupKey dedupKey = new DedupKey(row.getString("source"), row.getString("event_id"));
+    OptionalLong consecutive = Columns.optionalLong(row, "sequence");
+    OptionalLong sequence =
+        consecutive.isPresent() ? consecutive : Columns.optionalLong(row, "rising_sequence");
+    // Earlier versions stored no format.
+    MessageFormat inferred =
+        dedupKey.equals(raw.copyKey()) && sequence.isEmpty()
+            ? MessageFormat.UNDECODABLE
+            : MessageFormat.PLAIN;
+    return new StoredKeys(
+        Optional.ofNullable(row.getString("message_format"))
+            .map(MessageFormat::ofLabel)
+            .orElse(inferred),
+        dedupKey,
+        Optional.ofNullable(row.getString("type")),
+        sequence);
   }
 
   static RawMessage raw(ResultSet row) throws SQLException {

@@ -14,14 +14,16 @@ public final class Inbox {
 
   private static final String FIND =
       """
-      select topic, source, event_id, type, message_id, fingerprint, fate, result
+      select topic, source, event_id, type, message_id, fingerprint, fate, result,
+             json_fingerprint, body
         from inbox
        where consumer_group = :consumer_group and source = :source and event_id = :event_id
       """;
 
   private static final String FIND_BY_SEQUENCE =
       """
-      select topic, source, event_id, type, message_id, fingerprint, fate, result
+      select topic, source, event_id, type, message_id, fingerprint, fate, result,
+             json_fingerprint, body
         from inbox
        where consumer_group = :consumer_group
          and topic = :topic
@@ -35,14 +37,15 @@ public final class Inbox {
       """
       insert into inbox
         (consumer_group, source, event_id, type, topic, message_group, sequence, fingerprint,
-         fate, attempts, received_at, settled_at, message_id, delivery_attempt, body, attempt_id)
+         fate, attempts, received_at, settled_at, message_id, delivery_attempt, body, attempt_id,
+         json_fingerprint)
       values
         (:consumer_group, :source, :event_id, :type, :topic, :message_group, :sequence,
          :fingerprint, :fate, :attempts,
          coalesce(
            cast(:received_at as timestamp with time zone),
            current_timestamp - cast(:seconds_here as double precision) * interval '1' second),
-         current_timestamp, :message_id, :delivery_attempt, :body, :attempt_id)
+         current_timestamp, :message_id, :delivery_attempt, :body, :attempt_id, :json_fingerprint)
       """;
 
   private static final String SKIP_GAP =
@@ -61,7 +64,8 @@ public final class Inbox {
       insert into inbox
         (consumer_group, source, event_id, type, topic, message_group, sequence, fingerprint,
          fate, attempts, received_at, settled_at, message_id, delivery_attempt, body)
-      select consumer_group, source, event_id, type, topic, message_group, sequence, fingerprint,
+      select consumer_group, source, event_id, type, topic, message_group,
+             coalesce(sequence, rising_sequence), fingerprint,
              :fate, attempts, coalesce(received_at, held_at), current_timestamp, message_id,
              delivery_attempt, body
         from held_message
@@ -96,6 +100,16 @@ public final class Inbox {
     return Columns.bindKey(handle.createQuery(FIND), consumerGroup, dedupKey)
         .map((row, context) -> KnownMessage.settled(row))
         .findOne();
+  }
+
+  /** Finds the row of a message, also if it has the message's RocketMQ keys in another order. */
+  public Optional<KnownMessage> find(Handle handle, IncomingMessage incoming) {
+    Message message = incoming.message();
+    return find(handle, message.consumerGroup(), message.dedupKey())
+        .or(
+            () ->
+                KeyOrderSearch.find(handle, incoming)
+                    .flatMap(other -> find(handle, message.consumerGroup(), other)));
   }
 
   public Optional<KnownMessage> findBySequence(Handle handle, GroupKey key, long sequence) {

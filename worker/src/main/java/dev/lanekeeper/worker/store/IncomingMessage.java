@@ -1,7 +1,9 @@
 package dev.lanekeeper.worker.store;
 
 import dev.lanekeeper.api.Message;
+import dev.lanekeeper.worker.message.DecodedMessage;
 import dev.lanekeeper.worker.message.RawMessage;
+import dev.lanekeeper.worker.message.SequenceRule;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -11,9 +13,6 @@ import java.util.concurrent.ThreadLocalRandom;
 /**
  * A decoded message on its way into the inbox. Immutable.
  *
- * @param message what it means
- * @param raw what the broker delivered
- * @param fingerprint of the payload, 64 hexadecimal digits
  * @param sinceDelivery how long ago the broker delivered it, for one that was not held
  * @param heldPosition its place among the held messages of its group, when it comes from there
  * @param receivedAt when the broker delivered it, for one that was held
@@ -21,9 +20,7 @@ import java.util.concurrent.ThreadLocalRandom;
  * @param attemptId a random number by which an attempt recognizes the inbox row that it wrote
  */
 public record IncomingMessage(
-    Message message,
-    RawMessage raw,
-    String fingerprint,
+    DecodedMessage decoded,
     Duration sinceDelivery,
     OptionalLong heldPosition,
     Optional<Instant> receivedAt,
@@ -31,11 +28,9 @@ public record IncomingMessage(
     long attemptId) {
 
   /** A message that the broker delivered. */
-  public static IncomingMessage of(Message message, RawMessage raw, Duration sinceDelivery) {
+  public static IncomingMessage of(DecodedMessage decoded, Duration sinceDelivery) {
     return new IncomingMessage(
-        message,
-        raw,
-        message.fingerprint().hex(),
+        decoded,
         sinceDelivery,
         OptionalLong.empty(),
         Optional.empty(),
@@ -43,11 +38,9 @@ public record IncomingMessage(
         ThreadLocalRandom.current().nextLong());
   }
 
-  public static IncomingMessage held(Message message, HeldRow row) {
+  public static IncomingMessage held(DecodedMessage decoded, HeldRow row) {
     return new IncomingMessage(
-        message,
-        row.message().raw(),
-        message.fingerprint().hex(),
+        decoded,
         Duration.ZERO,
         OptionalLong.of(row.position()),
         Optional.of(row.receivedAt()),
@@ -57,12 +50,28 @@ public record IncomingMessage(
 
   /** The same message, of whose content the inbox has the fingerprint only. */
   IncomingMessage withoutBody() {
-    return new IncomingMessage(
-        message, raw, fingerprint, sinceDelivery, heldPosition, receivedAt, false, attemptId);
+    return new IncomingMessage(decoded, sinceDelivery, heldPosition, receivedAt, false, attemptId);
+  }
+
+  public Message message() {
+    return decoded.message();
+  }
+
+  public RawMessage raw() {
+    return decoded.raw();
+  }
+
+  public String fingerprint() {
+    return decoded.fingerprint();
+  }
+
+  /** Returns the JSON fingerprint if the inbox must store it, because it does not keep the body. */
+  Optional<String> storedJsonFingerprint() {
+    return keepsBody ? Optional.empty() : decoded.jsonFingerprint();
   }
 
   public GroupKey key() {
-    return GroupKey.of(message);
+    return GroupKey.of(message());
   }
 
   /** Whether it comes from the held messages, and not from the broker. */
@@ -77,7 +86,7 @@ public record IncomingMessage(
 
   /** Whether nothing can follow it in its group. */
   public boolean endsGroup() {
-    return message.lastInSequence() || raw.isUngrouped();
+    return message().lastInSequence() || raw().isUngrouped();
   }
 
   /** The state of a group that had no reason to stop, after the message was applied. */
@@ -88,6 +97,12 @@ public record IncomingMessage(
   /** The message as it is kept when it cannot be applied. */
   HeldMessage hold(Reason reason, int attempts, Optional<String> error) {
     return new HeldMessage(
-        reason, message.dedupKey(), message.sequence(), fingerprint, raw, attempts, error);
+        reason,
+        decoded.keys(),
+        decoded.sequenceRule() == SequenceRule.CONSECUTIVE,
+        fingerprint(),
+        raw(),
+        attempts,
+        error);
   }
 }

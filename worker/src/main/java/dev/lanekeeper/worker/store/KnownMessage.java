@@ -1,14 +1,18 @@
 package dev.lanekeeper.worker.store;
 
 import dev.lanekeeper.api.DedupKey;
+import dev.lanekeeper.worker.message.MessageBody;
+import dev.lanekeeper.worker.message.MessageKeys;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * A recorded message that has the dedup key or the sequence of an arriving one. Immutable.
  *
  * @param type its type; empty in rows that were written before types were recorded
+ * @param jsonFingerprint computes the fingerprint of its canonical JSON form, if that is available
  * @param fate what became of it; {@link Fate#HELD} also when it is a dead letter since
  * @param result what the handler returned when it was applied
  */
@@ -18,6 +22,7 @@ public record KnownMessage(
     Optional<String> type,
     String messageId,
     String fingerprint,
+    Supplier<Optional<String>> jsonFingerprint,
     Fate fate,
     Optional<String> result) {
 
@@ -26,12 +31,15 @@ public record KnownMessage(
 
   /** A row of the inbox. */
   static KnownMessage settled(ResultSet row) throws SQLException {
+    Optional<String> stored = Optional.ofNullable(row.getString("json_fingerprint"));
+    byte[] body = row.getBytes("body");
     return new KnownMessage(
         row.getString("topic"),
         new DedupKey(row.getString("source"), row.getString("event_id")),
         Optional.ofNullable(row.getString("type")),
         row.getString("message_id"),
         row.getString("fingerprint"),
+        () -> body == null ? stored : new MessageBody(body).jsonFingerprint(),
         Fate.ofLabel(row.getString("fate")),
         Optional.ofNullable(row.getString("result")));
   }
@@ -40,9 +48,10 @@ public record KnownMessage(
     return new KnownMessage(
         message.raw().topic(),
         message.dedupKey(),
-        Optional.of(message.raw().recordedType()),
+        message.keys().type(),
         message.raw().messageId(),
         message.fingerprint(),
+        message.raw().content()::jsonFingerprint,
         Fate.HELD,
         Optional.empty());
   }
@@ -65,15 +74,28 @@ public record KnownMessage(
   }
 
   private boolean hasKeyOf(IncomingMessage incoming) {
-    return dedupKey.equals(incoming.message().dedupKey());
+    DedupKey other = incoming.message().dedupKey();
+    return dedupKey.equals(other)
+        || (incoming.decoded().hasUnsortedKeys()
+            && dedupKey.source().equals(other.source())
+            && MessageKeys.sorted(dedupKey.id()).equals(MessageKeys.sorted(other.id())));
   }
 
   private boolean hasContentOf(IncomingMessage incoming) {
-    return fingerprint.equals(incoming.fingerprint()) && hasTypeOf(incoming);
+    return hasTypeOf(incoming)
+        && (fingerprint.equals(incoming.fingerprint()) || hasJsonOf(incoming));
+  }
+
+  private boolean hasJsonOf(IncomingMessage incoming) {
+    Optional<String> other = incoming.decoded().jsonFingerprint();
+    return other.isPresent() && other.equals(jsonFingerprint.get());
   }
 
   private boolean hasTypeOf(IncomingMessage incoming) {
-    return type.isEmpty() || type.get().equals(incoming.raw().recordedType());
+    // The type of a redelivered copy can only differ because --type-key was changed.
+    return type.isEmpty()
+        || !isAnotherCopy(incoming)
+        || type.get().equals(incoming.decoded().recordedType());
   }
 
   /** Explains what the arriving message contradicts, and what is probably wrong. */
@@ -99,7 +121,7 @@ public record KnownMessage(
             : ": its type is \""
                 + type.orElse("")
                 + "\", this one's is \""
-                + incoming.raw().recordedType()
+                + incoming.decoded().recordedType()
                 + "\". An id must be unique for each event, not for each order or article")
         + (topic.equals(incoming.raw().topic())
             ? ""

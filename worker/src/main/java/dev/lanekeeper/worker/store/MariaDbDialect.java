@@ -56,8 +56,8 @@ final class MariaDbDialect implements Dialect {
   private static final String FREE_CONNECTIONS = "show global status like 'Threads_connected'";
 
   @Override
-  public FastPath fastPath(FirstSequence firstSequence) {
-    return new MariaDbFastPath(firstSequence);
+  public FastPath fastPath(SequencePolicy sequences) {
+    return new MariaDbFastPath(sequences);
   }
 
   @Override

@@ -23,27 +23,28 @@ final class MariaDbFastPath implements FastPath {
   /** A larger body is sent as a parameter, which takes half the room. */
   private static final int LARGEST_LITERAL = 16 * 1024;
 
-  private static final String ADVANCE =
-      PlainFastPath.ADVANCE.replaceAll(":(\\w+)", "<$1>"); // A literal for each parameter.
-
   private static final String INSERT_INBOX =
       """
       insert into inbox
         (consumer_group, source, event_id, type, topic, message_group, sequence, fingerprint,
-         fate, attempts, received_at, settled_at, message_id, delivery_attempt, body, attempt_id)
+         fate, attempts, received_at, settled_at, message_id, delivery_attempt, body, attempt_id,
+         json_fingerprint)
       values
         (<consumer_group>, <source>, <event_id>, <type>, <topic>, <message_group>, <sequence>,
          <fingerprint>, 'applied', <attempts>,
          current_timestamp - interval <micros_here> microsecond, current_timestamp,
-         <message_id>, <delivery_attempt>, <body>, <attempt_id>)
+         <message_id>, <delivery_attempt>, <body>, <attempt_id>, <json_fingerprint>)
       """;
 
-  private final FirstSequence firstSequence;
+  private final SequencePolicy sequences;
+  private final String advance;
   private final PlainFastPath plain;
 
-  MariaDbFastPath(FirstSequence firstSequence) {
-    this.firstSequence = firstSequence;
-    this.plain = new PlainFastPath(firstSequence);
+  MariaDbFastPath(SequencePolicy sequences) {
+    this.sequences = sequences;
+    // A literal replaces each parameter.
+    this.advance = PlainFastPath.advanceSql(sequences).replaceAll(":(\\w+)", "<$1>");
+    this.plain = new PlainFastPath(sequences);
   }
 
   @Override
@@ -51,7 +52,7 @@ final class MariaDbFastPath implements FastPath {
     if (incoming.keepsBody() && incoming.raw().body().length > LARGEST_LITERAL) {
       return plain.enter(handle, incoming, attempt);
     }
-    Batch batch = handle.createBatch().add(ADVANCE).add(INSERT_INBOX);
+    Batch batch = handle.createBatch().add(advance).add(INSERT_INBOX);
     literals(incoming, attempt).forEach(batch::define);
     AtomicBoolean advanced = new AtomicBoolean();
     return PlainFastPath.areNew(() -> advanced.set(batch.execute()[0] == 1))
@@ -60,7 +61,7 @@ final class MariaDbFastPath implements FastPath {
 
   /** The group may be new; its first message has an inbox row already. */
   private boolean opens(Handle handle, IncomingMessage incoming, int attempt) {
-    return firstSequence.opens(incoming.message())
+    return sequences.opens(incoming.message())
         && PlainFastPath.areNew(() -> PlainFastPath.createGroup(handle, incoming, attempt));
   }
 
@@ -81,9 +82,10 @@ final class MariaDbFastPath implements FastPath {
         Map.entry("message_group", text(message.messageGroup())),
         Map.entry("source", text(message.dedupKey().source())),
         Map.entry("event_id", text(message.dedupKey().id())),
-        Map.entry("type", text(raw.recordedType())),
+        Map.entry("type", text(incoming.decoded().recordedType())),
         Map.entry("sequence", sequence.isPresent() ? "" + sequence.getAsLong() : "null"),
         Map.entry("fingerprint", text(incoming.fingerprint())),
+        Map.entry("json_fingerprint", text(incoming.storedJsonFingerprint().orElse(null))),
         Map.entry("attempts", Integer.toString(attempt)),
         Map.entry("attempt_id", Long.toString(incoming.attemptId())),
         Map.entry("micros_here", Long.toString(incoming.sinceDelivery().toNanos() / 1000)),

@@ -1,15 +1,26 @@
 package dev.lanekeeper.worker.store;
 
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
- * A message group's row: how far it has come, and whether it may move. Immutable; true only while
- * the transaction that read it holds the row's lock.
+ * The row of a message group: its position and state. Immutable, and valid only while the
+ * transaction that read it holds the row's lock.
  *
- * @param state what happens to an arriving message
- * @param lastSequence the highest sequence that was settled; 0 before the first
- * @param heldCount how many held messages it has
- * @param reason why it is in a state that an operator has to look at
+ * @param firstSequence the number with which the group started, if that is recorded
+ * @param lastSequence the highest settled number; initially 0, and -1 while the group waits for 0
+ * @param heldCount the number of held messages
+ * @param reason why the group needs an operator
  */
 public record MessageGroup(
-    GroupState state, long lastSequence, int heldCount, Optional<String> reason) {}
+    GroupState state,
+    OptionalLong firstSequence,
+    long lastSequence,
+    int heldCount,
+    Optional<String> reason) {
+
+  /** Returns whether the start of the group's sequence is decided. */
+  boolean hasStarted() {
+    return lastSequence != 0 || firstSequence.isPresent();
+  }
+}

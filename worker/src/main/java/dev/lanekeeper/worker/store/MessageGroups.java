@@ -26,7 +26,7 @@ public final class MessageGroups {
 
   private static final String LOCK =
       """
-      select state, last_sequence, held_count, reason
+      select state, first_sequence, last_sequence, held_count, reason
         from message_group
        where consumer_group = :consumer_group and topic = :topic and name = :message_group
          for update
@@ -38,6 +38,14 @@ public final class MessageGroups {
       """
       update message_group
          set last_sequence = :last_sequence
+       where consumer_group = :consumer_group and topic = :topic and name = :message_group
+      """;
+
+  private static final String START =
+      """
+      update message_group
+         set first_sequence = :first_sequence,
+             last_sequence = :last_sequence
        where consumer_group = :consumer_group and topic = :topic and name = :message_group
       """;
 
@@ -122,6 +130,15 @@ public final class MessageGroups {
     return query(handle, READ, key);
   }
 
+  /** Sets the number with which a group's sequence starts, and returns the changed row. */
+  public MessageGroup start(Handle handle, GroupKey key, long firstSequence) {
+    Columns.bindGroup(handle.createUpdate(START), key)
+        .bind("first_sequence", firstSequence)
+        .bind("last_sequence", firstSequence - 1)
+        .execute();
+    return lock(handle, key);
+  }
+
   /** Moves the high-water mark. */
   public void advance(Handle handle, GroupKey key, long lastSequence) {
     Columns.bindGroup(handle.createUpdate(ADVANCE), key)
@@ -184,6 +201,7 @@ public final class MessageGroups {
             (row, context) ->
                 new MessageGroup(
                     GroupState.ofLabel(row.getString("state")),
+                    Columns.optionalLong(row, "first_sequence"),
                     row.getLong("last_sequence"),
                     row.getInt("held_count"),
                     Optional.ofNullable(row.getString("reason"))))

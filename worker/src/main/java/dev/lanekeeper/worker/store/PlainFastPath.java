@@ -3,6 +3,7 @@ package dev.lanekeeper.worker.store;
 import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.jdbi.v3.core.Handle;
@@ -21,7 +22,7 @@ final class PlainFastPath implements FastPath {
   private static final String KNOWN = "23";
 
   /** The state is changed last: MariaDB's later assignments see the earlier ones. */
-  static final String ADVANCE =
+  private static final String ADVANCE =
       """
       update message_group
          set changed_at = case when state = :state then changed_at else current_timestamp end,
@@ -32,22 +33,30 @@ final class PlainFastPath implements FastPath {
          and name = :message_group
          and state = 'open'
          and held_count = 0
-         and last_sequence = coalesce(:sequence - 1, last_sequence)
+         and (:sequence is null or %s)
       """;
 
   private static final String CREATE =
       """
       insert into message_group
-        (consumer_group, topic, name, state, last_sequence, held_count, changed_by, changed_at)
+        (consumer_group, topic, name, state, last_sequence, held_count, changed_by, changed_at,
+         first_sequence)
       values
-        (:consumer_group, :topic, :message_group, :state, coalesce(:sequence, 0), 0, 'worker',
-         current_timestamp)
+        (:consumer_group, :topic, :message_group, :state, :last_sequence, 0, 'worker',
+         current_timestamp, :sequence)
       """;
 
-  private final FirstSequence firstSequence;
+  private final SequencePolicy sequences;
+  private final String advance;
 
-  PlainFastPath(FirstSequence firstSequence) {
-    this.firstSequence = firstSequence;
+  PlainFastPath(SequencePolicy sequences) {
+    this.sequences = sequences;
+    this.advance = advanceSql(sequences);
+  }
+
+  /** Returns the statement that advances an existing group if the message is next. */
+  static String advanceSql(SequencePolicy sequences) {
+    return String.format(Locale.ROOT, ADVANCE, sequences.isNextSql(""));
   }
 
   @Override
@@ -63,7 +72,7 @@ final class PlainFastPath implements FastPath {
     List<IncomingMessage> first =
         behind.stream().filter(it -> groups.add(it.message().messageGroup())).toList();
     List<IncomingMessage> early =
-        first.stream().filter(it -> !firstSequence.opens(it.message())).toList();
+        first.stream().filter(it -> !sequences.opens(it.message())).toList();
     if (!early.isEmpty()) {
       return early;
     }
@@ -79,9 +88,9 @@ final class PlainFastPath implements FastPath {
   }
 
   /** Returns those that are not next in a group that exists. */
-  private static List<IncomingMessage> advance(
+  private List<IncomingMessage> advance(
       Handle handle, List<IncomingMessage> messages, int attempt) {
-    int[] rows = execute(handle, ADVANCE, messages, attempt);
+    int[] rows = execute(handle, advance, messages, attempt);
     return IntStream.range(0, rows.length)
         .filter(i -> rows[i] != 1)
         .mapToObj(messages::get)
@@ -123,6 +132,7 @@ final class PlainFastPath implements FastPath {
   private static <S extends SqlStatement<S>> S bind(
       S statement, IncomingMessage incoming, int attempt) {
     return Columns.bind(statement, incoming, attempt)
+        .bind("last_sequence", incoming.message().sequence().orElse(0))
         .bind("state", incoming.stateAfter().label())
         .bind("fate", Fate.APPLIED.label());
   }

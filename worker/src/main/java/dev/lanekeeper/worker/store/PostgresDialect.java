@@ -97,8 +97,8 @@ final class PostgresDialect implements Dialect {
   };
 
   @Override
-  public FastPath fastPath(FirstSequence firstSequence) {
-    return new PostgresFastPath(firstSequence);
+  public FastPath fastPath(SequencePolicy sequences) {
+    return new PostgresFastPath(sequences);
   }
 
   @Override

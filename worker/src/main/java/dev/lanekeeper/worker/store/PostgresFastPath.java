@@ -1,6 +1,7 @@
 package dev.lanekeeper.worker.store;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.IntStream;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.PreparedBatch;
@@ -22,11 +23,13 @@ final class PostgresFastPath implements FastPath {
       """
       insert into inbox
         (consumer_group, source, event_id, type, topic, message_group, sequence, fingerprint,
-         fate, attempts, received_at, settled_at, message_id, delivery_attempt, body, attempt_id)
+         fate, attempts, received_at, settled_at, message_id, delivery_attempt, body, attempt_id,
+         json_fingerprint)
       select consumer_group, :source, :event_id, :type, topic, name, :sequence, :fingerprint,
              'applied', :attempts,
              current_timestamp - cast(:seconds_here as double precision) * interval '1' second,
-             current_timestamp, :message_id, :delivery_attempt, :body, :attempt_id
+             current_timestamp, :message_id, :delivery_attempt, :body, :attempt_id,
+             :json_fingerprint
         from advanced
       on conflict do nothing
       """;
@@ -36,10 +39,11 @@ final class PostgresFastPath implements FastPath {
       """
       with advanced as (
         insert into message_group as known
-          (consumer_group, topic, name, state, last_sequence, held_count, changed_by, changed_at)
+          (consumer_group, topic, name, state, last_sequence, held_count, changed_by, changed_at,
+           first_sequence)
         values
           (:consumer_group, :topic, :message_group, :state, :sequence, 0, 'worker',
-           current_timestamp)
+           current_timestamp, :sequence)
         on conflict (consumer_group, topic, name) do update
            set last_sequence = excluded.last_sequence,
                state = excluded.state,
@@ -47,7 +51,7 @@ final class PostgresFastPath implements FastPath {
                                  else excluded.changed_at end
          where known.state = 'open'
            and known.held_count = 0
-           and known.last_sequence = excluded.last_sequence - 1
+           and %s
         returning consumer_group, topic, name
       )
       """
@@ -66,7 +70,7 @@ final class PostgresFastPath implements FastPath {
            and name = :message_group
            and state = 'open'
            and held_count = 0
-           and last_sequence = :sequence - 1
+           and %s
         returning consumer_group, topic, name
       )
       """
@@ -90,10 +94,14 @@ final class PostgresFastPath implements FastPath {
       """
           + INSERT_INBOX;
 
-  private final FirstSequence firstSequence;
+  private final SequencePolicy sequences;
+  private final String enterFirst;
+  private final String enterNext;
 
-  PostgresFastPath(FirstSequence firstSequence) {
-    this.firstSequence = firstSequence;
+  PostgresFastPath(SequencePolicy sequences) {
+    this.sequences = sequences;
+    this.enterFirst = String.format(Locale.ROOT, ENTER_FIRST, sequences.isNextSql("known."));
+    this.enterNext = String.format(Locale.ROOT, ENTER_NEXT, sequences.isNextSql(""));
   }
 
   @Override
@@ -134,7 +142,7 @@ final class PostgresFastPath implements FastPath {
     if (incoming.message().sequence().isEmpty()) {
       return ENTER_UNSEQUENCED;
     }
-    return firstSequence.opens(incoming.message()) ? ENTER_FIRST : ENTER_NEXT;
+    return sequences.opens(incoming.message()) ? enterFirst : enterNext;
   }
 
   private static <S extends SqlStatement<S>> S bind(

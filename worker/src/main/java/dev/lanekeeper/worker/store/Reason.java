@@ -20,6 +20,8 @@ public enum Reason {
   ENDED,
   /** The predecessors that it waits for did not come in time; a reason for a group. */
   GAP,
+  /** Its sequence number is lower than the one with which its group started. */
+  STALE,
   /** An operator replaced its payload; the original is kept. */
   REPLACED,
   /** Its handler committed inside the transaction, so a part of its work may be stored. */

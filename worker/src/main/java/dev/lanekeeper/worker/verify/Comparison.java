@@ -30,9 +30,15 @@ final class Comparison {
     }
     if (first.inbox().isPresent()) {
       Settled settled = first.inbox().get();
-      return settled.fate() == Fate.APPLIED
-          ? applied(receipt, settled, isReplaced(receipt, answers))
-          : List.of(new Finding(Kind.DEAD_LETTERED, receipt, givenUp(settled, kept(answers))));
+      return switch (settled.fate()) {
+        case APPLIED -> applied(receipt, settled, isReplaced(receipt, answers));
+        case IGNORED ->
+            List.of(new Finding(Kind.IGNORED, receipt, "its type is in --ignore-types"));
+        case STALE ->
+            List.of(new Finding(Kind.STALE, receipt, "its group had passed its sequence"));
+        case DUPLICATE, CONFLICT, REJECTED, HELD, DEAD_LETTERED ->
+            List.of(new Finding(Kind.DEAD_LETTERED, receipt, givenUp(settled, kept(answers))));
+      };
     }
     // A held row comes before a dead one: its turn may still come.
     Optional<Kept> held = first.held();

@@ -27,7 +27,11 @@ public record Finding(Kind kind, Receipt receipt, String detail) {
     /** It was given up: a dead letter. */
     DEAD_LETTERED,
     /** It was a dead letter, and an operator decided that it need not be applied. */
-    DISCARDED;
+    DISCARDED,
+    /** A newer event of its group came first, so it was not applied. */
+    STALE,
+    /** The consumer group ignores its type. */
+    IGNORED;
 
     /** The word in JSON. */
     public String label() {

@@ -20,11 +20,11 @@ public record Tally(long receipts, long sent, long right, Map<Kind, Long> off) {
   }
 
   /**
-   * Whether every message is right or was discarded, and there is one: of nothing, nothing is
+   * Whether every message is right, ignored or discarded, and there is one: of nothing, nothing is
    * proven.
    */
   public boolean isRight() {
-    return right + of(Kind.DISCARDED) == sent && sent > 0;
+    return right + of(Kind.DISCARDED) + of(Kind.IGNORED) == sent && sent > 0;
   }
 
   public long of(Kind kind) {

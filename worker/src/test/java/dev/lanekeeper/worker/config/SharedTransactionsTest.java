@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.worker.handler.ledger.LedgerHandler;
+import dev.lanekeeper.worker.store.SequencePolicy;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -25,7 +26,7 @@ class SharedTransactionsTest {
 
   private static int messagesPerTransaction(MessageHandler handler, String... options) {
     return BoundsTest.parse(new ProcessOptions(), options)
-        .rules("group", handler)
+        .rules("group", handler, SequencePolicy.DEFAULT)
         .messagesPerTransaction();
   }
 }

@@ -9,7 +9,6 @@ import dev.lanekeeper.program.broker.ClientFailure;
 import dev.lanekeeper.program.broker.Endpoints;
 import dev.lanekeeper.program.broker.GroupSettings;
 import dev.lanekeeper.program.broker.TopicRoute;
-import dev.lanekeeper.program.broker.TopicRoute.QueueNumbers;
 import dev.lanekeeper.worker.backlog.TopicReader.Kept;
 import java.time.Duration;
 import java.time.Instant;
@@ -128,7 +127,7 @@ class DoctorTest {
   @ParameterizedTest
   @CsvSource({"false,ERROR", "true,UNREACHABLE"})
   void groupThatHasReceivedBeforeMayComeBack(boolean receivedBefore, Severity severity) {
-    TopicRoute route = new TopicRoute(16, new QueueNumbers(16, 16), Set.of("FIFO"), "h:1");
+    TopicRoute route = new TopicRoute(16, Set.of("FIFO"), "h:1");
     BrokerAnswers answers =
         new BrokerAnswers(
             List.of(new BrokerAnswers.AtAddress("h:1", new Answer.Given<>(route))),
@@ -143,8 +142,8 @@ class DoctorTest {
   }
 
   @Test
-  void topicKeepsItsQueuesWhenItIsMadeFifo() {
-    TopicRoute route = new TopicRoute(48, new QueueNumbers(16, 12), Set.of("NORMAL"), "h:1");
+  void topicOfAnUnorderedTypeIsReplacedAndNotChanged() {
+    TopicRoute route = new TopicRoute(48, Set.of("DELAY"), "h:1");
     BrokerAnswers answers =
         new BrokerAnswers(
             List.of(new BrokerAnswers.AtAddress("h:1", new Answer.Given<>(route))),
@@ -153,7 +152,8 @@ class DoctorTest {
         .singleElement()
         .satisfies(
             found ->
-                assertThat(found.mend()).endsWith("-t topic -r 16 -w 12 -a +message.type=FIFO"));
+                assertThat(found.mend())
+                    .endsWith("-t NEW_TOPIC -r 16 -w 16 -a +message.type=FIFO"));
   }
 
   @Test

@@ -66,14 +66,11 @@ class DoctorIT {
   }
 
   @Test
-  void topicThatIsNotFifo(TestBroker broker) {
+  void normalTopicIsAcceptedWithAnOrderedGroup(TestBroker broker) {
     DoctorReport report = doctor(broker, "doctor-normal", "doctor");
-    assertThat(report.exitCode()).as(report.text()).isEqualTo(78);
-    report.shows(
-        "error",
-        "topic",
-        "takes NORMAL messages",
-        "-t doctor-normal -r 1 -w 1 -a +message.type=FIFO");
+    assertThat(report.exitCode()).as(report.text()).isZero();
+    assertThat(report.text()).doesNotContain("message.type");
+    report.shows("ok", "topic", "is NORMAL");
     report.shows("ok", "consumer group", "'doctor' is orderly");
   }
 

@@ -61,7 +61,7 @@ class PlainErrorsIT {
         new Programs(folder, broker, "normal-topic", "errors").replay(ledger.toString()),
         78,
         "topic 'normal-topic' does not take FIFO messages",
-        "-t normal-topic -r 1 -w 1 -a +message.type=FIFO");
+        "-t NEW_TOPIC -r 16 -w 16 -a +message.type=FIFO");
   }
 
   /** It may be the broker that is missing, so the worker waits for a while. */

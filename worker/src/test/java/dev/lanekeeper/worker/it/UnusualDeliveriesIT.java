@@ -31,6 +31,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 import org.apache.rocketmq.client.apis.consumer.SimpleConsumer;
 import org.apache.rocketmq.client.apis.message.MessageView;
 import org.apache.rocketmq.client.java.impl.consumer.OrderedSimpleConsumer;
@@ -204,7 +205,11 @@ class UnusualDeliveriesIT {
     try (WireSender sender = new WireSender(broker, name);
         SimpleConsumer consumer =
             OrderedSimpleConsumer.start(
-                WireSender.configuration(broker), name, name, SimpleReceiver.LONG_POLL)) {
+                WireSender.configuration(broker),
+                name,
+                name,
+                FilterExpression.SUB_ALL,
+                SimpleReceiver.LONG_POLL)) {
       sender.send("A", text);
       MessageView message =
           await()

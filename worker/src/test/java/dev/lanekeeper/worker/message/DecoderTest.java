@@ -9,7 +9,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.api.Message;
-import java.time.Instant;
+import dev.lanekeeper.worker.consumer.ConsumerRules;
+import dev.lanekeeper.worker.consumer.Rule;
 import java.time.OffsetDateTime;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -18,12 +19,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class DecoderTest {
-  private final Decoder decoder = new Decoder("tests", new DedupKeyRule.CloudEvent());
 
   @Test
   void attributesOfACloudEventAreRead() {
     RawMessage raw = with(last("A", 7), "CE_time", "2026-11-30T09:00:00.123456+01:00");
-    Message message = decoder.decode(with(raw, "traceparent", "00-ab-cd-01"));
+    Message message = decode(with(raw, "traceparent", "00-ab-cd-01"));
 
     assertThat(message.messageGroup()).isEqualTo("A");
     assertThat(message.dedupKey()).isEqualTo(new DedupKey("/test/A", "7"));
@@ -55,7 +55,7 @@ class DecoderTest {
     "lastinsequence, yes, lastinsequence is \"yes\"",
   })
   void whatBreaksTheContractIsNamed(String property, String value, String error) {
-    assertThatThrownBy(() -> decoder.decode(with(sequenced("A", 1), property, value)))
+    assertThatThrownBy(() -> decode(with(sequenced("A", 1), property, value)))
         .isInstanceOf(UndecodableMessageException.class)
         .hasMessageContaining(error);
   }
@@ -67,26 +67,26 @@ class DecoderTest {
     RawMessage raw =
         with(with(unsequenced("A", "x"), name, "00000000000000000000042"), last, "true");
 
-    assertThat(decoder.decode(raw).sequence()).hasValue(42);
-    assertThat(decoder.decode(with(raw, "CE_traceparent", "00-ab-cd-01")).traceParent())
+    assertThat(decode(raw).sequence()).hasValue(42);
+    assertThat(decode(with(raw, "CE_traceparent", "00-ab-cd-01")).traceParent())
         .contains("00-ab-cd-01");
-    assertThat(decoder.decode(raw).lastInSequence()).isTrue();
-    assertThat(new Extensions(raw.properties()).saysLast()).isTrue();
+    assertThat(decode(raw).lastInSequence()).isTrue();
+    assertThat(new Extensions(raw.properties()).isMarkedLast()).isTrue();
   }
 
   @Test
   void extensionThatStandsTwiceMustMeanTheSame() {
     RawMessage twice = with(last("A", 7), "CE_sequence", "007");
-    assertThat(decoder.decode(twice).sequence()).hasValue(7);
+    assertThat(decode(twice).sequence()).hasValue(7);
 
-    assertThatThrownBy(() -> decoder.decode(with(twice, "CE_lastinsequence", "false")))
+    assertThatThrownBy(() -> decode(with(twice, "CE_lastinsequence", "false")))
         .isInstanceOf(UndecodableMessageException.class)
         .hasMessageContaining("lastinsequence is \"true\" and CE_lastinsequence is \"false\"");
   }
 
   @Test
   void idThatTheDatabaseCannotHoldIsRefusedAndNotCut() {
-    assertThatThrownBy(() -> decoder.decode(with(sequenced("A", 1), "CE_id", "\u00e9".repeat(126))))
+    assertThatThrownBy(() -> decode(with(sequenced("A", 1), "CE_id", "\u00e9".repeat(126))))
         .isInstanceOf(UndecodableMessageException.class)
         .hasMessageContaining("id has 252 bytes; at most 250");
   }
@@ -103,8 +103,6 @@ class DecoderTest {
     assertThatThrownBy(() -> decode(raw, "property:no-such"))
         .isInstanceOf(UndecodableMessageException.class)
         .hasMessageContaining("--dedup-key");
-    assertThatThrownBy(() -> DedupKeyRule.parse("propery:x"))
-        .hasMessageContaining("write cloudevents, message-id, key or property:NAME");
   }
 
   @Test
@@ -115,48 +113,14 @@ class DecoderTest {
     assertThat(decode(bare, "key").type()).isEqualTo("paid");
   }
 
-  @Test
-  void plainMessageIsToldWhichSettingReadsIt() {
-    assertThatThrownBy(() -> decoder.decode(plain("A", "order-7")))
-        .isInstanceOf(UndecodableMessageException.class)
-        .hasMessageStartingWith("no CE_source, so it is not a CloudEvent")
-        .hasMessageContaining("--dedup-key key if every event has a RocketMQ key of its own");
-    assertThatThrownBy(() -> decoder.decode(plain("A", "")))
-        .hasMessageContaining("let the producer set a RocketMQ key")
-        .hasMessageContaining("--dedup-key message-id, which applies an event twice");
+  private static Message decode(RawMessage raw) {
+    return decode(raw, "cloudevents");
   }
 
-  @Test
-  void messageGroupIsTheProducersOrThatOfTheFieldOrTheMessageItself() {
-    RawMessage ungrouped = plain("", "order-7");
-
-    assertThat(grouped(plain("A", "order-7"), "key")).isEqualTo("A");
-    assertThat(grouped(ungrouped, "key")).isEqualTo("order-7");
-    assertThat(grouped(ungrouped, "property:customer")).isEqualTo("c-1");
-    assertThat(grouped(ungrouped, "property:no-such")).isEqualTo(ungrouped.messageId());
-    assertThat(GroupKeyRule.NONE.apply(ungrouped).messageGroup()).isEqualTo(ungrouped.messageId());
-    assertThatThrownBy(() -> GroupKeyRule.parse("message-id"))
-        .hasMessageContaining("write key or property:NAME");
-  }
-
-  private static String grouped(RawMessage raw, String rule) {
-    return GroupKeyRule.parse(rule).apply(raw).messageGroup();
-  }
-
-  private static RawMessage plain(String group, String keys) {
-    return new RawMessage(
-        "orders",
-        group,
-        "paid",
-        keys,
-        Map.of("customer", "c-1"),
-        new byte[] {1},
-        "message-1",
-        1,
-        Instant.EPOCH);
-  }
-
-  private static Message decode(RawMessage raw, String rule) {
-    return new Decoder("tests", DedupKeyRule.parse(rule)).decode(raw);
+  private static Message decode(RawMessage raw, String dedupKey) {
+    return new Decoder("tests", ConsumerRules.DEFAULT.with(Rule.DEDUP_KEY, dedupKey).keys())
+        .decode(raw)
+        .orThrow()
+        .message();
   }
 }

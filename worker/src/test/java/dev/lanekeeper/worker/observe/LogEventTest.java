@@ -12,10 +12,11 @@ import ch.qos.logback.core.read.ListAppender;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.program.Listeners;
+import dev.lanekeeper.worker.consumer.ConsumerRules;
+import dev.lanekeeper.worker.consumer.Rule;
 import dev.lanekeeper.worker.message.Decoder;
-import dev.lanekeeper.worker.message.DedupKeyRule;
 import dev.lanekeeper.worker.message.ErrorText;
-import dev.lanekeeper.worker.message.GroupKeyRule;
+import dev.lanekeeper.worker.message.KeyRules;
 import dev.lanekeeper.worker.process.Outcome;
 import dev.lanekeeper.worker.process.ProcessListener;
 import dev.lanekeeper.worker.receive.CircuitBreaker;
@@ -158,9 +159,10 @@ class LogEventTest {
 
   @Test
   void messagesWithoutAGroupAreWarnedAboutOnce() {
-    GroupKeyRule rule = GroupKeyRule.NONE;
+    Decoder decoder =
+        new Decoder("tests", ConsumerRules.DEFAULT.with(Rule.GROUP_KEY, "message").keys());
     for (int i = 1; i <= 3; i++) {
-      log.settled(rule.apply(under("", sequenced("A", i))), 1, new Outcome.Applied(false));
+      log.settled(decoder.grouped(under("", sequenced("A", i))), 1, new Outcome.Applied(false));
     }
 
     assertThat(only().path("event").asString()).isEqualTo("ungrouped");
@@ -172,9 +174,9 @@ class LogEventTest {
     SimpleMeterRegistry registry = new SimpleMeterRegistry();
     Listeners<ProcessListener> listeners =
         Listeners.of(log, new WorkerMetrics(registry, Clock.systemUTC(), System::nanoTime));
-    Decoder decoder = new Decoder("tests", new DedupKeyRule.CloudEvent());
+    Decoder decoder = new Decoder("tests", KeyRules.DEFAULT);
     for (int i = 1; i <= 3; i++) {
-      Message message = decoder.decode(sequenced("A", i));
+      Message message = decoder.decode(sequenced("A", i)).message();
       listeners.tell(listener -> listener.resent(message));
     }
 

@@ -8,13 +8,14 @@ import dev.lanekeeper.program.broker.ReceiptHandle;
 import dev.lanekeeper.program.database.Engine;
 import dev.lanekeeper.worker.lane.LaneScheduler;
 import dev.lanekeeper.worker.message.Decoder;
-import dev.lanekeeper.worker.message.DedupKeyRule;
+import dev.lanekeeper.worker.message.KeyRules;
 import dev.lanekeeper.worker.message.RawMessage;
 import dev.lanekeeper.worker.observe.OrderMonitor;
 import dev.lanekeeper.worker.process.CrashDetection;
 import dev.lanekeeper.worker.process.OnExhausted;
 import dev.lanekeeper.worker.store.FirstSequence;
 import dev.lanekeeper.worker.store.QueueKey;
+import dev.lanekeeper.worker.store.SequencePolicy;
 import dev.lanekeeper.worker.store.UnorderedMessages.Entry;
 import dev.lanekeeper.worker.testing.EachDatabase;
 import dev.lanekeeper.worker.testing.Messages;
@@ -239,7 +240,7 @@ class UnorderedReplayTest {
               fatal::add);
       OffsetExemption exemption =
           new OffsetExemption(
-              new Decoder(CONSUMER_GROUP, new DedupKeyRule.CloudEvent()), FirstSequence.ONE);
+              new Decoder(CONSUMER_GROUP, KeyRules.DEFAULT), SequencePolicy.DEFAULT);
       replays.add(
           new UnorderedReplay(
               fixture.database().jdbi(), order, exemption, lanes, monitor, now::get));

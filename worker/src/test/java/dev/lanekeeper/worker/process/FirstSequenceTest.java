@@ -4,6 +4,7 @@ import static dev.lanekeeper.worker.testing.Messages.sequenced;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.worker.store.Fate;
 import dev.lanekeeper.worker.store.FirstSequence;
 import dev.lanekeeper.worker.store.Reason;
 import dev.lanekeeper.worker.testing.EachDatabase;
@@ -21,7 +22,8 @@ class FirstSequenceTest {
       assertThat(fixture.process(sequenced("A", 43))).isEqualTo(new Outcome.Held(Reason.EARLY));
       assertThat(fixture.process(sequenced("A", 42))).isEqualTo(new Outcome.Applied(true));
       assertThat(fixture.processToTheEnd(sequenced("B", 7))).isInstanceOf(Outcome.Applied.class);
-      assertThat(fixture.process(sequenced("B", 6))).isInstanceOf(Outcome.Duplicate.class);
+      assertThat(fixture.process(sequenced("B", 6)))
+          .isEqualTo(new Outcome.GivenUp(Fate.STALE, Reason.STALE, false));
     }
   }
 

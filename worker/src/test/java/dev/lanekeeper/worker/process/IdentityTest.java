@@ -10,6 +10,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.worker.consumer.ConsumerRules;
+import dev.lanekeeper.worker.consumer.Rule;
 import dev.lanekeeper.worker.message.RawMessage;
 import dev.lanekeeper.worker.store.Fate;
 import dev.lanekeeper.worker.store.FirstSequence;
@@ -172,6 +174,7 @@ class IdentityTest {
 
   @Test
   void messageWithoutAGroupIsProcessedByItselfAndBlocksNoOther() {
+    fixture.uses(ConsumerRules.DEFAULT.with(Rule.GROUP_KEY, "message"));
     fixture.handlerDoes(
         (message, handle) -> {
           if (message.dedupKey().id().equals("bad")) {

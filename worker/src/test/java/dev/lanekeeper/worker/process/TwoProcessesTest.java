@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.program.database.Engine;
 import dev.lanekeeper.worker.message.Decoder;
-import dev.lanekeeper.worker.message.DedupKeyRule;
+import dev.lanekeeper.worker.message.KeyRules;
 import dev.lanekeeper.worker.message.RawMessage;
 import dev.lanekeeper.worker.operate.GroupOperations;
 import dev.lanekeeper.worker.operate.Operator;
@@ -183,7 +183,7 @@ class TwoProcessesTest {
     RawMessage raw = sequenced("A", 1);
     second.process(raw);
     Message message =
-        new Decoder(ProcessingFixture.CONSUMER_GROUP, new DedupKeyRule.CloudEvent()).decode(raw);
+        new Decoder(ProcessingFixture.CONSUMER_GROUP, KeyRules.DEFAULT).decode(raw).message();
     first
         .database()
         .jdbi()

@@ -69,7 +69,11 @@ class BatchAcknowledgeIT {
     try (WireSender sender = new WireSender(broker, name);
         OrderedSimpleConsumer consumer =
             OrderedSimpleConsumer.start(
-                WireSender.configuration(broker), name, name, SimpleReceiver.LONG_POLL)) {
+                WireSender.configuration(broker),
+                name,
+                name,
+                FilterExpression.SUB_ALL,
+                SimpleReceiver.LONG_POLL)) {
       for (String id : List.of("resent", "resent", "next")) {
         sender.send("A", id);
       }

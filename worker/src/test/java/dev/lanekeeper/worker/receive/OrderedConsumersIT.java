@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
 import org.apache.rocketmq.client.apis.consumer.ConsumeResult;
+import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 import org.apache.rocketmq.client.apis.message.MessageView;
 import org.apache.rocketmq.client.java.impl.ClientImpl;
 import org.apache.rocketmq.client.java.impl.consumer.OrderedPushConsumer;
@@ -32,10 +33,17 @@ class OrderedConsumersIT {
     ClientConfiguration client = WireSender.configuration(broker);
     Duration poll = SimpleReceiver.LONG_POLL;
 
-    try (OrderedSimpleConsumer simple = OrderedSimpleConsumer.start(client, NAME, NAME, poll);
+    try (OrderedSimpleConsumer simple =
+            OrderedSimpleConsumer.start(client, NAME, NAME, FilterExpression.SUB_ALL, poll);
         OrderedPushConsumer push =
             OrderedPushConsumer.start(
-                client, NAME, NAME, 1, Optional.of(poll), new IgnoringListener())) {
+                client,
+                NAME,
+                NAME,
+                FilterExpression.SUB_ALL,
+                1,
+                Optional.of(poll),
+                new IgnoringListener())) {
       for (ClientImpl consumer : List.<ClientImpl>of(simple, push)) {
         Settings sent = consumer.settingsCommand().getSettings();
         assertThat(sent.getSubscription().getFifo()).isTrue();

@@ -33,6 +33,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
+import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 
 /**
  * A receiver in this process, put together as a worker does, with a fault proxy on its way to a
@@ -81,7 +82,15 @@ final class ReceiverFixture implements AutoCloseable {
     broker.createGroup(name, true);
     this.proxy = FaultProxy.before(broker.endpoints());
     this.settings =
-        new ReceiveSettings(name, name, LOOPS, OptionalInt.of(1), INVISIBLE_TIME, WATCHDOG, LOOPS);
+        new ReceiveSettings(
+            name,
+            name,
+            FilterExpression.SUB_ALL,
+            LOOPS,
+            OptionalInt.of(1),
+            INVISIBLE_TIME,
+            WATCHDOG,
+            LOOPS);
     this.client =
         ClientConfiguration.newBuilder()
             .setEndpoints(proxy.endpoints())

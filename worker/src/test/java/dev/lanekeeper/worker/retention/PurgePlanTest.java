@@ -52,6 +52,8 @@ class PurgePlanTest {
 
   @Test
   void oldInboxRowsAreFoundByIndex() {
+    assertThat(plan(ExpiredRows.FIND_STALE)).containsIgnoringCase("inbox_old");
+    assertThat(plan(ExpiredRows.FIND_IGNORED)).containsIgnoringCase("inbox_old");
     assertThat(plan(ExpiredRows.FIND_MESSAGES))
         .containsIgnoringCase("inbox_old")
         .doesNotContain("Seq Scan on inbox")

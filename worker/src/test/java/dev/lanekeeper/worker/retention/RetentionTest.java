@@ -17,7 +17,9 @@ import dev.lanekeeper.worker.process.OnExhausted;
 import dev.lanekeeper.worker.process.Outcome;
 import dev.lanekeeper.worker.store.FirstSequence;
 import dev.lanekeeper.worker.testing.EachDatabase;
+import dev.lanekeeper.worker.testing.Messages;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
+import dev.lanekeeper.worker.testing.RecordedStream;
 import java.time.Duration;
 import org.jdbi.v3.core.Jdbi;
 import org.jdbi.v3.core.statement.SqlStatements;
@@ -57,6 +59,17 @@ class RetentionTest {
     assertThat(purge.next()).isEqualTo(new Purged(2, 0, true));
     assertThat(purge.next()).isEqualTo(Purged.NOTHING);
     assertThat(fixture.query("select event_id from inbox")).containsExactly("3");
+  }
+
+  @Test
+  void staleAndIgnoredRowsExpireLikeAppliedOnes() {
+    fixture.uses(RecordedStream.rules("--sequence-rule rising --ignore-types unwanted"));
+    fixture.process(Messages.with(sequenced("A", 5), "CE_type", "unwanted"));
+    fixture.process(sequenced("A", 3));
+    assertThat(purge.next()).isEqualTo(Purged.NOTHING);
+    daysPass(8);
+
+    assertThat(purge.next()).isEqualTo(new Purged(2, 0, true));
   }
 
   /** The process's clock may have jumped, and is not asked: only the database's is put on here. */

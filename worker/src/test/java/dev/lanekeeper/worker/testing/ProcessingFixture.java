@@ -7,14 +7,16 @@ import dev.lanekeeper.program.Listeners;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.DatabaseSettings;
 import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.worker.consumer.ConsumerRules;
 import dev.lanekeeper.worker.effect.EffectOutcome;
 import dev.lanekeeper.worker.effect.OnUnknownEffect;
 import dev.lanekeeper.worker.failure.FailureClassifier;
 import dev.lanekeeper.worker.failure.RetryPolicy;
 import dev.lanekeeper.worker.fault.FaultPoints;
 import dev.lanekeeper.worker.message.Decoder;
-import dev.lanekeeper.worker.message.DedupKeyRule;
+import dev.lanekeeper.worker.message.KeyRules;
 import dev.lanekeeper.worker.message.RawMessage;
+import dev.lanekeeper.worker.message.SequenceRule;
 import dev.lanekeeper.worker.process.OnExhausted;
 import dev.lanekeeper.worker.process.Outcome;
 import dev.lanekeeper.worker.process.ProcessListener;
@@ -25,6 +27,7 @@ import dev.lanekeeper.worker.store.FirstSequence;
 import dev.lanekeeper.worker.store.GroupKey;
 import dev.lanekeeper.worker.store.GroupState;
 import dev.lanekeeper.worker.store.InboxBody;
+import dev.lanekeeper.worker.store.SequencePolicy;
 import dev.lanekeeper.worker.trace.MessageTraces;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -47,7 +50,8 @@ public final class ProcessingFixture implements AutoCloseable {
   private final Database database;
   private final Engine engine;
   private final OnExhausted onExhausted;
-  private final FirstSequence firstSequence;
+  private volatile SequencePolicy sequences;
+  private volatile KeyRules keyRules = KeyRules.DEFAULT;
   private final List<EffectOutcome> effectOutcomes = new CopyOnWriteArrayList<>();
   private volatile Optional<EffectHandler> outside = Optional.empty();
   private volatile OnUnknownEffect onUnknownEffect = OnUnknownEffect.AUTO;
@@ -94,7 +98,7 @@ public final class ProcessingFixture implements AutoCloseable {
     this.url = url;
     this.engine = engine;
     this.onExhausted = onExhausted;
-    this.firstSequence = firstSequence;
+    this.sequences = new SequencePolicy(SequenceRule.CONSECUTIVE, firstSequence);
     this.database = database;
     database
         .jdbi()
@@ -110,11 +114,11 @@ public final class ProcessingFixture implements AutoCloseable {
     return Processing.of(
         database.jdbi(),
         Dialect.of(engine),
-        new Decoder(CONSUMER_GROUP, new DedupKeyRule.CloudEvent()),
+        new Decoder(CONSUMER_GROUP, keyRules),
         outside.<MessageHandler>map(handler -> handler).orElseGet(Handler::new),
         new Processing.Rules(
             CONSUMER_GROUP,
-            firstSequence,
+            sequences,
             onExhausted,
             onUnknownEffect,
             new RetryPolicy(
@@ -189,6 +193,13 @@ public final class ProcessingFixture implements AutoCloseable {
   /** From now on so much of the content of applied messages is kept. */
   public void keeps(InboxBody body) {
     inboxBody = body;
+    processing = wire();
+  }
+
+  /** Reads messages with these rules from now on. */
+  public void uses(ConsumerRules rules) {
+    keyRules = rules.keys();
+    sequences = rules.sequences();
     processing = wire();
   }
 

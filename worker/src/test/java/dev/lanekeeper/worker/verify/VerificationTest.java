@@ -16,7 +16,9 @@ import dev.lanekeeper.worker.operate.Payload;
 import dev.lanekeeper.worker.process.OnExhausted;
 import dev.lanekeeper.worker.store.FirstSequence;
 import dev.lanekeeper.worker.testing.EachDatabase;
+import dev.lanekeeper.worker.testing.Messages;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
+import dev.lanekeeper.worker.testing.RecordedStream;
 import dev.lanekeeper.worker.verify.Finding.Kind;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -249,6 +251,18 @@ class VerificationTest {
     assertThat(verify(sequenced("A", 1, "{\"corrected\":true}")).isRight()).isTrue();
     assertThat(verify(sequenced("A", 1, "{\"other\":true}")).off())
         .containsOnlyKeys(Kind.OTHER_CONTENT);
+  }
+
+  @Test
+  void ignoredMessageIsAcceptedAndStaleMessageIsReported() {
+    fixture.uses(RecordedStream.rules("--sequence-rule rising --ignore-types unwanted"));
+    RawMessage ignored = Messages.with(sequenced("A", 5), "CE_type", "unwanted");
+    RawMessage stale = sequenced("A", 3);
+    fixture.process(ignored);
+    fixture.process(stale);
+
+    assertThat(verify(ignored).isRight()).isTrue();
+    assertThat(verify(stale).of(Finding.Kind.STALE)).isOne();
   }
 
   private Tally verify(RawMessage... sent) {

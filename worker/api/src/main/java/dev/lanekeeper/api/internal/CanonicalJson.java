@@ -2,9 +2,11 @@ package dev.lanekeeper.api.internal;
 
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.io.JsonStringEncoder;
@@ -40,6 +42,21 @@ public final class CanonicalJson {
       MAPPER.rebuild().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
 
   private CanonicalJson() {}
+
+  /** Returns whether a media type, with or without parameters, stands for JSON. */
+  public static boolean isJsonType(@Nullable String contentType) {
+    if (contentType == null) {
+      return false;
+    }
+    int parameters = contentType.indexOf(';');
+    String mediaType =
+        (parameters < 0 ? contentType : contentType.substring(0, parameters))
+            .trim()
+            .toLowerCase(Locale.ROOT);
+    return mediaType.equals("application/json")
+        || mediaType.equals("text/json")
+        || mediaType.endsWith("+json");
+  }
 
   /**
    * Reads one JSON value in UTF-8.

@@ -2,7 +2,6 @@ package dev.lanekeeper.program.broker;
 
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 
@@ -12,7 +11,6 @@ import java.util.Locale;
  * @param start of the client, which says what it was to reach
  */
 record FailureExplanation(ClientStart start) {
-  private static final Duration ANSWER = Duration.ofSeconds(3);
 
   ProgramException of(Throwable failure) {
     return switch (ClientFailure.of(failure)) {
@@ -42,9 +40,10 @@ record FailureExplanation(ClientStart start) {
           configuration(
               String.format(
                   Locale.ROOT,
-                  "topic '%s' does not take FIFO messages; make it a FIFO topic: %s",
+                  "topic '%s' does not take FIFO messages. Changing its type would lock out its other"
+                      + " producers, so send to a new topic: %s",
                   start.topic(),
-                  makeFifo()),
+                  Mqadmin.createTopic("NEW_TOPIC")),
               failure);
       case CONSUMER_GROUP_NOT_FOUND, STREAM_COMPLETED -> consumerGroupMissing(failure);
       case TLS_MISMATCH ->
@@ -103,17 +102,6 @@ record FailureExplanation(ClientStart start) {
             start.endpoints(),
             Mqadmin.newGroup(group, start.topic())),
         failure);
-  }
-
-  private String makeFifo() {
-    BrokerProbe probe =
-        new BrokerProbe(
-            BrokerOptions.configuration(start.endpoints(), start.tls(), ANSWER, System.getenv()),
-            ANSWER);
-    String address = start.endpoints().addresses().get(0).toString();
-    return probe.route(address, start.topic()) instanceof Answer.Given<TopicRoute> route
-        ? Mqadmin.makeFifo(start.topic(), route.value().perBroker())
-        : Mqadmin.makeFifo(start.topic());
   }
 
   private ProgramException unavailable(String reason, Throwable failure) {

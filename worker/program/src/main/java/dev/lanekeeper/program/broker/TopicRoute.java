@@ -3,7 +3,6 @@ package dev.lanekeeper.program.broker;
 import apache.rocketmq.v2.AddressScheme;
 import apache.rocketmq.v2.MessageQueue;
 import apache.rocketmq.v2.Permission;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -13,11 +12,10 @@ import java.util.stream.Collectors;
  * A topic as its route shows it. Immutable.
  *
  * @param queues how many queues can be read, over all brokers
- * @param perBroker how many queues the broker with the most has
  * @param types the message types that it takes
  * @param endpoints the proxy to which the route leads
  */
-public record TopicRoute(int queues, QueueNumbers perBroker, Set<String> types, String endpoints) {
+public record TopicRoute(int queues, Set<String> types, String endpoints) {
   public TopicRoute {
     types = Set.copyOf(types);
   }
@@ -34,28 +32,7 @@ public record TopicRoute(int queues, QueueNumbers perBroker, Set<String> types, 
         queue -> queue.getAcceptMessageTypesList().forEach(type -> types.add(type.name())));
     apache.rocketmq.v2.Endpoints leadsTo =
         readable.isEmpty() ? asked : readable.get(0).getBroker().getEndpoints();
-    return new TopicRoute(readable.size(), queueNumbers(queues), types, text(leadsTo));
-  }
-
-  /** Where brokers differ, the most of each: fewer would take queues from one of them. */
-  static QueueNumbers queueNumbers(List<MessageQueue> queues) {
-    int read = mostOfABroker(queues, Permission.WRITE);
-    int write = mostOfABroker(queues, Permission.READ);
-    // A topic that is closed for one of the two does not show its number.
-    return new QueueNumbers(read == 0 ? write : read, write == 0 ? read : write);
-  }
-
-  private static int mostOfABroker(List<MessageQueue> queues, Permission without) {
-    return queues.stream()
-        .filter(queue -> queue.getPermission() != without)
-        .collect(
-            Collectors.groupingBy(
-                queue -> queue.getBroker().getName() + "/" + queue.getBroker().getId(),
-                Collectors.summingInt(queue -> 1)))
-        .values()
-        .stream()
-        .max(Comparator.naturalOrder())
-        .orElse(0);
+    return new TopicRoute(readable.size(), types, text(leadsTo));
   }
 
   /** In the spelling of {@code --endpoints}. */
@@ -70,12 +47,4 @@ public record TopicRoute(int queues, QueueNumbers perBroker, Set<String> types, 
     return queue.getPermission() == Permission.READ
         || queue.getPermission() == Permission.READ_WRITE;
   }
-
-  /**
-   * Queue numbers as {@code mqadmin updateTopic} takes them. Immutable.
-   *
-   * @param read {@code -r}
-   * @param write {@code -w}
-   */
-  public record QueueNumbers(int read, int write) {}
 }

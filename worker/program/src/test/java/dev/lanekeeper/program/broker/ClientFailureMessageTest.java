@@ -62,8 +62,8 @@ class ClientFailureMessageTest {
     assertThat(failure.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
     assertThat(failure)
         .hasMessageStartingWith("topic 'ledger' does not take FIFO messages")
-        .hasMessageContaining("-r READ_QUEUES -w WRITE_QUEUES -a +message.type=FIFO")
-        .hasMessageContaining("mqadmin topicRoute");
+        .hasMessageContaining("-t NEW_TOPIC")
+        .hasMessageNotContaining("-t ledger");
   }
 
   @Test

@@ -4,7 +4,9 @@ import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.program.Listeners;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.worker.config.ProcessOptions;
+import dev.lanekeeper.worker.consumer.ConsumerRules;
 import dev.lanekeeper.worker.fault.FaultPoints;
+import dev.lanekeeper.worker.message.Decoder;
 import dev.lanekeeper.worker.observe.EventLog;
 import dev.lanekeeper.worker.observe.OutageLog;
 import dev.lanekeeper.worker.process.Processing;
@@ -21,12 +23,13 @@ public final class OperatorProcessing {
 
   public static Processing processing(
       Database database, MessageHandler handler, ProcessOptions process, String consumerGroup) {
+    ConsumerRules rules = process.operatorRules(database, consumerGroup);
     return Processing.of(
         database.jdbi(),
         Dialect.of(database.engine()),
-        process.decoder(consumerGroup),
+        new Decoder(consumerGroup, rules.keys()),
         handler,
-        process.rules(consumerGroup, handler),
+        process.rules(consumerGroup, handler, rules.sequences()),
         Listeners.of(
             new EventLog(
                 new CircuitBreaker(

@@ -74,10 +74,15 @@ final class ReconcileEffects implements Callable<Integer> {
   }
 
   private Integer reconcile(Database database, MessageHandler handler) {
+    Decoder decoder =
+        new Decoder(
+            session.consumerGroup(),
+            process.operatorRules(database, session.consumerGroup()).keys());
     Table table = new Table("key", "group", "found");
     ExitCode worst = ExitCode.OK;
     for (EffectReport.Effect effect : effects(new EffectReport(database.reading()))) {
-      Optional<String> problem = reconcile(new EffectOperations(database.jdbi()), effect, handler);
+      Optional<String> problem =
+          reconcile(new EffectOperations(database.jdbi()), effect, decoder, handler);
       table.row(effect.idempotencyKey(), effect.group().name(), problem.orElse("written down"));
       worst = problem.isPresent() ? ExitCode.DATA : worst;
     }
@@ -97,15 +102,18 @@ final class ReconcileEffects implements Callable<Integer> {
 
   /** What stays open, and why; empty when it is known now. */
   private Optional<String> reconcile(
-      EffectOperations operations, EffectReport.Effect effect, MessageHandler handler) {
+      EffectOperations operations,
+      EffectReport.Effect effect,
+      Decoder decoder,
+      MessageHandler handler) {
     Optional<HeldMessage> held = operations.messageOf(effect);
     if (held.isEmpty()) {
       return Optional.of(
           "its message is not held here; it is resolved when the message is delivered again");
     }
-    Decoder decoder = process.decoder(session.consumerGroup());
+
     try {
-      Message message = decoder.decode(held.get().raw());
+      Message message = decoder.decode(held.get().raw(), held.get().keys()).orThrow().message();
       if (!(handler instanceof EffectHandler effects && effects.hasEffect(message))) {
         return Optional.of("no handler of --handler makes this call");
       }

@@ -59,13 +59,14 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements Deliv
       ClientConfiguration configuration,
       String group,
       String topic,
+      FilterExpression filter,
       int threads,
       Optional<Duration> longPoll,
       Listener listener) {
     super(
         configuration,
         group,
-        Map.of(topic, FilterExpression.SUB_ALL),
+        Map.of(topic, filter),
         listener,
         MAX_CACHED_MESSAGES,
         MAX_CACHED_BYTES,
@@ -103,11 +104,12 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements Deliv
       ClientConfiguration configuration,
       String group,
       String topic,
+      FilterExpression filter,
       int threads,
       Optional<Duration> longPoll,
       Listener listener) {
     OrderedPushConsumer consumer =
-        new OrderedPushConsumer(configuration, group, topic, threads, longPoll, listener);
+        new OrderedPushConsumer(configuration, group, topic, filter, threads, longPoll, listener);
     consumer.startAsync().awaitRunning();
     return consumer;
   }

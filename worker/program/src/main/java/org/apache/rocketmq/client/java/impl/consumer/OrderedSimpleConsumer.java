@@ -25,8 +25,12 @@ public final class OrderedSimpleConsumer extends SimpleConsumerImpl {
   private final SimpleSubscriptionSettings settings;
 
   private OrderedSimpleConsumer(
-      ClientConfiguration configuration, String group, String topic, Duration longPoll) {
-    super(configuration, group, longPoll, Map.of(topic, FilterExpression.SUB_ALL));
+      ClientConfiguration configuration,
+      String group,
+      String topic,
+      FilterExpression filter,
+      Duration longPoll) {
+    super(configuration, group, longPoll, Map.of(topic, filter));
     this.settings =
         new SimpleSubscriptionSettings(
             configuration,
@@ -49,9 +53,13 @@ public final class OrderedSimpleConsumer extends SimpleConsumerImpl {
    * @param longPoll how long the proxy waits for a message before it answers a receive call
    */
   public static OrderedSimpleConsumer start(
-      ClientConfiguration configuration, String group, String topic, Duration longPoll) {
+      ClientConfiguration configuration,
+      String group,
+      String topic,
+      FilterExpression filter,
+      Duration longPoll) {
     OrderedSimpleConsumer consumer =
-        new OrderedSimpleConsumer(configuration, group, topic, longPoll);
+        new OrderedSimpleConsumer(configuration, group, topic, filter, longPoll);
     consumer.startAsync().awaitRunning();
     return consumer;
   }

@@ -1,0 +1,111 @@
+package dev.lanekeeper.worker.consumer;
+
+import dev.lanekeeper.worker.message.GroupKeyRule;
+import dev.lanekeeper.worker.message.KeyRules;
+import dev.lanekeeper.worker.message.SequenceRule;
+import dev.lanekeeper.worker.store.FirstSequence;
+import dev.lanekeeper.worker.store.SequencePolicy;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The rules with which a consumer group reads messages, spelled as in the settings. Immutable.
+ *
+ * @param values the rules that are set; the others have their defaults
+ */
+public record ConsumerRules(Map<Rule, String> values) {
+  public static final ConsumerRules DEFAULT = new ConsumerRules(Map.of());
+
+  public ConsumerRules {
+    values = Map.copyOf(values);
+  }
+
+  /** Returns the value of a rule, or its default. */
+  public String get(Rule rule) {
+    return values.getOrDefault(rule, rule.defaultValue());
+  }
+
+  /** Returns a copy in which one rule is set. */
+  public ConsumerRules with(Rule rule, String value) {
+    return new ConsumerRules(Map.of(rule, value)).orElse(this);
+  }
+
+  /** Returns a copy that takes the rules which are not set from a fallback. */
+  public ConsumerRules orElse(ConsumerRules fallback) {
+    Map<Rule, String> merged = new HashMap<>(fallback.values);
+    merged.putAll(values);
+    return new ConsumerRules(merged);
+  }
+
+  /**
+   * Returns those of the recorded rules that a worker keeps without being configured for them. They
+   * preserve the behavior of earlier versions.
+   */
+  public ConsumerRules inherited() {
+    ConsumerRules inherited = DEFAULT.with(Rule.KEY_ORDER, get(Rule.KEY_ORDER));
+    return get(Rule.GROUP_KEY).equals(GroupKeyRule.MESSAGE)
+        ? inherited.with(Rule.GROUP_KEY, GroupKeyRule.MESSAGE)
+        : inherited;
+  }
+
+  /** Returns the rules that have another value than the recorded one. */
+  public List<Rule> changedSince(ConsumerRules recorded) {
+    return recorded.values.keySet().stream()
+        .filter(rule -> !get(rule).equals(recorded.get(rule)))
+        .sorted()
+        .toList();
+  }
+
+  /**
+   * Returns the rules for the decoder.
+   *
+   * @throws IllegalArgumentException if a value is invalid; the message names its option
+   */
+  public KeyRules keys() {
+    SequencePolicy sequences = sequences();
+    KeyRules keys =
+        new KeyRules(
+            KeyRules.parseGroupKey(get(Rule.GROUP_KEY)),
+            KeyRules.parseDedupKey(get(Rule.DEDUP_KEY)),
+            KeyRules.parseKey(Rule.SEQUENCE_KEY.option(), get(Rule.SEQUENCE_KEY)),
+            KeyRules.parseKey(Rule.TYPE_KEY.option(), get(Rule.TYPE_KEY)),
+            sequences.rule(),
+            sequences.minSequence(),
+            Stream.of(get(Rule.IGNORE_TYPES).split(",", -1))
+                .map(String::strip)
+                .filter(type -> !type.isEmpty())
+                .collect(Collectors.toSet()));
+    return get(Rule.KEY_ORDER).equals(Rule.KEYS_AS_SENT) ? keys.withKeysAsSent() : keys;
+  }
+
+  /**
+   * Returns the rules for sequence numbers.
+   *
+   * @throws IllegalArgumentException if a value is invalid; the message names its option
+   */
+  public SequencePolicy sequences() {
+    SequenceRule rule =
+        switch (get(Rule.SEQUENCE_RULE)) {
+          case "consecutive" -> SequenceRule.CONSECUTIVE;
+          case "rising" -> SequenceRule.RISING;
+          case "none" -> SequenceRule.NONE;
+          default -> throw invalid(Rule.SEQUENCE_RULE, "consecutive, rising or none");
+        };
+    FirstSequence first =
+        switch (get(Rule.FIRST_SEQUENCE)) {
+          case "0" -> FirstSequence.ZERO;
+          case "1" -> FirstSequence.ONE;
+          case "any" -> FirstSequence.ANY;
+          default -> throw invalid(Rule.FIRST_SEQUENCE, "0, 1 or any");
+        };
+    return new SequencePolicy(rule, first);
+  }
+
+  private IllegalArgumentException invalid(Rule rule, String expected) {
+    return new IllegalArgumentException(
+        rule.option() + " is \"" + get(rule) + "\"; write " + expected);
+  }
+}

@@ -1,0 +1,117 @@
+package dev.lanekeeper.worker.consumer;
+
+import dev.lanekeeper.worker.message.GroupKeyRule;
+import java.util.List;
+import java.util.Map;
+import org.jdbi.v3.core.Handle;
+
+/**
+ * Stores the rules with which the latest worker of each consumer group started. Stateless and
+ * thread-safe.
+ */
+public final class RecordedRules {
+  private static final String READ =
+      "select name, setting from consumer_rule where consumer_group = :consumer_group";
+
+  private static final String INSERT =
+      """
+      insert into consumer_rule (consumer_group, name, setting, changed_at)
+      values (:consumer_group, :name, :setting, current_timestamp)
+      on conflict do nothing
+      """;
+
+  private static final String UPDATE =
+      """
+      update consumer_rule
+         set setting = :setting,
+             changed_at = current_timestamp
+       where consumer_group = :consumer_group and name = :name and setting <> :setting
+      """;
+
+  private static final String ANY_WORKER =
+      "select 1 from worker where consumer_group = :consumer_group";
+
+  private static final String ANY_GROUP =
+      "select 1 from message_group where consumer_group = :consumer_group";
+
+  private static final String ANY_HELD_WITHOUT_GROUP =
+      """
+      select 1
+        from held_message
+       where consumer_group = :consumer_group and message_group = message_id
+      """;
+
+  /** Such a message leaves an ended group, which is named after it and outlives its inbox row. */
+  private static final String ANY_SETTLED_WITHOUT_GROUP =
+      """
+      select 1
+        from message_group known
+       where consumer_group = :consumer_group and state = 'ended' and last_sequence = 0
+         and not exists (select 1
+                           from inbox settled
+                          where settled.consumer_group = known.consumer_group
+                            and settled.topic = known.topic
+                            and settled.message_group = known.name
+                            and settled.message_id <> known.name)
+      """;
+
+  /**
+   * Returns the recorded rules. If only earlier versions have used the consumer group, returns the
+   * rules that its data shows. For a new consumer group, no rule is set.
+   */
+  public ConsumerRules read(Handle handle, String consumerGroup) {
+    // This query runs first, because a concurrent worker records its rules before any other row.
+    boolean isUsed =
+        exists(handle, ANY_WORKER, consumerGroup) || exists(handle, ANY_GROUP, consumerGroup);
+    ConsumerRules recorded = rows(handle, consumerGroup);
+    if (!isUsed || !recorded.values().isEmpty()) {
+      return recorded;
+    }
+    ConsumerRules inferred = recorded.with(Rule.KEY_ORDER, Rule.KEYS_AS_SENT);
+    return exists(handle, ANY_HELD_WITHOUT_GROUP, consumerGroup)
+            || exists(handle, ANY_SETTLED_WITHOUT_GROUP, consumerGroup)
+        ? inferred.with(Rule.GROUP_KEY, GroupKeyRule.MESSAGE)
+        : inferred;
+  }
+
+  /** Records the value of every rule. The caller provides the transaction. */
+  public void write(Handle handle, String consumerGroup, ConsumerRules rules) {
+    for (Rule rule : Rule.values()) {
+      for (String sql : List.of(INSERT, UPDATE)) {
+        handle
+            .createUpdate(sql)
+            .bind("consumer_group", consumerGroup)
+            .bind("name", rule.label())
+            .bind("setting", rules.get(rule))
+            .execute();
+      }
+    }
+  }
+
+  /** Reads the rules that this version knows; a later version may record more. */
+  private static ConsumerRules rows(Handle handle, String consumerGroup) {
+    Map<String, String> settings =
+        handle
+            .createQuery(READ)
+            .bind("consumer_group", consumerGroup)
+            .map((row, context) -> Map.entry(row.getString("name"), row.getString("setting")))
+            .collectToMap(Map.Entry::getKey, Map.Entry::getValue);
+    ConsumerRules rules = ConsumerRules.DEFAULT;
+    for (Rule rule : Rule.values()) {
+      String setting = settings.get(rule.label());
+      if (setting != null) {
+        rules = rules.with(rule, setting);
+      }
+    }
+    return rules;
+  }
+
+  private static boolean exists(Handle handle, String query, String consumerGroup) {
+    return handle
+        .createQuery(query + " fetch first 1 row only")
+        .bind("consumer_group", consumerGroup)
+        .mapTo(Integer.class)
+        .findOne()
+        .isPresent();
+  }
+}

@@ -1,0 +1,70 @@
+package dev.lanekeeper.worker.consumer;
+
+import dev.lanekeeper.worker.message.GroupKeyRule;
+import dev.lanekeeper.worker.message.KeyRules;
+import java.util.Locale;
+
+/** A setting that decides how a consumer group reads messages. The database records its value. */
+public enum Rule {
+  GROUP_KEY(
+      GroupKeyRule.QUEUE,
+      "New messages can belong to other groups than earlier ones. They can overtake held messages,"
+          + " and their sequences start again"),
+  DEDUP_KEY(
+      KeyRules.CLOUD_EVENTS,
+      "Known messages are recorded under their old keys. If one is sent or delivered again, it is"
+          + " not recognized and can be applied twice"),
+  SEQUENCE_KEY(
+      KeyRules.CLOUD_EVENTS,
+      "Known groups keep their last number. New numbers that do not continue it wait or are not"
+          + " applied"),
+  TYPE_KEY(
+      KeyRules.CLOUD_EVENTS,
+      "A known message that is sent again is a conflict if its type differs now"),
+  SEQUENCE_RULE(
+      "consecutive",
+      "Known groups keep their last number, and stale messages stay unapplied. Groups wait for"
+          + " missing numbers only with consecutive"),
+  FIRST_SEQUENCE("1", "Groups whose sequence has started keep their position"),
+  IGNORE_TYPES(
+      "", "Known messages stay applied or ignored. The new list also applies to held messages"),
+  TAGS(
+      "",
+      "The broker does not deliver messages that the old filter has skipped, unless you rewind"),
+
+  /**
+   * Whether several RocketMQ keys are {@code sorted}, or used {@code as-sent}. It has no option:
+   * the version with which the consumer group started decides.
+   */
+  KEY_ORDER("sorted", "Known messages with several keys may not be recognized");
+
+  /** The value of {@link #KEY_ORDER} for consumer groups that earlier versions have used. */
+  public static final String KEYS_AS_SENT = "as-sent";
+
+  private final String defaultValue;
+  private final String effectOfChange;
+
+  Rule(String defaultValue, String effectOfChange) {
+    this.defaultValue = defaultValue;
+    this.effectOfChange = effectOfChange;
+  }
+
+  /** Returns the name in the database. */
+  public String label() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  /** Returns the name of the option that sets the rule. */
+  public String option() {
+    return "--" + label();
+  }
+
+  public String defaultValue() {
+    return defaultValue;
+  }
+
+  /** Explains what a new value means for known messages. */
+  public String effectOfChange() {
+    return effectOfChange;
+  }
+}

@@ -1,0 +1,93 @@
+package dev.lanekeeper.worker.message;
+
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Where the keys of a message are. An empty expression stands for the CloudEvents attribute.
+ * Immutable.
+ *
+ * @param minSequence the lowest valid sequence number, 0 or 1
+ * @param ignoredTypes the types that are settled without the handler
+ */
+public record KeyRules(
+    GroupKeyRule groupKey,
+    Optional<KeyExpression> dedupKey,
+    Optional<KeyExpression> sequenceKey,
+    Optional<KeyExpression> typeKey,
+    SequenceRule sequenceRule,
+    int minSequence,
+    Set<String> ignoredTypes) {
+
+  /** The value of a key option that selects the CloudEvents attribute. */
+  public static final String CLOUD_EVENTS = "cloudevents";
+
+  /** The rules of a new consumer group without options. */
+  public static final KeyRules DEFAULT =
+      new KeyRules(
+          new GroupKeyRule.ByQueue(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          SequenceRule.CONSECUTIVE,
+          1,
+          Set.of());
+
+  public KeyRules {
+    ignoredTypes = Set.copyOf(ignoredTypes);
+    int parts = sequenceKey.map(KeyExpression::size).orElse(1);
+    if (parts > SequenceNumbers.MAX_PARTS) {
+      throw new IllegalArgumentException(
+          "--sequence-key can have at most " + SequenceNumbers.MAX_PARTS + " fields");
+    }
+    if (parts > 1 && sequenceRule == SequenceRule.CONSECUTIVE) {
+      throw new IllegalArgumentException(
+          "--sequence-key with several fields needs --sequence-rule rising");
+    }
+  }
+
+  /** Parses {@code --group-key}, or throws an {@link IllegalArgumentException}. */
+  public static GroupKeyRule parseGroupKey(String text) {
+    return switch (text) {
+      case GroupKeyRule.QUEUE -> new GroupKeyRule.ByQueue();
+      case GroupKeyRule.MESSAGE -> new GroupKeyRule.ByMessage();
+      default ->
+          new GroupKeyRule.ByFields(
+              KeyExpression.parse("--group-key", text, GroupKeyRule.QUEUE, GroupKeyRule.MESSAGE));
+    };
+  }
+
+  /** Parses {@code --dedup-key}, or throws an {@link IllegalArgumentException}. */
+  public static Optional<KeyExpression> parseDedupKey(String text) {
+    return text.equals(CLOUD_EVENTS)
+        ? Optional.empty()
+        : Optional.of(
+            KeyExpression.parse("--dedup-key", text, CLOUD_EVENTS, MessageField.MESSAGE_ID.name()));
+  }
+
+  /** Parses another key option, or throws an {@link IllegalArgumentException}. */
+  public static Optional<KeyExpression> parseKey(String option, String text) {
+    return text.equals(CLOUD_EVENTS)
+        ? Optional.empty()
+        : Optional.of(KeyExpression.parse(option, text, CLOUD_EVENTS));
+  }
+
+  /**
+   * Returns rules that leave several RocketMQ keys in the producer's order, as earlier versions
+   * did. The stored groups, ids and idempotency keys of their consumer groups depend on that order.
+   */
+  public KeyRules withKeysAsSent() {
+    GroupKeyRule group =
+        groupKey instanceof GroupKeyRule.ByFields rule
+            ? new GroupKeyRule.ByFields(rule.fields().withKeysAsSent())
+            : groupKey;
+    return new KeyRules(
+        group,
+        dedupKey.map(KeyExpression::withKeysAsSent),
+        sequenceKey,
+        typeKey,
+        sequenceRule,
+        minSequence,
+        ignoredTypes);
+  }
+}

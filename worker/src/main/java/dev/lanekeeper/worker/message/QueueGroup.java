@@ -1,0 +1,29 @@
+package dev.lanekeeper.worker.message;
+
+/** Names the message group of all messages in one queue that were sent without a group. */
+public final class QueueGroup {
+  /** Starts the name of every such group. Databases contain it, so it must not change. */
+  public static final String PREFIX = "lanekeeper:queue:";
+
+  /**
+   * The group of messages whose queue is unknown. A single group keeps the order of every queue.
+   */
+  public static final String UNKNOWN = PREFIX + "unknown";
+
+  /** The advice that logs and explanations give for these groups. */
+  public static final String ADVICE =
+      "A finer key, such as --group-key json:/orderId, gives more parallelism and parks fewer"
+          + " messages after a failure";
+
+  private QueueGroup() {}
+
+  /** Returns the name of a queue's group. */
+  public static String name(String broker, int queue) {
+    return PREFIX + broker + ":" + queue;
+  }
+
+  /** Returns whether a message group stands for a queue. */
+  public static boolean matches(String messageGroup) {
+    return messageGroup.startsWith(PREFIX);
+  }
+}

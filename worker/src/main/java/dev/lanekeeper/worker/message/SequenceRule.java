@@ -1,0 +1,14 @@
+package dev.lanekeeper.worker.message;
+
+/** What the sequence numbers of a message group mean. */
+public enum SequenceRule {
+  /** Each number is the previous one plus one. A message waits for its predecessors. */
+  CONSECUTIVE,
+  /**
+   * Numbers are versions or log positions. Gaps are normal, and a number that is not higher is
+   * stale.
+   */
+  RISING,
+  /** Numbers are not read. Messages are applied in the order of their arrival. */
+  NONE
+}

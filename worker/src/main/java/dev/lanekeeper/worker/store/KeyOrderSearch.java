@@ -1,0 +1,99 @@
+package dev.lanekeeper.worker.store;
+
+import dev.lanekeeper.api.DedupKey;
+import dev.lanekeeper.api.Message;
+import dev.lanekeeper.worker.message.MessageKeys;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.statement.Query;
+
+/**
+ * Searches the inbox for an id that has a message's RocketMQ keys in another order. Only consumer
+ * groups that started with an earlier version need it, because newer ones sort the keys. Not
+ * thread-safe; an instance runs one search.
+ */
+final class KeyOrderSearch {
+  /** One query tries all orders of this many keys. With more, the search follows known prefixes. */
+  private static final int MAX_PERMUTED_KEYS = 4;
+
+  private static final String FIND_ANY =
+      """
+      select event_id
+        from inbox
+       where consumer_group = :consumer_group and source = :source
+         and event_id in (<ids>)
+         and event_id != :event_id
+      """;
+
+  private static final String FIND_IN_RANGE =
+      """
+      select event_id
+        from inbox
+       where consumer_group = :consumer_group and source = :source
+         and event_id between :lowest and :highest
+         and event_id != :event_id
+       fetch first 1 row only
+      """;
+
+  private final Handle handle;
+  private final Message message;
+
+  private KeyOrderSearch(Handle handle, Message message) {
+    this.handle = handle;
+    this.message = message;
+  }
+
+  /** Returns the other dedup key of the same event. Runs no query unless the keys are unsorted. */
+  static Optional<DedupKey> find(Handle handle, IncomingMessage incoming) {
+    if (!incoming.decoded().hasUnsortedKeys()) {
+      return Optional.empty();
+    }
+    DedupKey own = incoming.message().dedupKey();
+    return new KeyOrderSearch(handle, incoming.message())
+        .search("", MessageKeys.split(own.id()))
+        .map(id -> new DedupKey(own.source(), id));
+  }
+
+  private Optional<String> search(String prefix, List<String> keys) {
+    if (keys.size() <= MAX_PERMUTED_KEYS) {
+      return query(FIND_ANY)
+          .bindList("ids", permutations(prefix, keys).toList())
+          .mapTo(String.class)
+          .findFirst();
+    }
+    return keys.stream()
+        .distinct()
+        .filter(key -> hasIdAfter(prefix + key))
+        .flatMap(key -> search(prefix + key + " ", without(keys, key)).stream())
+        .findFirst();
+  }
+
+  /** Returns whether an id continues these keys. In byte order, "!" follows the space. */
+  private boolean hasIdAfter(String keys) {
+    return query(FIND_IN_RANGE)
+        .bind("lowest", keys + " ")
+        .bind("highest", keys + "!")
+        .mapTo(String.class)
+        .findOne()
+        .isPresent();
+  }
+
+  private Query query(String sql) {
+    return Columns.bindKey(handle.createQuery(sql), message.consumerGroup(), message.dedupKey());
+  }
+
+  private static Stream<String> permutations(String prefix, List<String> keys) {
+    return keys.size() == 1
+        ? Stream.of(prefix + keys.get(0))
+        : keys.stream().flatMap(key -> permutations(prefix + key + " ", without(keys, key)));
+  }
+
+  private static List<String> without(List<String> keys, String key) {
+    List<String> rest = new ArrayList<>(keys);
+    rest.remove(key);
+    return rest;
+  }
+}
