@@ -15,6 +15,8 @@
     <module>ops/local-broker</module>
     <module>producer-tool</module>
     <module>worker/samples/points</module>
+    <module>worker/samples/mirror</module>
+    <module>worker/spring-test-producer</module>
     <module>worker</module>
     <module>ops/benchmark</module>
   </modules>

@@ -131,6 +131,32 @@
       </exclusions>
     </dependency>
     <dependency>
+      <groupId>com.example</groupId>
+      <artifactId>mirror</artifactId>
+      <version>1.0.0-SNAPSHOT</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>com.example</groupId>
+      <artifactId>spring-test-producer</artifactId>
+      <version>1.0.0-SNAPSHOT</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <groupId>org.testcontainers</groupId>
       <artifactId>testcontainers</artifactId>
       <scope>test</scope>
@@ -268,6 +294,8 @@
             <lanekeeper.jar.producer-tool>${project.basedir}/../producer-tool/target/producer-tool.jar</lanekeeper.jar.producer-tool>
             <lanekeeper.jar.local-broker>${project.basedir}/../ops/local-broker/target/local-broker.jar</lanekeeper.jar.local-broker>
             <lanekeeper.jar.points-handler>${project.basedir}/samples/points/target/points-handler.jar</lanekeeper.jar.points-handler>
+            <lanekeeper.jar.mirror-handler>${project.basedir}/samples/mirror/target/mirror-handler.jar</lanekeeper.jar.mirror-handler>
+            <lanekeeper.jar.spring-test-producer>${project.basedir}/spring-test-producer/target/spring-test-producer.jar</lanekeeper.jar.spring-test-producer>
             <lanekeeper.maven>offline ${settings.offline}</lanekeeper.maven>
             <lanekeeper.image.rocketmq>${lanekeeper.image.rocketmq}</lanekeeper.image.rocketmq>
             <!-- The model check sends by itself; the client would write to the terminal and to $HOME/logs. -->

@@ -26,6 +26,14 @@ public final class Jars {
     return jar("points-handler");
   }
 
+  public static Path mirrorHandler() {
+    return jar("mirror-handler");
+  }
+
+  public static Path springProducer() {
+    return jar("spring-test-producer");
+  }
+
   /** Where this module's test classes are. */
   public static Path testClasses() {
     return Path.of(Jars.class.getProtectionDomain().getCodeSource().getLocation().getPath());

@@ -33,7 +33,13 @@ public final class StepsJar {
   private StepsJar() {}
 
   public static Path build(Path folder) throws IOException {
-    String name = StepsHandler.class.getName();
+    return build(folder, StepsHandler.class);
+  }
+
+  /** Builds the jar of another handler that consists of one class. */
+  public static Path build(Path folder, Class<? extends HandlerProvider> provider)
+      throws IOException {
+    String name = provider.getName();
     String classFile = name.replace('.', '/') + ".class";
     Path jar = folder.resolve("steps.jar");
     try (JarOutputStream entries = new JarOutputStream(Files.newOutputStream(jar))) {

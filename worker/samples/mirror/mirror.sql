@@ -1,0 +1,5 @@
+-- The copy of the source table "stock".
+create table stock_copy (
+  id  bigint primary key,
+  qty integer
+);

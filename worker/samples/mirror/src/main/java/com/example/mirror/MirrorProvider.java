@@ -1,0 +1,29 @@
+package com.example.mirror;
+
+import dev.lanekeeper.api.HandlerProvider;
+import dev.lanekeeper.api.MessageHandler;
+import java.util.Set;
+
+/** Lets the worker find the handler. META-INF/services names this class. */
+public final class MirrorProvider implements HandlerProvider {
+
+  @Override
+  public String name() {
+    return "mirror"; // --handler mirror
+  }
+
+  @Override
+  public Set<String> types() {
+    return Set.of(); // The handler runs alone, and gets every message.
+  }
+
+  @Override
+  public int apiVersion() {
+    return API_VERSION; // Always return this constant.
+  }
+
+  @Override
+  public MessageHandler create() {
+    return new MirrorHandler(); // Read settings and open clients here.
+  }
+}
