@@ -11,6 +11,7 @@
 @param Frame frame
 @param EffectReport.Effect effect
 @param Advice advice
+@param boolean mayCallAgain
 @param Optional<HeldMessage> message
 @param Optional<PayloadText> body
 !{boolean isOpen = frame.visitor().mayChange() && !advice.ways().isEmpty();}
@@ -20,6 +21,9 @@
   <section class="card why" aria-label="What to do">
     <p>${advice.situation()}</p>
     @if(isOpen)
+      @if(mayCallAgain)
+        <p>The workers' policy allows another call with the same idempotency key. Fix the cause, then <a href="${Links.group(effect.group())}">redrive the group</a>. You can also record the result yourself.</p>
+      @endif
       <p>Ask the service that was called. It knows the call by its idempotency key. Then:</p>
       <div class="changes">
         @template.change(visitor = frame.visitor(), route = "resolve-effect", about = Map.of("key", effect.idempotencyKey()), label = "Record the result", button = "Record it", content = @`

@@ -67,7 +67,7 @@
   @endif
   <div id="live" data-live="${isQuick ? "1" : isLive ? "5" : null}">
     @if(frame.redrive().isPresent() && !isQuick)
-      <p class="done" role="status">A redrive of ${CountText.of(frame.redrive().get().groups().size(), "group")} is running. <a href="redrive">Show the progress</a></p>
+      <p class="done" role="status">A redrive of ${CountText.of(frame.redrive().get().items(), "group")} is running. <a href="redrive?id=${frame.redrive().get().request().id()}">Show the progress</a></p>
     @endif
     ${content}
   </div>

@@ -1,24 +1,24 @@
 @import dev.lanekeeper.program.output.CountText
 @import dev.lanekeeper.worker.console.Frame
 @import dev.lanekeeper.worker.console.Links
-@import dev.lanekeeper.worker.console.RedriveJob
+@import dev.lanekeeper.worker.console.RedrivePlan
 @import dev.lanekeeper.worker.console.Text
 @import dev.lanekeeper.worker.console.Visitor
 @import dev.lanekeeper.worker.operate.blocked.BlockedGroup
 @import java.util.Map
 @param Frame frame
-@param RedriveJob job
+@param RedrivePlan plan
 !{Visitor visitor = frame.visitor();}
-!{String groups = CountText.of(job.groups().size(), "group");}
+!{String groups = CountText.of(plan.groups().size(), "group");}
 @template.layout(frame = frame, content = @`
   <p class="path"><a href="groups">Groups</a> / Redrive</p>
   <h1>Redrive ${groups}</h1>
-  <p class="lead">${CountText.of(job.messages(), "held message")} will be processed in order. A group stops at its first failure and stays parked. Groups that are not in this list are not touched, and a group that changes before its turn is left alone.</p>
+  <p class="lead">${CountText.of(plan.messages(), "held message")} will be processed in order. A group stops at its first failure and stays parked. Groups that are not in this list are not touched, and a group that changes before its turn is left alone.</p>
   @if(visitor.mayChange())
     <form class="card plan" method="post" action="start-redrive" hx-disabled-elt="find button">
       <input type="hidden" name="page" value="${visitor.page()}">
-      <input type="hidden" name="id" value="${job.id()}">
-      @if(job.groups().size() > 1)
+      <input type="hidden" name="id" value="${plan.id()}">
+      @if(plan.groups().size() > 1)
         <label>Groups to try first
           <input name="canaries" value="${visitor.problem("start-redrive").isEmpty() ? "1" : visitor.typed("start-redrive", "canaries")}" inputmode="numeric" size="6" autocomplete="off">
           <small>The others follow only if all of these succeed.</small></label>
@@ -35,7 +35,7 @@
   <table>
     <thead><tr><th scope="col" class="right">Groups</th><th scope="col">Error</th></tr></thead>
     <tbody>
-    @for(Map.Entry<String, Long> error : job.errors().entrySet().stream().limit(20).toList())
+    @for(Map.Entry<String, Long> error : plan.errors().entrySet().stream().limit(20).toList())
       <tr>
         <td data-label="Groups" class="right big">${Text.number(error.getValue())}</td>
         <td data-label="Error">${error.getKey().isEmpty() ? "no error" : error.getKey()}</td>
@@ -43,12 +43,12 @@
     @endfor
     </tbody>
   </table>
-  @if(job.errors().size() > 20)<p class="more">The 20 most frequent of ${Text.number(job.errors().size())} errors are shown.</p>@endif
-  <h2>Groups <span class="number">${Text.number(job.groups().size())}</span></h2>
+  @if(plan.errors().size() > 20)<p class="more">The 20 most frequent of ${Text.number(plan.errors().size())} errors are shown.</p>@endif
+  <h2>Groups <span class="number">${Text.number(plan.groups().size())}</span></h2>
   <table class="rows">
     <thead><tr><th scope="col">Group</th><th scope="col">Since</th><th scope="col" class="right">Held</th><th scope="col">Error</th></tr></thead>
     <tbody>
-    @for(BlockedGroup group : job.groups().stream().limit(100).toList())
+    @for(BlockedGroup group : plan.groups().stream().limit(100).toList())
       <tr>
         <td data-label="Group"><a class="open name" href="${Links.group(group.key())}">${group.key().name()}</a> <small>${group.key().topic()}</small></td>
         <td data-label="Since">${frame.age(group.changedAt())}</td>
@@ -58,5 +58,5 @@
     @endfor
     </tbody>
   </table>
-  @if(job.groups().size() > 100)<p class="more">The first 100 are shown.</p>@endif
+  @if(plan.groups().size() > 100)<p class="more">The first 100 are shown.</p>@endif
 `)

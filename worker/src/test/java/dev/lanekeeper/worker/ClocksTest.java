@@ -37,9 +37,7 @@ class ClocksTest {
           "dev.lanekeeper.worker.cli.consumer.PauseConsumer",
           "a person's time of day is that of this machine",
           "dev.lanekeeper.worker.cli.consumer.RewindConsumer",
-          "a person's time of day is that of this machine",
-          "dev.lanekeeper.worker.cli.groups.OperatorProcessing",
-          "gives the metrics their clock");
+          "a person's time of day is that of this machine");
 
   @ArchTest
   static final ArchRule wallClockIsNotRead =

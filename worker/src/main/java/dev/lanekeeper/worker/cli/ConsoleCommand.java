@@ -8,17 +8,14 @@ import dev.lanekeeper.program.StopSignal;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.help.InSection;
 import dev.lanekeeper.program.help.Section;
-import dev.lanekeeper.worker.cli.groups.ForgottenHandler;
-import dev.lanekeeper.worker.cli.groups.OperatorProcessing;
+import dev.lanekeeper.worker.cli.groups.LocalHandler;
+import dev.lanekeeper.worker.cli.groups.LocalHandlerOptions;
 import dev.lanekeeper.worker.cli.groups.Session;
-import dev.lanekeeper.worker.config.HandlerOptions;
 import dev.lanekeeper.worker.config.Login;
 import dev.lanekeeper.worker.config.LoginOptions;
-import dev.lanekeeper.worker.config.ProcessOptions;
 import dev.lanekeeper.worker.console.Console;
 import dev.lanekeeper.worker.console.ConsoleSettings;
-import dev.lanekeeper.worker.handler.Handlers;
-import dev.lanekeeper.worker.process.Processing;
+import dev.lanekeeper.worker.operate.request.RequestClient;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
@@ -83,8 +80,7 @@ final class ConsoleCommand implements Callable<Integer> {
   private boolean hidesBodies;
 
   @Mixin private LoginOptions login = new LoginOptions();
-  @Mixin private HandlerOptions handling = new HandlerOptions();
-  @Mixin private ProcessOptions process = new ProcessOptions();
+  @Mixin private LocalHandlerOptions local = new LocalHandlerOptions();
 
   ConsoleCommand(List<HandlerProvider> builtIn) {
     this.builtIn = builtIn;
@@ -101,26 +97,19 @@ final class ConsoleCommand implements Callable<Integer> {
     if (operators.isEmpty()) {
       return session.run(CONNECTIONS, database -> serve(database, operators, Optional.empty()));
     }
-    try (Handlers handlers =
-        new Handlers(handling.builtIn(builtIn), handling.paths(), handling.names())) {
+    try (LocalHandler handler = new LocalHandler(spec, local, builtIn)) {
       return session.run(
           CONNECTIONS,
           database ->
               serve(
                   database,
                   operators,
-                  Optional.of(
-                      OperatorProcessing.processing(
-                          database,
-                          ForgottenHandler.guarded(
-                              handlers.handler(), spec, handling, session.consumerGroup()),
-                          process,
-                          session.consumerGroup()))));
+                  Optional.of(handler.newClient(database, session.consumerGroup()))));
     }
   }
 
   private Integer serve(
-      Database database, Optional<Login> operators, Optional<Processing> processing)
+      Database database, Optional<Login> operators, Optional<RequestClient> client)
       throws InterruptedException {
     StopSignal stop = new StopSignal();
     stop.install();
@@ -132,7 +121,7 @@ final class ConsoleCommand implements Callable<Integer> {
             Optional.ofNullable(publicUrl),
             hidesBodies,
             operators);
-    try (Console console = new Console(settings, database, session.hints(spec), processing)) {
+    try (Console console = new Console(settings, database, session.hints(spec), client)) {
       spec.commandLine().getOut().println("console: " + console.url());
       console.signInUrl().ifPresent(url -> printSignIn(url, operators));
       spec.commandLine().getOut().flush();

@@ -5,7 +5,6 @@ import dev.lanekeeper.worker.backlog.BacklogWatch;
 import dev.lanekeeper.worker.lane.LaneScheduler;
 import dev.lanekeeper.worker.observe.GroupMetrics;
 import dev.lanekeeper.worker.observe.HeadOfLine;
-import dev.lanekeeper.worker.operate.AutomaticRedrives;
 import dev.lanekeeper.worker.operate.GroupCounts;
 import dev.lanekeeper.worker.operate.SlowestHeld;
 import dev.lanekeeper.worker.process.Processing;
@@ -27,7 +26,7 @@ import java.util.function.Consumer;
  * thread, and so a connection; recovery has one of its own, since it goes on when they wait.
  */
 final class RegularTasks {
-  private static final Duration REDRIVES = Duration.ofSeconds(5);
+
   private static final Duration PAUSE = Duration.ofSeconds(2);
   private static final Duration GLANCE = Duration.ofMillis(100);
   private static final Duration SECOND = Duration.ofSeconds(1);
@@ -39,9 +38,7 @@ final class RegularTasks {
   private final GroupMetrics groupMetrics;
   private final PauseWatch pause;
   private final Heartbeat heartbeat;
-  private final RedriveTask redrives;
-  private final Optional<Upkeep> redriveUpkeep;
-  private final ScheduledExecutorService redriveTimer = Threads.redrives();
+  private final RequestTasks requests;
   private final Upkeep tasks;
   private final ScheduledExecutorService upkeep = Threads.upkeep();
   private final ScheduledExecutorService pauseTimer = Threads.pause();
@@ -63,7 +60,7 @@ final class RegularTasks {
       Heartbeat heartbeat,
       BooleanSupplier isOutage,
       GroupMetrics groupMetrics,
-      List<Duration> redriveAfter,
+      RequestTasks requests,
       CircuitBreaker settling,
       Consumer<Throwable> onFatal) {
     this.database = database;
@@ -73,20 +70,12 @@ final class RegularTasks {
     this.heartbeat = heartbeat;
     this.isOutage = isOutage;
     this.groupMetrics = groupMetrics;
-    this.redrives =
-        new RedriveTask(
-            new AutomaticRedrives(
-                database.jdbi(), consumerGroup, processing.heldMessages(), redriveAfter),
-            groupMetrics,
-            pause::isPaused);
-    this.redriveUpkeep =
-        redriveAfter.isEmpty()
-            ? Optional.empty()
-            : Optional.of(new Upkeep("parked groups", List.of(redrives), settling, onFatal));
+    this.requests = requests;
     this.tasks =
         new Upkeep(
             "held messages and gaps",
             List.of(
+                processing.gapTimeout()::resumeClosedGaps,
                 () -> processing.heldMessages().groupsToDrain().forEach(lanes::drain),
                 this::parkOverdueGaps,
                 processing.pendingWrites()::flush,
@@ -99,7 +88,7 @@ final class RegularTasks {
   void start(Recovery recovery, Optional<PurgeTask> purge, Optional<BacklogWatch> backlog) {
     every(pauseTimer, this::lookForPause, SECOND, SECOND);
     every(upkeep, heartbeat, SECOND, SECOND);
-    redriveUpkeep.ifPresent(task -> every(redriveTimer, task, REDRIVES, REDRIVES));
+    requests.start();
     every(upkeep, unlessPaused(tasks), PAUSE, PAUSE);
     every(recoveryTimer, recovery, GLANCE, GLANCE);
     purge.ifPresent(task -> every(upkeep, unlessPaused(task), PurgeTask.PAUSE, PurgeTask.PAUSE));
@@ -132,7 +121,7 @@ final class RegularTasks {
 
   /** Begins no further message of a parked group. */
   void stopRedrives() {
-    redrives.stop();
+    requests.stop();
   }
 
   /**
@@ -141,7 +130,7 @@ final class RegularTasks {
    * @param limit how long that may take
    */
   void stop(Duration limit) throws InterruptedException {
-    RedriveTask.await(redriveTimer, limit.dividedBy(2));
+    requests.close(limit.dividedBy(2));
     pauseTimer.shutdownNow();
     recoveryTimer.shutdownNow();
     backlogTimer.shutdownNow();

@@ -45,9 +45,9 @@ final class Threads {
     return new ScheduledThreadPoolExecutor(1, named("pause"));
   }
 
-  /** Redrives parked groups, and waits for their handlers. */
-  static ScheduledExecutorService redrives() {
-    return new ScheduledThreadPoolExecutor(1, named("redrive"));
+  /** Polls for requests on one thread, and waits for automatic redrives on the other. */
+  static ScheduledExecutorService requests() {
+    return new ScheduledThreadPoolExecutor(2, named("request-timer"));
   }
 
   /** Asks the broker for its backlog, and may wait for the answer. */

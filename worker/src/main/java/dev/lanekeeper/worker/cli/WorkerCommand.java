@@ -12,6 +12,7 @@ import dev.lanekeeper.worker.cli.consumer.PauseConsumer;
 import dev.lanekeeper.worker.cli.consumer.ResumeConsumer;
 import dev.lanekeeper.worker.cli.consumer.RewindConsumer;
 import dev.lanekeeper.worker.cli.consumer.StatusCommand;
+import dev.lanekeeper.worker.cli.consumer.StopRequest;
 import dev.lanekeeper.worker.cli.groups.DeadLettersCommand;
 import dev.lanekeeper.worker.cli.groups.EffectsCommand;
 import dev.lanekeeper.worker.cli.groups.GroupsCommand;
@@ -43,6 +44,7 @@ public final class WorkerCommand implements Callable<Integer> {
         .add("migrate", MigrateCommand::new)
         .add("console", () -> new ConsoleCommand(builtIn))
         .add("status", StatusCommand::new)
+        .add("stop-request", StopRequest::new)
         .add("top", TopCommand::new)
         .add("pause", PauseConsumer::new)
         .add("resume", ResumeConsumer::new)

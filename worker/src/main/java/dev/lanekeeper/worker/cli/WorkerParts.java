@@ -32,6 +32,8 @@ import dev.lanekeeper.worker.observe.ReceiveOutage;
 import dev.lanekeeper.worker.observe.Registry;
 import dev.lanekeeper.worker.observe.RestoredDatabase;
 import dev.lanekeeper.worker.observe.WorkerMetrics;
+import dev.lanekeeper.worker.operate.WorkerSettings;
+import dev.lanekeeper.worker.operate.request.RequestActions;
 import dev.lanekeeper.worker.order.OffsetExemption;
 import dev.lanekeeper.worker.process.CrashDetection;
 import dev.lanekeeper.worker.process.Processing;
@@ -72,6 +74,7 @@ final class WorkerParts {
   final Database database;
   final Processing processing;
   final RegularTasks tasks;
+  final RequestTasks requests;
   final Optional<PurgeTask> purge;
   final LaneScheduler lanes;
   final Receiver receiver;
@@ -186,6 +189,18 @@ final class WorkerParts {
             System::nanoTime,
             stopSignal::fail);
     metrics.showLanes(registry, lanes::lanes, lanes::busy);
+    GroupMetrics groupMetrics = new GroupMetrics(registry);
+    new WorkerSettings(database.jdbi(), receive.group()).record(handlers, rules.onUnknownEffect());
+    this.requests =
+        new RequestTasks(
+            database,
+            receive.group(),
+            new RequestActions(database.jdbi(), processing, decoder, handler),
+            life.redriveAfter(),
+            pause::isPaused,
+            groupMetrics,
+            settling,
+            stopSignal::fail);
     this.tasks =
         new RegularTasks(
             database,
@@ -195,8 +210,8 @@ final class WorkerParts {
             pause,
             heartbeat,
             this::isOutage,
-            new GroupMetrics(registry),
-            life.redriveAfter(),
+            groupMetrics,
+            requests,
             settling,
             stopSignal::fail);
     this.order =
@@ -267,7 +282,7 @@ final class WorkerParts {
   }
 
   private int busy() {
-    return lanes.busy();
+    return lanes.busy() + requests.running();
   }
 
   private boolean isOutage() {

@@ -8,10 +8,12 @@ import dev.lanekeeper.program.help.Section;
 import dev.lanekeeper.program.settings.Problems;
 import dev.lanekeeper.worker.consumer.ConsumerRules;
 import dev.lanekeeper.worker.consumer.RecordedRules;
+import dev.lanekeeper.worker.effect.OnUnknownEffect;
 import dev.lanekeeper.worker.process.Processing;
 import dev.lanekeeper.worker.store.InboxBody;
 import dev.lanekeeper.worker.store.SequencePolicy;
 import java.time.Duration;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -98,13 +100,22 @@ public final class ProcessOptions {
    */
   public Processing.Rules rules(
       String consumerGroup, MessageHandler handler, SequencePolicy sequences) {
+    return rules(consumerGroup, handler, sequences, Optional.empty());
+  }
+
+  /** Returns the checked rules, with an effect policy that replaces the configured one. */
+  public Processing.Rules rules(
+      String consumerGroup,
+      MessageHandler handler,
+      SequencePolicy sequences,
+      Optional<OnUnknownEffect> effectPolicy) {
     check();
     int shared = handler.canShareTransactions() ? MESSAGES_THAT_SHARE : 1;
     return new Processing.Rules(
         consumerGroup,
         sequences,
         failures.onExhausted(),
-        failures.onUnknownEffect(),
+        effectPolicy.orElse(failures.onUnknownEffect()),
         failures.retries(),
         failures.maxHeld(),
         messagesPerTransaction == null ? shared : messagesPerTransaction,

@@ -19,7 +19,7 @@ final class RedriveOptions {
       paramLabel = "DURATION",
       split = ",",
       description =
-          "Redrive parked groups automatically after these times, such as 5m,30m,2h. Each time starts when the group was parked, or when its last redrive failed. This is only done for groups whose first message has used all its attempts. Default: never.")
+          "Redrive parked groups automatically after these times, such as 5m,30m,2h. Each time starts when the group was parked, or when its last redrive failed. This is only done for groups whose first message has used all its attempts. After an unknown effect, --on-unknown-effect must allow another call. Default: never.")
   private List<Duration> redriveAfter = new ArrayList<>();
 
   /**

@@ -4,8 +4,7 @@ import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.worker.config.Login;
 import dev.lanekeeper.worker.operate.CommandHints;
 import dev.lanekeeper.worker.operate.NotPossibleException;
-import dev.lanekeeper.worker.operate.Replays;
-import dev.lanekeeper.worker.process.Processing;
+import dev.lanekeeper.worker.operate.request.RequestClient;
 import io.javalin.Javalin;
 import io.javalin.config.JavalinConfig;
 import io.javalin.http.Context;
@@ -28,8 +27,7 @@ public final class Console implements AutoCloseable {
   private final ConsoleSettings settings;
   private final RequestGuard guard;
   private final Pages pages;
-  private final Optional<RedriveJobs> redrives;
-  private final Optional<Replays> replays;
+  private final Optional<BackgroundRequests> background;
   private final ExecutorService queries =
       Executors.newFixedThreadPool(
           2,
@@ -46,23 +44,22 @@ public final class Console implements AutoCloseable {
    * Starts it.
    *
    * @param commands shown where an operator can act on the command line
-   * @param processing applies messages that operators redrive; not needed if nobody may change
-   *     something
+   * @param client submits redrives and replays, and is closed with the console; empty if the
+   *     console is read-only
    * @throws IllegalStateException when the address cannot be used
    */
   public Console(
       ConsoleSettings settings,
       Database database,
       CommandHints commands,
-      Optional<Processing> processing) {
+      Optional<RequestClient> client) {
     this.settings = settings;
     this.database = database;
     this.commands = commands;
     Visitors visitors = new Visitors(settings.login());
     this.guard = new RequestGuard(settings, visitors);
-    this.redrives = processing.map(parts -> new RedriveJobs(database.jdbi(), parts.heldMessages()));
-    this.replays = processing.map(parts -> new Replays(parts.deadLetters()));
-    this.pages = new Pages(settings.consumerGroup(), database.reading(), visitors, redrives);
+    this.background = client.map(BackgroundRequests::new);
+    this.pages = new Pages(settings.consumerGroup(), database, visitors);
     this.server = Javalin.create(this::configure);
     try {
       server.start(settings.host(), settings.port());
@@ -98,7 +95,7 @@ public final class Console implements AutoCloseable {
     Set<String> prefixes = new LinkedHashSet<>();
     prefixes.add("");
     settings.publicUrl().ifPresent(url -> prefixes.add(url.getPath().replaceFirst("/+$", "")));
-    Routes routes = new Routes(settings, pages, database, commands, queries, redrives, replays);
+    Routes routes = new Routes(settings, pages, database, commands, queries, background);
     prefixes.forEach(prefix -> routes.add(config.routes, prefix));
     config.routes.exception(HttpResponseException.class, this::refuse);
     config.routes.exception(
@@ -141,7 +138,7 @@ public final class Console implements AutoCloseable {
   @Override
   public void close() {
     server.stop();
-    redrives.ifPresent(RedriveJobs::close);
+    background.ifPresent(BackgroundRequests::close);
     queries.shutdownNow();
   }
 }

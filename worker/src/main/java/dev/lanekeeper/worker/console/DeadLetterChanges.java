@@ -2,23 +2,29 @@ package dev.lanekeeper.worker.console;
 
 import dev.lanekeeper.worker.operate.DeadLetters;
 import dev.lanekeeper.worker.operate.NotPossibleException;
-import dev.lanekeeper.worker.operate.Replays;
+import dev.lanekeeper.worker.operate.request.ItemOutcome;
+import dev.lanekeeper.worker.operate.request.ItemResult;
+import dev.lanekeeper.worker.operate.request.Request;
+import dev.lanekeeper.worker.operate.request.RequestItem;
 import dev.lanekeeper.worker.store.GroupKey;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import org.jdbi.v3.core.Jdbi;
 
 /** What operators can do to dead letters. Thread-safe. */
 final class DeadLetterChanges {
+  private static final Duration RESULT_TIMEOUT = Duration.ofSeconds(30);
+
   private final DeadLetters letters;
-  private final Optional<Replays> replays;
+  private final Optional<BackgroundRequests> background;
 
   /**
-   * @param replays empty if this process cannot apply messages
+   * @param background empty if the console cannot submit requests
    */
-  DeadLetterChanges(Jdbi jdbi, Optional<Replays> replays) {
+  DeadLetterChanges(Jdbi jdbi, Optional<BackgroundRequests> background) {
     this.letters = new DeadLetters(jdbi);
-    this.replays = replays;
+    this.background = background;
   }
 
   Map<String, Changes.Change> byRoute() {
@@ -27,12 +33,20 @@ final class DeadLetterChanges {
 
   private String replay(Form form) {
     DeadLetters.DeadLetter letter = find(form.group());
-    Replays.Result result =
-        replays
+    Optional<ItemOutcome> outcome =
+        background
             .orElseThrow(() -> new NotPossibleException("This console has no handlers."))
-            .replay(letter, form.operatorWithReason());
-    if (!result.isApplied()) {
-      throw new NotPossibleException(letter.name() + " " + result.text());
+            .execute(
+                Request.Kind.REPLAY,
+                form.operatorWithReason(),
+                RequestItem.of(letter),
+                RESULT_TIMEOUT)
+            .map(ItemResult::outcome);
+    if (outcome.isEmpty()) {
+      return letter.name() + " is being replayed. It leaves the list when it is applied.";
+    }
+    if (!outcome.get().isDone()) {
+      throw new NotPossibleException(letter.name() + " " + outcome.get().detail());
     }
     return letter.name() + " is applied.";
   }

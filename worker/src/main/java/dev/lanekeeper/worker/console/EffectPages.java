@@ -48,6 +48,7 @@ final class EffectPages {
     EffectReport.Effect effect =
         effects.find(pages.consumerGroup(), GroupPage.parameter(request, "key"));
     Optional<HeldMessage> message = messages.messageOf(effect);
+    boolean mayCallAgain = effects.mayCallAgain(effect);
     pages.show(
         request,
         "effect",
@@ -55,8 +56,10 @@ final class EffectPages {
         Map.of(
             "effect",
             effect,
+            "mayCallAgain",
+            mayCallAgain,
             "advice",
-            EffectAdvice.of(effect, commands),
+            EffectAdvice.of(effect, mayCallAgain, commands),
             "message",
             message,
             "body",

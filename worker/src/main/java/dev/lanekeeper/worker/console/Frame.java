@@ -1,6 +1,7 @@
 package dev.lanekeeper.worker.console;
 
 import dev.lanekeeper.worker.consumer.ConsumerPause;
+import dev.lanekeeper.worker.operate.request.RequestProgress;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -20,7 +21,7 @@ public record Frame(
     String consumerGroup,
     Instant now,
     Optional<ConsumerPause> pause,
-    Optional<RedriveJob> redrive,
+    Optional<RequestProgress> redrive,
     Links links,
     Visitor visitor) {
 

@@ -42,7 +42,7 @@ public record GroupQuery(
         text.apply("name"),
         text.apply("state"),
         text.apply("reason"),
-        text.apply("error"),
+        Optional.ofNullable(parameters.apply("error")).filter(error -> !error.isBlank()).orElse(""),
         text.apply("age"),
         text.apply("after"),
         text.apply("show").equals("more"));

@@ -1,5 +1,6 @@
 package dev.lanekeeper.worker.console;
 
+import dev.lanekeeper.worker.operate.BlockedGroups;
 import dev.lanekeeper.worker.operate.blocked.BlockedGroup;
 import dev.lanekeeper.worker.operate.blocked.BlockedSearch;
 import dev.lanekeeper.worker.operate.blocked.WaitingPeriods;
@@ -7,6 +8,7 @@ import io.javalin.http.Context;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jdbi.v3.core.Jdbi;
 
 /** Finds message groups. The address of the page has all filters. Thread-safe. */
@@ -19,10 +21,13 @@ final class GroupsPage {
 
   private final Pages pages;
   private final Jdbi jdbi;
-  private final BlockedSearch search = new BlockedSearch();
+  private final BlockedGroups blocked;
+  private final Supplier<List<BlockedGroups.Cause>> causes;
   private final WaitingPeriods periods = new WaitingPeriods();
 
-  GroupsPage(Pages pages, Jdbi jdbi) {
+  GroupsPage(Pages pages, Jdbi jdbi, Supplier<List<BlockedGroups.Cause>> causes) {
+    this.blocked = new BlockedGroups(jdbi);
+    this.causes = causes;
     this.pages = pages;
     this.jdbi = jdbi;
   }
@@ -39,13 +44,8 @@ final class GroupsPage {
                     handle -> periods.next(handle, pages.consumerGroup(), query.beginning(), PART)))
             : Optional.empty();
     List<BlockedGroup> found =
-        jdbi.withHandle(
-            handle ->
-                search.find(
-                    handle,
-                    pages.consumerGroup(),
-                    period.map(filter::in).orElse(filter),
-                    most + 1));
+        blocked.find(
+            pages.consumerGroup(), period.map(filter::in).orElse(filter), most + 1, causes);
     pages.show(
         request,
         "groups",

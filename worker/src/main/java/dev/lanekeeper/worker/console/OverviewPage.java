@@ -79,6 +79,10 @@ final class OverviewPage {
     return jdbi.withHandle(handle -> receiving.sinceLast(handle, pages.consumerGroup()));
   }
 
+  List<BlockedGroups.Cause> causes() {
+    return causes.get();
+  }
+
   void failures(Context request) {
     pages.show(
         request,

@@ -1,7 +1,11 @@
 package dev.lanekeeper.worker.console;
 
+import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.worker.consumer.ConsumerPause;
 import dev.lanekeeper.worker.consumer.ConsumerPauses;
+import dev.lanekeeper.worker.operate.request.Request;
+import dev.lanekeeper.worker.operate.request.RequestProgress;
+import dev.lanekeeper.worker.operate.request.Requests;
 import dev.lanekeeper.worker.store.Dialect;
 import gg.jte.ContentType;
 import gg.jte.TemplateEngine;
@@ -27,13 +31,13 @@ final class Pages {
   private final Assets assets = new Assets();
   private final Links links = Links.of(assets);
   private final Visitors visitors;
-  private final Optional<RedriveJobs> redrives;
+  private final Requests requests;
   private final ConsumerPauses pauses = new ConsumerPauses();
 
-  Pages(String consumerGroup, Jdbi jdbi, Visitors visitors, Optional<RedriveJobs> redrives) {
-    this.redrives = redrives;
+  Pages(String consumerGroup, Database database, Visitors visitors) {
+    this.requests = new Requests(database, consumerGroup);
     this.consumerGroup = consumerGroup;
-    this.jdbi = jdbi;
+    this.jdbi = database.reading();
     this.visitors = visitors;
   }
 
@@ -45,12 +49,24 @@ final class Pages {
     return visitors;
   }
 
+  Requests requests() {
+    return requests;
+  }
+
+  /** Returns the oldest open redrive of several groups. */
+  Optional<RequestProgress> bulkRedrive() {
+    return requests.open().stream()
+        .filter(open -> open.request().kind() == Request.Kind.REDRIVE && open.items() > 1)
+        .findFirst();
+  }
+
   Assets assets() {
     return assets;
   }
 
   /** What surrounds a page at this moment. */
   Frame frame(Context request, String title, Frame.Section section) {
+    Optional<RequestProgress> redrive = bulkRedrive();
     return jdbi.withHandle(
         handle ->
             frame(
@@ -58,7 +74,8 @@ final class Pages {
                 title,
                 section,
                 Dialect.of(handle).now(handle),
-                pauses.current(handle, consumerGroup)));
+                pauses.current(handle, consumerGroup),
+                redrive));
   }
 
   private Frame frame(
@@ -66,16 +83,10 @@ final class Pages {
       String title,
       Frame.Section section,
       Instant now,
-      Optional<ConsumerPause> pause) {
+      Optional<ConsumerPause> pause,
+      Optional<RequestProgress> redrive) {
     return new Frame(
-        title,
-        section,
-        consumerGroup,
-        now,
-        pause,
-        redrives.flatMap(RedriveJobs::running),
-        links,
-        visitors.of(request));
+        title, section, consumerGroup, now, pause, redrive, links, visitors.of(request));
   }
 
   /** Answers with a page. */
@@ -99,7 +110,13 @@ final class Pages {
     show(
         request,
         "error",
-        frame(request, title, Frame.Section.OVERVIEW, Instant.EPOCH, Optional.empty()),
+        frame(
+            request,
+            title,
+            Frame.Section.OVERVIEW,
+            Instant.EPOCH,
+            Optional.empty(),
+            Optional.empty()),
         Map.of("text", text));
   }
 }

@@ -3,6 +3,8 @@ package dev.lanekeeper.worker.console;
 import dev.lanekeeper.worker.operate.BlockedGroups;
 import dev.lanekeeper.worker.operate.NotPossibleException;
 import dev.lanekeeper.worker.operate.blocked.BlockedGroup;
+import dev.lanekeeper.worker.operate.request.RequestItem;
+import dev.lanekeeper.worker.operate.request.Requests;
 import dev.lanekeeper.worker.store.GroupKey;
 import io.javalin.http.BadRequestResponse;
 import java.util.List;
@@ -15,12 +17,14 @@ final class RedriveSelection {
 
   private final String consumerGroup;
   private final BlockedGroups blocked;
-  private final RedriveJobs jobs;
+  private final RedrivePlans plans;
+  private final Requests requests;
 
-  RedriveSelection(String consumerGroup, Jdbi jdbi, RedriveJobs jobs) {
+  RedriveSelection(String consumerGroup, Jdbi jdbi, RedrivePlans plans, Requests requests) {
     this.consumerGroup = consumerGroup;
     this.blocked = new BlockedGroups(jdbi);
-    this.jobs = jobs;
+    this.plans = plans;
+    this.requests = requests;
   }
 
   /**
@@ -36,13 +40,18 @@ final class RedriveSelection {
           case "all" ->
               blocked.parked(consumerGroup, GroupQuery.of(form::text).filter(), MOST_GROUPS);
           case "cause" -> ofCause(form);
-          case "rest" -> jobs.job(form).rest();
+          case "rest" -> unfinished(form.required("id"));
           default -> throw new BadRequestResponse("the form selects nothing");
         };
     if (groups.isEmpty()) {
       throw new NotPossibleException("None of these groups is parked any more.");
     }
-    return RedrivePages.page(jobs.add(groups));
+    return RedrivePage.url(plans.add(groups));
+  }
+
+  private List<BlockedGroup> unfinished(String requestId) {
+    return blocked.parkedAmong(
+        consumerGroup, requests.unfinished(requestId).stream().map(RequestItem::group).toList());
   }
 
   private List<BlockedGroup> selected(Form form) {

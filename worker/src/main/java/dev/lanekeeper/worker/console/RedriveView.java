@@ -1,48 +1,47 @@
 package dev.lanekeeper.worker.console;
 
 import dev.lanekeeper.program.output.CountText;
-import dev.lanekeeper.worker.operate.BulkRedrive;
+import dev.lanekeeper.worker.operate.request.ItemResult;
+import dev.lanekeeper.worker.operate.request.RequestProgress;
 import java.util.List;
 
 /**
- * How far a redrive of many groups is, for people. Immutable.
+ * The progress of a redrive, as its page shows it. Immutable.
  *
- * @param failures the groups that were tried and are still parked
+ * @param failures the first groups that were tried and are still parked
  */
-public record RedriveView(
-    RedriveJob job, BulkRedrive.Progress progress, List<BulkRedrive.Redriven> failures) {
-
-  static RedriveView of(RedriveJob job, BulkRedrive.Progress progress) {
-    return new RedriveView(job, progress, progress.failures());
-  }
-
+public record RedriveView(RequestProgress progress, List<ItemResult> failures) {
   public boolean isRunning() {
-    return progress.state() == BulkRedrive.State.RUNNING;
+    return progress.isOpen();
   }
 
-  /** Whether nobody has to do anything. */
+  /** Returns whether every group has succeeded. */
   public boolean isGood() {
-    return progress.state() == BulkRedrive.State.DONE && failures.isEmpty();
+    return progress.state() == RequestProgress.State.DONE && progress.failed() == 0;
   }
 
-  /** Groups that move again. */
+  /** Returns the number of groups that are no longer parked. */
   public int done() {
-    return progress.results().size() - failures.size();
+    return progress.finished() - progress.failed();
   }
 
-  /** Groups that were not tried. */
+  /** Returns the number of groups that were not started or not finished. */
   public int left() {
-    return progress.groups() - progress.results().size();
+    return progress.items() - progress.finished();
   }
 
   public String headline() {
-    String groups = CountText.of(progress.groups(), "group");
+    String groups = CountText.of(progress.items(), "group");
     return switch (progress.state()) {
-      case RUNNING -> "Redriving " + groups;
+      case NEW, STARTED ->
+          (progress.owner().isPresent() ? "Redriving " : "Waiting for a worker to redrive ")
+              + groups;
       case DONE -> done() + " of " + groups + (done() == 1 ? " moves again" : " move again");
       case CANARY_FAILED -> "Stopped, because a group that was tried first has failed";
-      case UNWELL -> "Stopped, because the database or a service is unavailable";
+      case UNAVAILABLE -> "Stopped, because the database or a service is unavailable";
       case STOPPED -> "Stopped by an operator";
+      case ABANDONED -> "Stopped, because the process that ran the handler has disappeared";
+      case WITHDRAWN -> "Not started, because no worker has taken the request";
     };
   }
 }

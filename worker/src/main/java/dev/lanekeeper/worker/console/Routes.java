@@ -3,7 +3,6 @@ package dev.lanekeeper.worker.console;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.worker.config.Login;
 import dev.lanekeeper.worker.operate.CommandHints;
-import dev.lanekeeper.worker.operate.Replays;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Handler;
 import java.util.HashMap;
@@ -20,8 +19,7 @@ final class Routes {
 
   /**
    * @param queries runs those that are slow on large databases
-   * @param redrives those that operators start; empty if they cannot
-   * @param replays applies dead letters; empty if operators cannot
+   * @param background submits requests; empty if the console is read-only
    */
   Routes(
       ConsoleSettings settings,
@@ -29,11 +27,15 @@ final class Routes {
       Database database,
       CommandHints commands,
       Executor queries,
-      Optional<RedriveJobs> redrives,
-      Optional<Replays> replays) {
+      Optional<BackgroundRequests> background) {
     read(pages, database.reading(), commands, settings.hidesBodies(), queries);
-    settings.login().ifPresent(login -> change(login, pages, database.jdbi(), commands, replays));
-    redrives.ifPresent(jobs -> redrive(pages, database.reading(), jobs));
+    settings
+        .login()
+        .ifPresent(login -> change(login, pages, database.jdbi(), commands, background));
+    RedrivePlans plans = new RedrivePlans();
+    RedrivePage page = new RedrivePage(pages, plans);
+    reading.put("redrive", page::show);
+    background.ifPresent(requests -> redrive(pages, database.reading(), plans, requests));
   }
 
   private void read(
@@ -43,7 +45,7 @@ final class Routes {
     EffectPages effects = new EffectPages(pages, jdbi, commands, hidesBodies);
     reading.put("", overview::show);
     reading.put("failures", overview::failures);
-    reading.put("groups", new GroupsPage(pages, jdbi)::show);
+    reading.put("groups", new GroupsPage(pages, jdbi, overview::causes)::show);
     reading.put("group", new GroupPage(pages, jdbi, commands, hidesBodies)::show);
     reading.put("dead-letters", deadLetters::list);
     reading.put("dead-letter", deadLetters::show);
@@ -54,7 +56,11 @@ final class Routes {
   }
 
   private void change(
-      Login login, Pages pages, Jdbi jdbi, CommandHints commands, Optional<Replays> replays) {
+      Login login,
+      Pages pages,
+      Jdbi jdbi,
+      CommandHints commands,
+      Optional<BackgroundRequests> background) {
     login
         .token()
         .map(token -> new SignInPage(pages, token))
@@ -67,20 +73,21 @@ final class Routes {
     Changes changes = new Changes(pages);
     Stream.of(
             new GroupChanges(jdbi, commands).byRoute(),
-            new DeadLetterChanges(jdbi, replays).byRoute(),
+            new DeadLetterChanges(jdbi, background).byRoute(),
             new EffectChanges(pages.consumerGroup(), jdbi).byRoute(),
             new ConsumerChanges(pages.consumerGroup(), jdbi).byRoute())
         .forEach(
             part -> part.forEach((route, change) -> changing.put(route, changes.handler(change))));
   }
 
-  private void redrive(Pages pages, Jdbi jdbi, RedriveJobs jobs) {
-    RedrivePages redrives = new RedrivePages(pages, jobs);
+  private void redrive(Pages pages, Jdbi jdbi, RedrivePlans plans, BackgroundRequests background) {
+    RedriveChanges redrives = new RedriveChanges(pages, jdbi, plans, background);
     Changes changes = new Changes(pages);
-    reading.put("redrive", redrives::show);
+
     changing.put(
         "select-redrive",
-        changes.opening(new RedriveSelection(pages.consumerGroup(), jdbi, jobs)::open));
+        changes.opening(
+            new RedriveSelection(pages.consumerGroup(), jdbi, plans, pages.requests())::open));
     changing.put("start-redrive", changes.opening(redrives::start));
     changing.put("stop-redrive", changes.handler(redrives::stop));
     changing.put("redrive-group", changes.handler(redrives::redriveOne));

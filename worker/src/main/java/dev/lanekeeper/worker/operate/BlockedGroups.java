@@ -3,17 +3,22 @@ package dev.lanekeeper.worker.operate;
 import dev.lanekeeper.worker.operate.blocked.BlockedGroup;
 import dev.lanekeeper.worker.operate.blocked.BlockedSearch;
 import dev.lanekeeper.worker.operate.blocked.GroupHeads;
+import dev.lanekeeper.worker.operate.blocked.WaitingPeriods;
 import dev.lanekeeper.worker.store.GroupKey;
 import dev.lanekeeper.worker.store.GroupState;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jdbi.v3.core.Jdbi;
 
 /**
@@ -114,52 +119,81 @@ public final class BlockedGroups {
       String consumerGroup, String topic, Optional<String> reason, Optional<String> errorLike) {
     NotPossibleException.unless(
         errorLike.filter(String::isBlank).isEmpty(), "the text of the error is empty");
-    List<BlockedGroup> equal = new ArrayList<>();
-    List<BlockedGroup> similar = new ArrayList<>();
-    jdbi.useTransaction(
-        handle ->
-            heads.forEachBlocked(
-                handle,
-                consumerGroup,
-                EnumSet.of(GroupState.PARKED),
-                group -> {
-                  if (!group.key().topic().equals(topic)
-                      || (reason.isPresent() && !reason.equals(group.reason()))) {
-                    return;
-                  }
-                  String pattern = ErrorPattern.of(group).text();
-                  if (errorLike.isEmpty() || pattern.equals(errorLike.get())) {
-                    equal.add(group.withError(pattern));
-                  } else if (recorded(group).contains(errorLike.get())) {
-                    similar.add(group.withError(pattern));
-                  }
-                }));
-    return (equal.isEmpty() ? similar : equal)
-        .stream().sorted(Comparator.comparing(BlockedGroup::changedAt)).toList();
+    ErrorSelection selection = new ErrorSelection(errorLike);
+    forEachParked(
+        consumerGroup,
+        group -> {
+          if (group.key().topic().equals(topic)
+              && (reason.isEmpty() || reason.equals(group.reason()))) {
+            selection.add(group);
+          }
+        });
+    return selection
+        .groups()
+        .map(BlockedGroups::withPattern)
+        .sorted(Comparator.comparing(BlockedGroup::changedAt))
+        .toList();
   }
 
   /** One group as it is now; empty if it is not parked. */
   public Optional<BlockedGroup> parked(GroupKey key) {
     return jdbi.withHandle(handle -> heads.blocked(handle, key))
         .filter(group -> group.state() == GroupState.PARKED)
-        .map(group -> group.withError(ErrorPattern.of(group).text()));
+        .map(BlockedGroups::withPattern);
   }
 
   /** The parked ones of the groups that a search finds, in its order. */
   public List<BlockedGroup> parked(String consumerGroup, BlockedSearch.Filter filter, int most) {
-    List<BlockedGroup> found = new ArrayList<>();
-    jdbi.useTransaction(
-        handle ->
-            search.forEach(
-                handle,
-                consumerGroup,
-                filter.in(GroupState.PARKED),
-                most,
-                group -> found.add(group.withError(ErrorPattern.of(group).text()))));
-    return found;
+    return find(consumerGroup, filter.in(GroupState.PARKED), most, List::of).stream()
+        .map(BlockedGroups::withPattern)
+        .toList();
   }
 
-  private static String recorded(BlockedGroup group) {
-    return group.isCorrected() ? ErrorPattern.CORRECTED : group.error().orElse("");
+  /** Returns those of the given groups that are parked, in the given order. */
+  public List<BlockedGroup> parkedAmong(String consumerGroup, List<GroupKey> keys) {
+    Set<GroupKey> wanted = new HashSet<>(keys);
+    Map<GroupKey, BlockedGroup> parked = new HashMap<>();
+    forEachParked(
+        consumerGroup,
+        group -> {
+          if (wanted.contains(group.key())) {
+            parked.put(group.key(), withPattern(group));
+          }
+        });
+    return keys.stream().flatMap(key -> Stream.ofNullable(parked.get(key))).toList();
+  }
+
+  /**
+   * Returns the groups that match a filter, with the first line of their errors.
+   *
+   * @param allCauses the causes of all groups; used only if the filter's period leaves out some
+   *     groups
+   */
+  public List<BlockedGroup> find(
+      String consumerGroup,
+      BlockedSearch.Filter filter,
+      int limit,
+      Supplier<List<Cause>> allCauses) {
+    ErrorSelection selection = new ErrorSelection(filter.error());
+    int maxRows = filter.error().isPresent() ? Integer.MAX_VALUE : limit;
+    jdbi.useTransaction(
+        handle -> search.forEach(handle, consumerGroup, filter, maxRows, selection::add));
+    if (selection.hasInexactMatch()
+        && filter.period().filter(WaitingPeriods.Period::isPartial).isPresent()) {
+      allCauses.get().stream()
+          .filter(cause -> filter.reason().map(cause.reason()::equals).orElse(true))
+          .forEach(selection::addCause);
+    }
+    return selection.groups().limit(limit).toList();
+  }
+
+  private void forEachParked(String consumerGroup, Consumer<BlockedGroup> action) {
+    jdbi.useTransaction(
+        handle ->
+            heads.forEachBlocked(handle, consumerGroup, EnumSet.of(GroupState.PARKED), action));
+  }
+
+  private static BlockedGroup withPattern(BlockedGroup group) {
+    return group.withError(ErrorPattern.of(group).text());
   }
 }

@@ -4,9 +4,17 @@ import dev.lanekeeper.program.output.ShellCommand;
 
 /** Explains what is known about an effect, and what to do. Stateless. */
 public final class EffectAdvice {
+  static final String REDRIVE_ADVICE =
+      "The workers' policy allows another call with the same idempotency key. Fix the cause, then:";
+
   private EffectAdvice() {}
 
-  public static Advice of(EffectReport.Effect effect, CommandHints commands) {
+  /**
+   * Returns the advice for an effect.
+   *
+   * @param mayCallAgain see {@link EffectReport#mayCallAgain(EffectReport.Effect)}
+   */
+  public static Advice of(EffectReport.Effect effect, boolean mayCallAgain, CommandHints commands) {
     return switch (effect.state()) {
       case DONE -> new Advice("It happened, and is not repeated.");
       case FAILED ->
@@ -17,7 +25,11 @@ public final class EffectAdvice {
                   "Its owner may be calling. No other process calls before the claim ends.")
               : findOut(
                   "Its claim has ended, so it is unknown whether it happened.", effect, commands);
-      case UNKNOWN -> findOut("It is unknown whether it happened.", effect, commands);
+      case UNKNOWN ->
+          mayCallAgain
+              ? new Advice("It is unknown whether it happened.")
+                  .option(REDRIVE_ADVICE, commands.group("groups redrive", effect.group()))
+              : findOut("It is unknown whether it happened.", effect, commands);
     };
   }
 
@@ -26,14 +38,13 @@ public final class EffectAdvice {
     ShellCommand resolve =
         commands
             .topic("effects resolve", effect.group())
-            .flags("--happened")
             .option("--reason", "TEXT")
             .operand(effect.idempotencyKey());
     return new Advice(situation)
         .option(
             "If its handler can find out:",
             commands.topic("effects reconcile", effect.group()).operand(effect.idempotencyKey()))
-        .option("If you know, with --happened or --did-not-happen:", resolve)
+        .option("If you know, add --happened or --did-not-happen:", resolve)
         .option("Then:", commands.group("groups redrive", effect.group()));
   }
 }

@@ -1,6 +1,7 @@
 package dev.lanekeeper.worker.operate;
 
 import dev.lanekeeper.api.DedupKey;
+import dev.lanekeeper.worker.store.Columns;
 import dev.lanekeeper.worker.store.EffectKey;
 import dev.lanekeeper.worker.store.EffectState;
 import dev.lanekeeper.worker.store.GroupKey;
@@ -11,6 +12,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
 /** Reads the effects outside the database. Takes no locks; what it shows was true a moment ago. */
@@ -34,6 +36,16 @@ public final class EffectReport {
 
   private static final String FIND =
       COLUMNS + "   and idempotency_key like :beginning fetch first 2 rows only";
+
+  private static final String REPEATABLE =
+      """
+      select count(*)
+        from held_message held
+       where consumer_group = :consumer_group and topic = :topic and message_group = :message_group
+         and source = :source and event_id = :event_id
+         and status = 'held' and why = 'unknown effect' and
+      """
+          + WorkerSettings.MAY_CALL_AGAIN;
 
   private final Jdbi jdbi;
 
@@ -108,6 +120,22 @@ public final class EffectReport {
               beginning));
     }
     return found.get(0);
+  }
+
+  /**
+   * Returns whether the effect has parked its group, and the workers' policy allows another call.
+   */
+  public boolean mayCallAgain(Effect effect) {
+    return jdbi.withHandle(handle -> mayCallAgain(handle, effect.group(), effect.key().dedupKey()));
+  }
+
+  static boolean mayCallAgain(Handle handle, GroupKey group, DedupKey message) {
+    return Columns.bindGroup(handle.createQuery(REPEATABLE), group)
+            .bind("source", message.source())
+            .bind("event_id", message.id())
+            .mapTo(Long.class)
+            .one()
+        > 0;
   }
 
   private static Effect effect(ResultSet row) throws SQLException {

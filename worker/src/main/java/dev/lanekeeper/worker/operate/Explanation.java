@@ -5,9 +5,9 @@ import dev.lanekeeper.program.output.ShellCommand;
 import dev.lanekeeper.worker.message.ErrorText;
 import dev.lanekeeper.worker.message.ProducerHints;
 import dev.lanekeeper.worker.message.QueueGroup;
+import dev.lanekeeper.worker.operate.blocked.BlockedGroup;
 import dev.lanekeeper.worker.store.GroupKey;
 import dev.lanekeeper.worker.store.Reason;
-import java.util.Map;
 import java.util.Optional;
 
 /** Explains why a group does not move, and what to do, with the commands for it. */
@@ -92,6 +92,10 @@ public final class Explanation {
               name + " has a corrected payload, which was not processed yet. " + heldMessages())
           .option("To process it:", redrive());
     }
+    if (group.reason().equals(Optional.of(BlockedGroup.UNFINISHED_REDRIVE))) {
+      return new Advice("Its redrive has not finished; " + name + " is next. " + heldMessages())
+          .option("If 'status' shows no open request, continue with:", redrive());
+    }
     String error = head.flatMap(Held::lastError).map(ErrorText::brief).orElse("no error recorded");
     return switch (Reason.ofLabel(group.reason().orElse(Reason.BEHIND.label()))) {
       case ATTEMPTS ->
@@ -114,7 +118,7 @@ public final class Explanation {
                       + (group.lastSequence() + 1)
                       + " did not come within --gap-timeout. "
                       + heldMessages())
-              .option("Send the missing messages, which are held too, then:", redrive())
+              .option("Send the missing messages. The group then continues by itself.")
               .option("Or, to continue without them:", skipHead());
       case PARTLY_APPLIED ->
           new Advice(
@@ -125,27 +129,31 @@ public final class Explanation {
                       + heldMessages())
               .option("Fix the handler and undo what it has stored, then:", redrive())
               .option("Or complete the changes yourself, then:", skipHead());
-      case UNKNOWN_EFFECT ->
-          new Advice(
-                  "It is unknown whether the effect of "
-                      + name
-                      + " outside the database happened: "
-                      + sentence(error)
-                      + heldMessages())
-              .option(
-                  "Find out, and record the answer for the KEY in the list:",
-                  commands.topic("effects list", key),
-                  commands
-                      .topic("effects resolve", key)
-                      .flags("--happened")
-                      .option("--reason", "TEXT")
-                      .operand("KEY"))
-              .option("Or let the handler find out:", commands.topic("effects reconcile", key))
-              .option("Then:", redrive());
+      case UNKNOWN_EFFECT -> unknownEffect(name, error);
       case EARLY, BEHIND, ENDED, STALE, REPLACED ->
           new Advice("It is parked, and no reason is recorded. " + heldMessages())
               .option("Try:", redrive());
     };
+  }
+
+  private Advice unknownEffect(String name, String error) {
+    Advice advice =
+        new Advice(
+            "It is unknown whether the effect of "
+                + name
+                + " outside the database happened: "
+                + sentence(error)
+                + heldMessages());
+    if (detail.mayCallAgain()) {
+      return advice.option(EffectAdvice.REDRIVE_ADVICE, redrive());
+    }
+    return advice
+        .option(
+            "Find out, and record the answer for the KEY in the list. Add --happened or --did-not-happen:",
+            commands.topic("effects list", key),
+            commands.topic("effects resolve", key).option("--reason", "TEXT").operand("KEY"))
+        .option("Or let the handler find out:", commands.topic("effects reconcile", key))
+        .option("Then:", redrive());
   }
 
   private Advice rejected(String name, String error) {
@@ -173,11 +181,7 @@ public final class Explanation {
     if (hint.options().containsKey("--group-key") && QueueGroup.matches(key.name())) {
       return advice.option(restart + ". They then process the held messages.");
     }
-    ShellCommand redrive = redrive();
-    for (Map.Entry<String, String> option : hint.options().entrySet()) {
-      redrive = redrive.option(option.getKey(), option.getValue());
-    }
-    return advice.option(restart + ", then:", redrive);
+    return advice.option(restart + ", then:", redrive());
   }
 
   private Advice misrouted(String name, String error) {

@@ -96,6 +96,7 @@ public final class GroupReport {
    * @param firstMessage the held message that is the cause of the group's state, with its payload
    * @param hint settings that can read the first message, if that is undecodable
    * @param contradicted the content that it contradicts, where that was settled
+   * @param mayCallAgain whether the head has an unknown effect that the workers may repeat
    */
   public record Detail(
       Group group,
@@ -103,6 +104,7 @@ public final class GroupReport {
       Optional<HeldMessage> firstMessage,
       Optional<ProducerHints.Hint> hint,
       Optional<SettledContent> contradicted,
+      boolean mayCallAgain,
       List<OperatorActions.Entry> actions) {
 
     /** The held message that is the cause of the group's state, or failing that the first. */
@@ -161,6 +163,8 @@ public final class GroupReport {
         head,
         head.flatMap(message -> hint(handle, group.key(), message)),
         contradicted,
+        head.filter(message -> EffectReport.mayCallAgain(handle, group.key(), message.dedupKey()))
+            .isPresent(),
         actions.last(handle, group.key()));
   }
 

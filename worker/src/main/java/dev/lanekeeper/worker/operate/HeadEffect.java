@@ -68,7 +68,6 @@ final class HeadEffect {
               + " --happened or --did-not-happen: "
               + commands
                   .topic("effects resolve", group)
-                  .flags("--did-not-happen")
                   .option("--reason", "TEXT")
                   .operand(key.idempotencyKey().toString()));
     }

@@ -15,7 +15,7 @@ import org.jdbi.v3.core.Jdbi;
  * that has changed since is left alone: its head may be another message. Thread-safe.
  */
 public final class SelectedGroups {
-  static final String LEFT_ALONE = "left alone, since it changed after it was selected";
+  public static final String LEFT_ALONE = "left alone, since it changed after it was selected";
 
   private static final GroupHeads HEADS = new GroupHeads();
 
@@ -81,11 +81,10 @@ public final class SelectedGroups {
     if (known.isEmpty()) {
       return false;
     }
-    return isStill(handle, group, groups.lock(handle, group.key()));
-  }
-
-  /** Whether a group is now as it was when it was selected. */
-  static boolean isStill(Handle handle, BlockedGroup selected, MessageGroup now) {
-    return selected.isStill(now, HEADS.head(handle, selected.key(), now.reason().orElse("")));
+    groups.lock(handle, group.key());
+    return HEADS
+        .blocked(handle, group.key())
+        .filter(now -> now.version().equals(group.version()))
+        .isPresent();
   }
 }

@@ -2,6 +2,7 @@ package dev.lanekeeper.worker.process;
 
 import dev.lanekeeper.worker.consumer.ReceivingPeriods;
 import dev.lanekeeper.worker.failure.FailureClassifier;
+import dev.lanekeeper.worker.store.ClosedGaps;
 import dev.lanekeeper.worker.store.GroupHistory;
 import dev.lanekeeper.worker.store.GroupKey;
 import dev.lanekeeper.worker.store.GroupState;
@@ -12,6 +13,7 @@ import dev.lanekeeper.worker.store.Reason;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.slf4j.Logger;
@@ -32,6 +34,7 @@ public final class GapTimeout {
   private final HeldMessages heldMessages = new HeldMessages();
   private final MessageGroups messageGroups = new MessageGroups();
   private final HeldKeys heldKeys = new HeldKeys();
+  private final ClosedGaps closedGaps = new ClosedGaps();
   private final GroupHistory history = new GroupHistory();
   private final ReceivingPeriods periods = new ReceivingPeriods();
 
@@ -46,9 +49,28 @@ public final class GapTimeout {
     jdbi.useHandle(handle -> periods.confirm(handle, rules.consumerGroup()));
   }
 
+  /** Unparks the groups whose missing message has arrived, so that the workers drain them. */
+  public void resumeClosedGaps() {
+    jdbi.withHandle(handle -> closedGaps.find(handle, rules.consumerGroup()))
+        .forEach(key -> unlessLocked(key, this::resume));
+  }
+
+  private void resume(GroupKey key) {
+    groups.inTransaction(
+        key,
+        (handle, group) -> {
+          boolean isClosed = closedGaps.contains(handle, key);
+          if (isClosed) {
+            groups.change(
+                handle, key, group, GroupState.WAITING, group.heldCount(), Optional.empty());
+          }
+          return isClosed;
+        });
+  }
+
   /** Parks every group that waits for longer than the timeout. */
   public void parkOverdue() {
-    jdbi.withHandle(this::overdue).forEach(this::parkUnlessBusy);
+    jdbi.withHandle(this::overdue).forEach(key -> unlessLocked(key, this::park));
   }
 
   private List<GroupKey> overdue(Handle handle) {
@@ -61,10 +83,10 @@ public final class GapTimeout {
         .orElse(List.of());
   }
 
-  /** A group that somebody works on is looked at the next time; it does not keep the others. */
-  private void parkUnlessBusy(GroupKey key) {
+  /** Leaves a locked group for the next run, so that it does not delay the others. */
+  private void unlessLocked(GroupKey key, Consumer<GroupKey> change) {
     try {
-      park(key);
+      change.accept(key);
     } catch (RuntimeException failure) {
       if (classifier.isOutage(failure)) {
         throw failure;

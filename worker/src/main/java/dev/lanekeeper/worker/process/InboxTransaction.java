@@ -207,7 +207,11 @@ final class InboxTransaction {
   /** Stores a message after the held messages of its group. */
   Outcome hold(Handle handle, IncomingMessage message, MessageGroup group, Reason reason) {
     GroupKey key = message.key();
-    if (group.heldCount() >= rules.maxHeld()) {
+    // A full group must accept the message that it is parked for, or it could never continue.
+    boolean closesGap =
+        group.reason().equals(Optional.of(Reason.GAP.label()))
+            && message.message().sequence().orElse(-1) == group.lastSequence() + 1;
+    if (group.heldCount() >= rules.maxHeld() && !closesGap) {
       listeners.tell(listener -> listener.groupFull(key));
       throw new GroupFullException(key, group.heldCount());
     }

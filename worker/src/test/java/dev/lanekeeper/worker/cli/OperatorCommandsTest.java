@@ -4,19 +4,14 @@ import static dev.lanekeeper.worker.testing.Messages.last;
 import static dev.lanekeeper.worker.testing.Messages.sequenced;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lanekeeper.api.DedupKey;
-import dev.lanekeeper.api.EnvironmentException;
 import dev.lanekeeper.api.Message;
-import dev.lanekeeper.api.MessageBuilder;
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.program.database.Engine;
 import dev.lanekeeper.program.output.ShellWord;
-import dev.lanekeeper.program.settings.DurationConverter;
-import dev.lanekeeper.worker.cli.groups.ForgottenHandler;
-import dev.lanekeeper.worker.config.HandlerOptions;
+import dev.lanekeeper.worker.consumer.ConsumerRules;
+import dev.lanekeeper.worker.consumer.Rule;
 import dev.lanekeeper.worker.consumer.WorkerRow;
 import dev.lanekeeper.worker.consumer.WorkerRows;
 import dev.lanekeeper.worker.consumer.WorkerState;
@@ -29,7 +24,6 @@ import dev.lanekeeper.worker.testing.ProcessingFixture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +36,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import picocli.CommandLine;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -89,30 +82,11 @@ class OperatorCommandsTest {
     CommandRun forgotten = run("groups", "redrive", "A");
     assertThat(forgotten.exitCode()).isEqualTo(78);
     assertThat(forgotten.err()).contains("with --handler http", "--http-url");
-    assertThat(run("groups", "redrive", "A", "--handler", "ledger").exitCode()).isZero();
+    assertThat(run("groups", "redrive", "A", "--handler", "ledger").exitCode()).isEqualTo(78);
+    assertThat(run("groups", "redrive", "A", "--handler", "ledger", "--force").exitCode()).isZero();
 
     workersHave("ledger", "http");
     assertThat(run("groups", "redrive", "B").exitCode()).isZero();
-  }
-
-  @Test
-  void consoleLeavesMessagesOfOtherHandlersAsTheyAre() {
-    HandlerOptions options = new HandlerOptions();
-    CommandLine console =
-        new CommandLine(options).registerConverter(Duration.class, new DurationConverter());
-    console.parseArgs();
-
-    MessageHandler guarded =
-        ForgottenHandler.guarded(
-            handler, console.getCommandSpec(), options, ProcessingFixture.CONSUMER_GROUP);
-    Message message = new MessageBuilder("A", new DedupKey("/test", "1"), "test").build();
-
-    workersHave("http"); // They may start after the console.
-
-    assertThatThrownBy(
-            () -> fixture.database().jdbi().useHandle(open -> guarded.handle(message, open)))
-        .isInstanceOf(EnvironmentException.class)
-        .hasMessageContaining("--handler http");
   }
 
   private void workersHave(String... handlers) {
@@ -339,7 +313,11 @@ class OperatorCommandsTest {
     CommandRun explained = run("groups", "explain", "P");
     assertThat(explained.out()).contains("Restart the workers with --dedup-key key");
     String redrive = explained.shownCommands().get(0);
-    assertThat(redrive).contains("--dedup-key key");
+    assertThat(redrive).doesNotContain("--dedup-key");
+    WorkerRules.adopt(
+        fixture.database().jdbi(),
+        ProcessingFixture.CONSUMER_GROUP,
+        ConsumerRules.DEFAULT.with(Rule.DEDUP_KEY, "key"));
     CommandRun redriven = CommandRun.pasted(handler, redrive);
 
     assertThat(redriven.exitCode()).as(redriven.out() + redriven.err()).isZero();

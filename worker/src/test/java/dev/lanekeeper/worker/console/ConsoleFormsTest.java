@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lanekeeper.program.database.Engine;
 import dev.lanekeeper.worker.config.Login;
 import dev.lanekeeper.worker.operate.CommandHints;
+import dev.lanekeeper.worker.testing.TestRequests;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.util.List;
@@ -146,7 +147,7 @@ class ConsoleFormsTest {
         new ConsoleSettings(CONSUMER_GROUP, "127.0.0.1", 0, publicUrl, false, login),
         shop.fixture().database(),
         CommandHints.PLAIN,
-        login.map(allowed -> shop.fixture().processing()));
+        login.map(allowed -> TestRequests.localClient(shop.fixture())));
   }
 
   private static void assertRefused(HttpResponse<String> answer, int status, String why) {

@@ -52,7 +52,9 @@ class ConsolePagesTest {
     assertThat(get("groups")).contains(">order-101<", ">order-200<", ">late<", ">order-1<");
     assertThat(get("groups?state=parked")).contains(">order-101<").doesNotContain(">late<");
     assertThat(get("groups?reason=attempts")).contains("No group matches.");
-    assertThat(get("groups?error=order+*+has+no")).contains(">order-112<").doesNotContain("-200<");
+    assertThat(get("groups?error=order+*+has+no+currency"))
+        .contains(">order-112<")
+        .doesNotContain("-200<");
     assertThat(get("groups?error=%25")).contains("No group matches.");
     assertThat(get("groups?error=no&after=2100-01-01T00:00:00Z")).contains("No group matches.");
     assertThat(get("groups?age=1h")).contains("No group matches.");

@@ -14,6 +14,7 @@ import dev.lanekeeper.worker.operate.CommandHints;
 import dev.lanekeeper.worker.process.OnExhausted;
 import dev.lanekeeper.worker.store.FirstSequence;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
+import dev.lanekeeper.worker.testing.TestRequests;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -44,7 +45,7 @@ class ConsoleRedriveTest {
                 Optional.of(Login.withToken(TOKEN))),
             fixture.database(),
             CommandHints.PLAIN,
-            Optional.of(fixture.processing()));
+            Optional.of(TestRequests.localClient(fixture)));
   }
 
   @BeforeEach

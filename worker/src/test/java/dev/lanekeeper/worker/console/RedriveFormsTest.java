@@ -89,7 +89,8 @@ class RedriveFormsTest {
     assertThat(parked()).hasSize(10).startsWith("order-104");
     String rest = select(Map.of("of", "rest", "id", id(page)));
     start(rest, Map.of());
-    awaitPage(rest, "9 of 9 groups move again");
+    awaitPage(rest, "10 of 10 groups move again");
+    assertThat(parked()).isEmpty();
   }
 
   @Test

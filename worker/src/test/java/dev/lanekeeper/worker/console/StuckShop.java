@@ -18,6 +18,7 @@ import dev.lanekeeper.worker.operate.Operator;
 import dev.lanekeeper.worker.process.OnExhausted;
 import dev.lanekeeper.worker.store.FirstSequence;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
+import dev.lanekeeper.worker.testing.TestRequests;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -67,7 +68,7 @@ final class StuckShop implements AutoCloseable {
             new ConsoleSettings(CONSUMER_GROUP, "127.0.0.1", 0, Optional.empty(), false, login),
             fixture.database(),
             CommandHints.PLAIN,
-            login.map(allowed -> fixture.processing()));
+            login.map(allowed -> TestRequests.localClient(fixture)));
   }
 
   private void reject(String group, String error) {

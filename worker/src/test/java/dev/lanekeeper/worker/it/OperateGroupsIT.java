@@ -69,7 +69,7 @@ class OperateGroupsIT {
           .until(
               () -> {
                 boolean isSent = !sending.isAlive();
-                // With the repaired handler, which is the operator's.
+                // A worker makes the third attempt, which succeeds.
                 JavaProcess.Result result =
                     programs.operate(database, "groups", "redrive", "P", "--reason", "mended");
                 return isSent
@@ -158,9 +158,7 @@ class OperateGroupsIT {
     assertThat(database.query("select why from held_message")).containsExactly("replaced");
   }
 
-  /**
-   * Two orders; the first record of P fails for every worker, but not for an operator's redrive.
-   */
+  /** Two orders; the first record of P fails until it is redriven. */
   private static TestLedger ledger(int from, int to) {
     TestLedger ledger = new TestLedger();
     for (int i = from; i <= to; i++) {

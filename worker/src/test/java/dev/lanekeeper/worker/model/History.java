@@ -147,7 +147,8 @@ final class History {
 
   /** In the operator's process no handler fails as the notes say. */
   private void redrive() throws InterruptedException {
-    JavaProcess.Result result = programs.operate(database, "groups", "redrive", "--all-parked");
+    JavaProcess.Result result =
+        programs.operate(database, "groups", "redrive", "--all-parked", "--handler", "ledger");
     assertThat(result.exitCode()).as(result.stderr()).isIn(0, 65);
   }
 

@@ -14,6 +14,7 @@ import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.program.database.Engine;
 import dev.lanekeeper.worker.message.RawMessage;
 import dev.lanekeeper.worker.operate.blocked.GroupHeads;
+import dev.lanekeeper.worker.operate.request.ItemResult;
 import dev.lanekeeper.worker.process.OnExhausted;
 import dev.lanekeeper.worker.process.Outcome;
 import dev.lanekeeper.worker.store.Fate;
@@ -24,6 +25,7 @@ import dev.lanekeeper.worker.store.Reason;
 import dev.lanekeeper.worker.testing.EachDatabase;
 import dev.lanekeeper.worker.testing.Messages;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
+import dev.lanekeeper.worker.testing.TestRequests;
 import java.util.EnumSet;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -345,11 +347,10 @@ class GroupOperationsTest {
   void redriveOfOneGroupIsCountedAndRecorded() throws InterruptedException {
     park("A");
     fixture.process(sequenced("A", 2));
-    GroupRedrive redrive =
-        new GroupRedrive(fixture.database().jdbi(), fixture.processing().heldMessages(), OPERATOR);
 
-    assertThat(redrive.redrive(key("A"), processed -> true))
-        .isEqualTo(new GroupRedrive.Result(2, 0, GroupState.OPEN, Optional.empty()));
+    assertThat(TestRequests.redrive(fixture, "A", OPERATOR))
+        .extracting(ItemResult::processed, ItemResult::heldCount, ItemResult::groupState)
+        .containsExactly(2, 0, GroupState.OPEN);
     assertThat(fixture.query("select action || ' ' || messages from operator_action"))
         .containsExactly("redrive 2");
     assertThat(

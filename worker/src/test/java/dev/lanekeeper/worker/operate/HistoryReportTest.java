@@ -4,7 +4,6 @@ import static dev.lanekeeper.worker.testing.Messages.again;
 import static dev.lanekeeper.worker.testing.Messages.inTopic;
 import static dev.lanekeeper.worker.testing.Messages.sequenced;
 import static dev.lanekeeper.worker.testing.ProcessingFixture.CONSUMER_GROUP;
-import static dev.lanekeeper.worker.testing.ProcessingFixture.key;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -17,6 +16,7 @@ import dev.lanekeeper.worker.retention.Retention;
 import dev.lanekeeper.worker.store.FirstSequence;
 import dev.lanekeeper.worker.testing.EachDatabase;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
+import dev.lanekeeper.worker.testing.TestRequests;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -50,11 +50,7 @@ class HistoryReportTest {
     fixture.processToTheEnd(sequenced("A", 2));
     fixture.process(sequenced("A", 3));
     fixture.handlerSucceeds();
-    new GroupRedrive(
-            fixture.database().jdbi(),
-            fixture.processing().heldMessages(),
-            new Operator("ada", "repaired"))
-        .redrive(key("A"), processed -> true);
+    TestRequests.redrive(fixture, "A", new Operator("ada", "repaired"));
 
     assertThat(fixture.query("select event_id from held_message")).isEmpty();
     assertThat(history("A"))

@@ -11,7 +11,6 @@ import dev.lanekeeper.program.database.Engine;
 import dev.lanekeeper.worker.failure.FailureClassifier;
 import dev.lanekeeper.worker.operate.GroupCounts;
 import dev.lanekeeper.worker.operate.GroupOperations;
-import dev.lanekeeper.worker.operate.GroupRedrive;
 import dev.lanekeeper.worker.operate.GroupReport;
 import dev.lanekeeper.worker.operate.Operator;
 import dev.lanekeeper.worker.retention.Purge;
@@ -19,6 +18,7 @@ import dev.lanekeeper.worker.retention.Retention;
 import dev.lanekeeper.worker.store.FirstSequence;
 import dev.lanekeeper.worker.testing.EachDatabase;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
+import dev.lanekeeper.worker.testing.TestRequests;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -73,11 +73,7 @@ class OneConnectionTest {
     assertThat(fixture.processToTheEnd(sequenced("B", 1))).isInstanceOf(Outcome.Parked.class);
     fixture.handlerSucceeds();
     fixture.process(sequenced("B", 2));
-    assertThat(
-            new GroupRedrive(jdbi, fixture.processing().heldMessages(), OPERATOR)
-                .redrive(key("B"), processed -> true)
-                .processed())
-        .isEqualTo(2);
+    assertThat(TestRequests.redrive(fixture, "B", OPERATOR).processed()).isEqualTo(2);
     fixture.process(sequenced("C", 2));
     fixture.hoursPass();
     fixture.processing().gapTimeout().parkOverdue();

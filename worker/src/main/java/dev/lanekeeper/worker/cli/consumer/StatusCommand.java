@@ -5,7 +5,7 @@ import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.worker.cli.groups.Session;
 import dev.lanekeeper.worker.operate.ConsumerOperations;
-import dev.lanekeeper.worker.operate.ConsumerStatus;
+import dev.lanekeeper.worker.operate.request.Requests;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -16,7 +16,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "status",
     description = {
-      "Show the workers of a consumer group, and whether it is paused.",
+      "Show the workers of a consumer group, its open requests, and whether it is paused.",
       "",
       "A worker that disappeared without a clean stop is shown as 'lost' for a week."
     },
@@ -32,11 +32,15 @@ public final class StatusCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    ConsumerStatus status =
-        session.read(
-            spec,
-            database -> new ConsumerOperations(database.reading()).status(session.consumerGroup()));
-    StatusView.print(spec.commandLine().getOut(), status, output.format());
-    return ExitCode.OK.code();
+    return session.read(
+        spec,
+        database -> {
+          StatusView.print(
+              spec.commandLine().getOut(),
+              new ConsumerOperations(database.reading()).status(session.consumerGroup()),
+              new Requests(database, session.consumerGroup()).open(),
+              output.format());
+          return ExitCode.OK.code();
+        });
   }
 }

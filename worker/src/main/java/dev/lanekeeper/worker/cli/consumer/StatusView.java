@@ -5,7 +5,10 @@ import dev.lanekeeper.program.output.Table;
 import dev.lanekeeper.worker.consumer.ConsumerPause;
 import dev.lanekeeper.worker.consumer.WorkerRow;
 import dev.lanekeeper.worker.operate.ConsumerStatus;
+import dev.lanekeeper.worker.operate.request.Request;
+import dev.lanekeeper.worker.operate.request.RequestProgress;
 import java.io.PrintWriter;
+import java.util.List;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -19,6 +22,68 @@ final class StatusView {
       case TABLE -> text(out, status);
       case JSON -> out.println(json(status));
     }
+  }
+
+  /** Prints the status, followed by the open requests. */
+  static void print(
+      PrintWriter out, ConsumerStatus status, List<RequestProgress> requests, OutputFormat format) {
+    switch (format) {
+      case TABLE -> {
+        text(out, status);
+        if (!requests.isEmpty()) {
+          out.println();
+          requestTable(requests).print(out, format);
+        }
+      }
+      case JSON -> {
+        ObjectNode json = json(status);
+        ArrayNode rows = json.putArray("requests");
+        requests.forEach(progress -> putRequest(rows.addObject(), progress));
+        out.println(json);
+      }
+    }
+  }
+
+  private static Table requestTable(List<RequestProgress> requests) {
+    Table table =
+        new Table(
+            "request", "action", "state", "finished", "failed", "process", "since", "by", "reason");
+    for (RequestProgress progress : requests) {
+      Request request = progress.request();
+      table.row(
+          request.id(),
+          request.kind().label(),
+          requestState(progress),
+          progress.finished() + " of " + progress.items(),
+          progress.failed(),
+          progress.owner().orElse(""),
+          progress.createdAt(),
+          request.operator().author(),
+          request.operator().reason());
+    }
+    return table;
+  }
+
+  private static void putRequest(ObjectNode row, RequestProgress progress) {
+    Request request = progress.request();
+    row.put("id", request.id());
+    row.put("action", request.kind().label());
+    row.put("state", requestState(progress));
+    row.put("items", progress.items());
+    row.put("finished", progress.finished());
+    row.put("failed", progress.failed());
+    row.put("processed", progress.processed());
+    progress.owner().ifPresent(owner -> row.put("process", owner));
+    row.put("since", progress.createdAt().toString());
+    row.put("by", request.operator().author());
+    row.put("reason", request.operator().reason());
+  }
+
+  private static String requestState(RequestProgress progress) {
+    if (progress.isStopRequested()) {
+      return "stopping";
+    }
+    return progress.owner().isPresent() ? "running" : "waiting";
   }
 
   private static void text(PrintWriter out, ConsumerStatus status) {

@@ -1,29 +1,19 @@
 package dev.lanekeeper.worker.cli.groups;
 
-import dev.lanekeeper.api.EffectHandler;
 import dev.lanekeeper.api.HandlerProvider;
-import dev.lanekeeper.api.Message;
-import dev.lanekeeper.api.MessageHandler;
-import dev.lanekeeper.api.Reconciliation;
 import dev.lanekeeper.program.CommonOptions;
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
-import dev.lanekeeper.worker.config.HandlerOptions;
-import dev.lanekeeper.worker.config.ProcessOptions;
-import dev.lanekeeper.worker.effect.Results;
-import dev.lanekeeper.worker.handler.Handlers;
-import dev.lanekeeper.worker.message.Decoder;
-import dev.lanekeeper.worker.message.ErrorText;
-import dev.lanekeeper.worker.operate.EffectOperations;
 import dev.lanekeeper.worker.operate.EffectReport;
-import dev.lanekeeper.worker.store.HeldMessage;
+import dev.lanekeeper.worker.operate.request.ItemResult;
+import dev.lanekeeper.worker.operate.request.Request;
+import dev.lanekeeper.worker.operate.request.RequestItem;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
-import org.jdbi.v3.core.JdbiException;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -36,7 +26,7 @@ import picocli.CommandLine.Spec;
     description = {
       "Ask the handlers whether unknown effects happened, and record the answers.",
       "",
-      "Redrive the groups of the messages afterwards."
+      "A running worker asks its handlers. With handler options, or without a worker, this process does it. Redrive the groups of the messages afterwards."
     },
     exitCodeList = {"0:No effect is unknown any more.", "65:At least one effect is still unknown."},
     footer = {
@@ -50,8 +40,7 @@ final class ReconcileEffects implements Callable<Integer> {
   @Mixin private CommonOptions common = new CommonOptions();
   @Mixin private Session session = new Session();
   @Mixin private OperatorOptions operator = new OperatorOptions();
-  @Mixin private HandlerOptions handling = new HandlerOptions();
-  @Mixin private ProcessOptions process = new ProcessOptions();
+  @Mixin private LocalHandlerOptions local = new LocalHandlerOptions();
   @Mixin private OutputOptions output = new OutputOptions();
 
   @Parameters(
@@ -67,27 +56,28 @@ final class ReconcileEffects implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    try (Handlers handlers =
-        new Handlers(handling.builtIn(builtIn), handling.paths(), handling.names())) {
-      return session.run(database -> reconcile(database, handlers.handler()));
+    try (LocalHandler handler = new LocalHandler(spec, local, builtIn)) {
+      return session.run(database -> reconcile(database, handler));
     }
   }
 
-  private Integer reconcile(Database database, MessageHandler handler) {
-    Decoder decoder =
-        new Decoder(
-            session.consumerGroup(),
-            process.operatorRules(database, session.consumerGroup()).keys());
+  private Integer reconcile(Database database, LocalHandler handler) throws InterruptedException {
+    List<RequestItem> items =
+        effects(new EffectReport(database.reading())).stream().map(RequestItem::of).toList();
+    Request request = Request.of(Request.Kind.RECONCILE, operator.operator(), Request.Limits.NONE);
     Table table = new Table("key", "group", "found");
-    ExitCode worst = ExitCode.OK;
-    for (EffectReport.Effect effect : effects(new EffectReport(database.reading()))) {
-      Optional<String> problem =
-          reconcile(new EffectOperations(database.jdbi()), effect, decoder, handler);
-      table.row(effect.idempotencyKey(), effect.group().name(), problem.orElse("written down"));
-      worst = problem.isPresent() ? ExitCode.DATA : worst;
+    Consumer<ItemResult> addRow =
+        result ->
+            table.row(
+                result.item().target(), result.item().group().name(), result.outcome().detail());
+    try (ForegroundRequest foreground =
+        new ForegroundRequest(handler.newClient(database, session.consumerGroup()), request)) {
+      ExitCode exitCode =
+          items.isEmpty() ? ExitCode.OK : ForegroundRequest.exitCode(foreground.run(items, addRow));
+      table.print(spec.commandLine().getOut(), output.format());
+      spec.commandLine().getOut().flush();
+      return exitCode.code();
     }
-    table.print(spec.commandLine().getOut(), output.format());
-    return worst.code();
   }
 
   private List<EffectReport.Effect> effects(EffectReport report) {
@@ -98,37 +88,5 @@ final class ReconcileEffects implements Callable<Integer> {
             .filter(effect -> !effect.isClaimed())
             .toList()
         : keys.stream().map(key -> report.find(consumerGroup, key)).toList();
-  }
-
-  /** What stays open, and why; empty when it is known now. */
-  private Optional<String> reconcile(
-      EffectOperations operations,
-      EffectReport.Effect effect,
-      Decoder decoder,
-      MessageHandler handler) {
-    Optional<HeldMessage> held = operations.messageOf(effect);
-    if (held.isEmpty()) {
-      return Optional.of(
-          "its message is not held here; it is resolved when the message is delivered again");
-    }
-
-    try {
-      Message message = decoder.decode(held.get().raw(), held.get().keys()).orThrow().message();
-      if (!(handler instanceof EffectHandler effects && effects.hasEffect(message))) {
-        return Optional.of("no handler of --handler makes this call");
-      }
-      Reconciliation found = effects.reconcile(message, effect.key().idempotencyKey());
-      if (found.finding() == Reconciliation.Finding.UNKNOWN) {
-        return Optional.of("its handler does not know either");
-      }
-      Reconciliation storable =
-          new Reconciliation(found.finding(), found.result().map(Results::kept));
-      operations.resolve(effect, storable, operator.operator());
-      return Optional.empty();
-    } catch (JdbiException unwell) {
-      throw unwell;
-    } catch (Exception | LinkageError | StackOverflowError | AssertionError failure) {
-      return Optional.of("failed: " + ErrorText.brief(failure));
-    }
   }
 }

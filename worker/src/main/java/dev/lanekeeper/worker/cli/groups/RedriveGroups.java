@@ -1,22 +1,19 @@
 package dev.lanekeeper.worker.cli.groups;
 
 import dev.lanekeeper.api.HandlerProvider;
-import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.program.CommonOptions;
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
-import dev.lanekeeper.worker.config.HandlerOptions;
-import dev.lanekeeper.worker.config.ProcessOptions;
-import dev.lanekeeper.worker.handler.Handlers;
 import dev.lanekeeper.worker.operate.BlockedGroups;
-import dev.lanekeeper.worker.operate.BulkRedrive;
-import dev.lanekeeper.worker.operate.GroupRedrive;
 import dev.lanekeeper.worker.operate.blocked.BlockedGroup;
-import dev.lanekeeper.worker.store.GroupKey;
-import dev.lanekeeper.worker.store.GroupState;
+import dev.lanekeeper.worker.operate.request.ItemResult;
+import dev.lanekeeper.worker.operate.request.Request;
+import dev.lanekeeper.worker.operate.request.RequestItem;
+import dev.lanekeeper.worker.operate.request.RequestProgress;
+import dev.lanekeeper.worker.operate.request.Requests;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +32,7 @@ import picocli.CommandLine.Spec;
     description = {
       "Process the held messages of parked groups in order.",
       "",
-      "This process handles one group after the other. A group stops at its first failure and stays parked. Run the command again to continue."
+      "A running worker handles one group after the other. With handler options, or without a worker, this process does it. A group stops at its first failure and stays parked. Run the command again to continue."
     },
     exitCodeList = {
       "0:All groups are open again.",
@@ -53,8 +50,7 @@ final class RedriveGroups implements Callable<Integer> {
   @Mixin private CommonOptions common = new CommonOptions();
   @Mixin private Session session = new Session();
   @Mixin private OperatorOptions operator = new OperatorOptions();
-  @Mixin private HandlerOptions handling = new HandlerOptions();
-  @Mixin private ProcessOptions process = new ProcessOptions();
+  @Mixin private LocalHandlerOptions local = new LocalHandlerOptions();
   @Mixin private OutputOptions output = new OutputOptions();
 
   @Parameters(paramLabel = "GROUP", arity = "0..*", description = "The message groups.")
@@ -114,75 +110,79 @@ final class RedriveGroups implements Callable<Integer> {
     if (rate != null && !(rate > 0)) {
       throw new ProgramException(ExitCode.USAGE, "--rate has to be above 0");
     }
-    try (Handlers handlers =
-        new Handlers(handling.builtIn(builtIn), handling.paths(), handling.names())) {
-      return session.run(database -> redrive(database, handlers.handler()));
+    try (LocalHandler handler = new LocalHandler(spec, local, builtIn)) {
+      return session.run(database -> redrive(database, handler));
     }
   }
 
-  private Integer redrive(Database database, MessageHandler handler) throws InterruptedException {
-    List<BlockedGroup> groups = selected(new BlockedGroups(database.reading()));
-    if (dryRun) {
-      Table table = table();
+  private Integer redrive(Database database, LocalHandler handler) throws InterruptedException {
+    List<BlockedGroup> groups = selected(database);
+    Table table = new Table("group", "processed", "left", "state", "error");
+    if (dryRun || groups.isEmpty()) {
       groups.forEach(
           group ->
-              add(
-                  table,
-                  group.key(),
-                  new GroupRedrive.Result(
-                      0, group.heldCount(), GroupState.PARKED, Optional.empty())));
+              table.row(
+                  group.key().name(),
+                  0,
+                  String.valueOf(group.heldCount()),
+                  group.state().label(),
+                  ""));
       return print(table, ExitCode.OK);
     }
-    ForgottenHandler.require(spec, handling, database, session.consumerGroup());
-    GroupRedrive redrive =
-        new GroupRedrive(
-            database.jdbi(),
-            OperatorProcessing.processing(database, handler, process, session.consumerGroup())
-                .heldMessages(),
-            operator.operator());
-    BulkRedrive.Limits limits =
-        new BulkRedrive.Limits(Optional.ofNullable(canary), Optional.ofNullable(rate));
-    BulkRedrive.Progress end = new BulkRedrive(redrive, groups, limits).run();
-    Table table = table();
-    end.results().forEach(redriven -> add(table, redriven.key(), redriven.result()));
-    if (end.state() == BulkRedrive.State.CANARY_FAILED) {
-      table.row("the others", 0, "", "not begun", "a canary stopped");
+    Request request =
+        Request.of(
+            Request.Kind.REDRIVE,
+            operator.operator(),
+            new Request.Limits(Optional.ofNullable(canary), Optional.ofNullable(rate)));
+    try (ForegroundRequest foreground =
+        new ForegroundRequest(handler.newClient(database, session.consumerGroup()), request)) {
+      List<ItemResult> results = new ArrayList<>();
+      RequestProgress end =
+          foreground.run(groups.stream().map(RequestItem::of).toList(), results::add);
+      results.forEach(result -> addRow(table, result));
+      if (end.state() == RequestProgress.State.CANARY_FAILED) {
+        table.row("the others", 0, "", "not begun", "a canary stopped");
+      } else if (end.state() == RequestProgress.State.STOPPED && results.size() < groups.size()) {
+        table.row("the others", 0, "", "not begun", "the redrive was stopped");
+      }
+      return print(table, ForegroundRequest.exitCode(end));
     }
-    return print(table, exitCode(end));
   }
 
-  private static ExitCode exitCode(BulkRedrive.Progress end) {
-    if (end.state() == BulkRedrive.State.UNWELL) {
-      return ExitCode.TEMPORARY;
-    }
-    return end.failures().isEmpty() ? ExitCode.OK : ExitCode.DATA;
-  }
-
-  private static Table table() {
-    return new Table("group", "processed", "left", "state", "error");
-  }
-
-  private static void add(Table table, GroupKey key, GroupRedrive.Result result) {
+  private static void addRow(Table table, ItemResult result) {
     table.row(
-        key.name(),
+        result.item().group().name(),
         result.processed(),
-        String.valueOf(result.left()),
-        result.state().label(),
-        result.error().orElse(""));
+        String.valueOf(result.heldCount()),
+        result.groupState().label(),
+        result.outcome().detail());
   }
 
   private Integer print(Table table, ExitCode exitCode) {
     table.print(spec.commandLine().getOut(), output.format());
+    spec.commandLine().getOut().flush();
     return exitCode.code();
   }
 
-  private List<BlockedGroup> selected(BlockedGroups groups) {
+  private List<BlockedGroup> selected(Database database) {
+    BlockedGroups groups = new BlockedGroups(database.reading());
     if (allParked) {
-      return groups.parked(
-          session.consumerGroup(),
-          session.topic(),
-          Optional.ofNullable(reasonIs),
-          Optional.ofNullable(errorLike));
+      List<BlockedGroup> selected =
+          new ArrayList<>(
+              groups.parked(
+                  session.consumerGroup(),
+                  session.topic(),
+                  Optional.ofNullable(reasonIs),
+                  Optional.ofNullable(errorLike)));
+      if (reasonIs != null
+          && errorLike == null
+          && !reasonIs.equals(BlockedGroup.UNFINISHED_REDRIVE)) {
+        // Repeating a stopped command must also continue the group in which it stopped.
+        new Requests(database, session.consumerGroup())
+            .unfinishedRedrives(session.topic(), reasonIs)
+            .forEach(key -> groups.parked(key).ifPresent(selected::add));
+      }
+      return selected;
     }
     return names.stream()
         .map(session::key)

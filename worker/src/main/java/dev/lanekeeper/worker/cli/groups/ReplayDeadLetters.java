@@ -1,18 +1,17 @@
 package dev.lanekeeper.worker.cli.groups;
 
 import dev.lanekeeper.api.HandlerProvider;
-import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.program.CommonOptions;
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.database.Database;
-import dev.lanekeeper.worker.config.HandlerOptions;
-import dev.lanekeeper.worker.config.ProcessOptions;
-import dev.lanekeeper.worker.handler.Handlers;
 import dev.lanekeeper.worker.operate.DeadLetters;
-import dev.lanekeeper.worker.operate.Operator;
-import dev.lanekeeper.worker.operate.Replays;
+import dev.lanekeeper.worker.operate.request.ItemResult;
+import dev.lanekeeper.worker.operate.request.Request;
+import dev.lanekeeper.worker.operate.request.RequestItem;
+import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -26,7 +25,7 @@ import picocli.CommandLine.Spec;
     description = {
       "Process dead letters now, out of order.",
       "",
-      "Their groups have already continued without them. This process tries each message once. A message that fails stays a dead letter."
+      "Their groups have already continued without them. A running worker tries each message once. With handler options, or without a worker, this process does it. A message that fails stays a dead letter."
     },
     exitCodeList = {
       "0:All dead letters were applied.",
@@ -43,8 +42,7 @@ final class ReplayDeadLetters implements Callable<Integer> {
   @Mixin private CommonOptions common = new CommonOptions();
   @Mixin private Session session = new Session();
   @Mixin private OperatorOptions operator = new OperatorOptions();
-  @Mixin private HandlerOptions handling = new HandlerOptions();
-  @Mixin private ProcessOptions process = new ProcessOptions();
+  @Mixin private LocalHandlerOptions local = new LocalHandlerOptions();
 
   @Parameters(
       paramLabel = "NAME",
@@ -58,32 +56,38 @@ final class ReplayDeadLetters implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    try (Handlers handlers =
-        new Handlers(handling.builtIn(builtIn), handling.paths(), handling.names())) {
-      return session.run(database -> replay(database, handlers.handler()));
+    try (LocalHandler handler = new LocalHandler(spec, local, builtIn)) {
+      return session.run(database -> replay(database, handler));
     }
   }
 
-  private Integer replay(Database database, MessageHandler handler) {
-    Operator author = operator.operatorWithReason();
-    ForgottenHandler.require(spec, handling, database, session.consumerGroup());
-    Replays replays =
-        new Replays(
-            OperatorProcessing.processing(database, handler, process, session.consumerGroup())
-                .deadLetters());
-    DeadLetters letters = new DeadLetters(database.jdbi());
+  /** Replays the dead letters up to the first unknown name, which is then reported. */
+  private Integer replay(Database database, LocalHandler handler) throws InterruptedException {
+    Request request =
+        Request.of(Request.Kind.REPLAY, operator.operatorWithReason(), Request.Limits.NONE);
+    DeadLetters letters = new DeadLetters(database.reading());
+    List<RequestItem> items =
+        names.stream()
+            .map(name -> letters.find(session.consumerGroup(), session.topic(), name))
+            .takeWhile(Optional::isPresent)
+            .map(letter -> RequestItem.of(letter.orElseThrow()))
+            .toList();
     ExitCode exitCode = ExitCode.OK;
-    for (String name : names) {
-      DeadLetters.DeadLetter letter =
-          letters
-              .find(session.consumerGroup(), session.topic(), name)
-              .orElseThrow(() -> ShowDeadLetter.unknown(name, session, spec));
-      Replays.Result result = replays.replay(letter, author);
-      spec.commandLine().getOut().println(name + ": " + result.text());
-      if (!result.isApplied()) {
-        exitCode = ExitCode.DATA;
+    if (!items.isEmpty()) {
+      try (ForegroundRequest foreground =
+          new ForegroundRequest(handler.newClient(database, session.consumerGroup()), request)) {
+        exitCode = ForegroundRequest.exitCode(foreground.run(items, this::print));
       }
     }
+    if (items.size() < names.size() && exitCode != ExitCode.TEMPORARY) {
+      throw ShowDeadLetter.unknown(names.get(items.size()), session, spec);
+    }
     return exitCode.code();
+  }
+
+  private void print(ItemResult result) {
+    PrintWriter out = spec.commandLine().getOut();
+    out.println(result.item().target() + ": " + result.outcome().detail());
+    out.flush();
   }
 }

@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
 /** The database and the consumer group that an operator looks at; a picocli mixin. */
 @InSection(Section.CONSUMER_GROUP)
 public final class Session {
-  private static final int CONNECTIONS = 2;
+  private static final int CONNECTIONS = 3;
 
   @Mixin private DatabaseOptions database = new DatabaseOptions();
 

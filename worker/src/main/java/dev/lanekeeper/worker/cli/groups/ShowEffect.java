@@ -33,10 +33,11 @@ final class ShowEffect implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    EffectReport.Effect effect =
-        session.read(
-            spec,
-            database -> new EffectReport(database.reading()).find(session.consumerGroup(), key));
+    return session.read(spec, database -> show(new EffectReport(database.reading())));
+  }
+
+  private Integer show(EffectReport report) {
+    EffectReport.Effect effect = report.find(session.consumerGroup(), key);
     PrintWriter out = spec.commandLine().getOut();
     out.printf(Locale.ROOT, "key            %s%n", effect.idempotencyKey());
     out.printf(Locale.ROOT, "message        %s%n", effect.key().dedupKey());
@@ -48,7 +49,10 @@ final class ShowEffect implements Callable<Integer> {
     out.printf(Locale.ROOT, "claimed until  %s%n", effect.claimedUntil());
     out.printf(Locale.ROOT, "epoch          %d%n", effect.epoch());
     out.printf(Locale.ROOT, "result         %s%n", effect.result().orElse(""));
-    out.printf(Locale.ROOT, "%n%s%n", EffectAdvice.of(effect, session.hints(spec)));
+    out.printf(
+        Locale.ROOT,
+        "%n%s%n",
+        EffectAdvice.of(effect, report.mayCallAgain(effect), session.hints(spec)));
     return ExitCode.OK.code();
   }
 }

@@ -3,9 +3,6 @@ package dev.lanekeeper.worker.operate.blocked;
 import dev.lanekeeper.worker.store.Columns;
 import dev.lanekeeper.worker.store.GroupKey;
 import dev.lanekeeper.worker.store.GroupState;
-import dev.lanekeeper.worker.store.HeldMessage;
-import dev.lanekeeper.worker.store.HeldRow;
-import dev.lanekeeper.worker.store.MessageGroup;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -31,19 +28,12 @@ public record BlockedGroup(
     Optional<String> error,
     boolean isCorrected) {
 
+  /** The reason of a parked group whose redrive has settled some of its messages, but not all. */
+  public static final String UNFINISHED_REDRIVE = "unfinished redrive";
+
   /** What tells a message, its payload and its last attempt from any later ones. Immutable. */
   public record Head(
       long position, String eventId, OptionalLong sequence, String fingerprint, int attempts) {
-
-    private static Head of(HeldRow row) {
-      HeldMessage message = row.message();
-      return new Head(
-          row.position(),
-          message.dedupKey().id(),
-          message.sequence(),
-          message.fingerprint(),
-          message.attempts());
-    }
 
     private static Optional<Head> read(ResultSet row) throws SQLException {
       String eventId = row.getString("event_id");
@@ -68,12 +58,15 @@ public record BlockedGroup(
   }
 
   /**
-   * Whether the group, whose row is locked, is blocked by the same message, with no attempt since.
+   * Returns a text that changes with the state, the reason, the head, its payload or its attempts.
    */
-  public boolean isStill(MessageGroup group, Optional<HeldRow> headNow) {
-    return state == group.state()
-        && reason.equals(group.reason())
-        && head.equals(headNow.map(Head::of));
+  public String version() {
+    return String.join(
+        " ",
+        state.label(),
+        reason.orElse(""),
+        head.map(first -> first.position() + " " + first.fingerprint() + " " + first.attempts())
+            .orElse(""));
   }
 
   /** The same with another text for its error: whole errors of many groups take much memory. */

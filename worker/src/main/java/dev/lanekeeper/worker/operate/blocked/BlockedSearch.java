@@ -66,16 +66,7 @@ public final class BlockedSearch {
          and changed_at < current_timestamp - cast(:seconds as double precision) * interval '1' second
       """;
 
-  private static final String ERROR =
-      """
-         and exists (select 1
-                       from held_message failed
-                      where failed.consumer_group = message_group.consumer_group
-                        and failed.topic = message_group.topic
-                        and failed.message_group = message_group.name
-                        and failed.status = 'held'
-                        and failed.last_error like :error escape '!')
-      """;
+  private static final String HOLDS_MESSAGES = " and held_count > 0\n";
 
   private static final String PERIOD =
       """
@@ -96,7 +87,8 @@ public final class BlockedSearch {
    *
    * @param states any of them
    * @param reason why they are in that state
-   * @param error a part of the error, in which * stands for any text
+   * @param error an error text. The search only leaves out groups without a head; the caller
+   *     compares the text
    * @param longerThan for how long they have been in that state
    * @param name how the name begins
    * @param period in which they have come into that state; empty for any time
@@ -145,7 +137,7 @@ public final class BlockedSearch {
             + filter.reason().map(reason -> REASON).orElse("")
             + filter.longerThan().map(age -> OLDER).orElse("")
             + filter.period().map(time -> PERIOD).orElse("")
-            + filter.error().map(error -> ERROR).orElse("")
+            + filter.error().map(error -> HOLDS_MESSAGES).orElse("")
             + order
             + LIMIT;
     Query query =
@@ -156,7 +148,7 @@ public final class BlockedSearch {
             .bindList("states", filter.states().stream().map(GroupState::label).toList());
     filter.reason().ifPresent(reason -> query.bind("reason", reason));
     filter.longerThan().ifPresent(age -> query.bind("seconds", age.toSeconds()));
-    filter.error().ifPresent(error -> query.bind("error", pattern(error)));
+
     filter
         .period()
         .ifPresent(
@@ -197,10 +189,5 @@ public final class BlockedSearch {
         .bind("topic", topic)
         .mapTo(String.class)
         .findOne();
-  }
-
-  private static String pattern(String error) {
-    String literal = error.replace("!", "!!").replace("%", "!%").replace("_", "!_");
-    return "%" + literal.replace('*', '%').replace("…", "") + "%";
   }
 }

@@ -20,7 +20,7 @@ public final class GroupHeads {
    * The cause of its group's state, or failing that the first, whether it is in turn or not. In
    * place of %s stands why the group is in this state.
    */
-  static final String HEAD_FIRST =
+  private static final String HEAD_FIRST =
       """
          and status = 'held'
        order by case when why = %s then 0 else 1 end, sequence nulls first, position
@@ -56,21 +56,24 @@ public final class GroupHeads {
         from
       """;
 
+  /** A subquery for the position of the head of the group {@code known}. */
+  public static final String HEAD_POSITION =
+      """
+      select position
+        from held_message
+       where consumer_group = known.consumer_group and topic = known.topic
+         and message_group = known.name
+      """
+          + String.format(Locale.ROOT, HEAD_FIRST, "known.reason");
+
   private static final String BLOCKED_HEAD =
       """
        known
         left join held_message head
-          on head.consumer_group = known.consumer_group
-         and head.topic = known.topic
-         and head.message_group = known.name
-         and head.position = (
-      select position
-        from held_message
-       where consumer_group = known.consumer_group
-         and topic = known.topic
-         and message_group = known.name
+          on head.consumer_group = known.consumer_group and head.topic = known.topic
+         and head.message_group = known.name and head.position = (
       """
-          + String.format(Locale.ROOT, HEAD_FIRST, "known.reason")
+          + HEAD_POSITION
           + "             )\n";
 
   private static final String BLOCKED =

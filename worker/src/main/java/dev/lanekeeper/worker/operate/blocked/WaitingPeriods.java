@@ -29,7 +29,12 @@ public final class WaitingPeriods {
    * @param after not a part of it
    * @param until its last moment; empty if it has not ended
    */
-  public record Period(Instant after, Optional<Instant> until) {}
+  public record Period(Instant after, Optional<Instant> until) {
+    /** Returns whether other periods precede or follow this one. */
+    public boolean isPartial() {
+      return after.isAfter(Instant.EPOCH) || until.isPresent();
+    }
+  }
 
   /**
    * The period in which so many groups have stopped.

@@ -1,19 +1,29 @@
-package dev.lanekeeper.worker.operate;
+package dev.lanekeeper.worker.operate.request;
 
 import static dev.lanekeeper.worker.testing.Messages.sequenced;
 import static dev.lanekeeper.worker.testing.ProcessingFixture.CONSUMER_GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import dev.lanekeeper.api.EffectHandler;
+import dev.lanekeeper.api.EnvironmentException;
+import dev.lanekeeper.api.IdempotencyKey;
+import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.RejectedMessageException;
+import dev.lanekeeper.api.UnknownOutcomeException;
 import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.worker.effect.OnUnknownEffect;
+import dev.lanekeeper.worker.operate.WorkerSettings;
 import dev.lanekeeper.worker.process.OnExhausted;
 import dev.lanekeeper.worker.store.FirstSequence;
+import dev.lanekeeper.worker.testing.EachDatabase;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
-import dev.lanekeeper.worker.testing.UsualDatabases;
+import dev.lanekeeper.worker.testing.TestRequests;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -21,12 +31,15 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Redrives without an operator: the same on every database. */
 @ParameterizedClass
-@UsualDatabases
+@EachDatabase
 class AutomaticRedrivesTest {
-  private static final BooleanSupplier AT_ONCE = () -> true;
+  private final List<RequestRunner> runners = new CopyOnWriteArrayList<>();
 
   private final ProcessingFixture fixture;
   private final AutomaticRedrives redrives;
@@ -36,16 +49,30 @@ class AutomaticRedrivesTest {
     redrives = worker();
   }
 
+  private RequestRunner runner(BooleanSupplier isPaused) {
+    RequestRunner runner = new RequestRunner(fixture.database(), CONSUMER_GROUP, isPaused);
+    runners.add(runner);
+    return runner;
+  }
+
   private AutomaticRedrives worker() {
+    return worker(runner(() -> false));
+  }
+
+  private AutomaticRedrives worker(RequestRunner runner) {
     return new AutomaticRedrives(
         fixture.database().jdbi(),
         CONSUMER_GROUP,
-        fixture.processing().heldMessages(),
+        runner,
+        TestRequests.actions(fixture),
         List.of(Duration.ofMinutes(5), Duration.ofMinutes(30)));
   }
 
   @AfterEach
-  void close() {
+  void close() throws InterruptedException {
+    for (RequestRunner runner : runners) {
+      runner.close(Duration.ofSeconds(10));
+    }
     fixture.close();
   }
 
@@ -53,18 +80,18 @@ class AutomaticRedrivesTest {
   void parkedGroupIsRedrivenOnceAfterEachTimeAndThenLeftToAnOperator() throws Exception {
     park("A");
     int runs = fixture.runs();
-    redrives.run(AT_ONCE);
+    redrives.run();
     assertThat(fixture.runs()).isEqualTo(runs);
 
     for (int redriven = 1; redriven <= 2; redriven++) {
       assertThat(redrives.exhausted()).isZero();
       timePasses();
-      redrives.run(AT_ONCE);
-      redrives.run(AT_ONCE);
+      redrives.run();
+      redrives.run();
       assertThat(fixture.runs()).isEqualTo(runs + redriven);
     }
     timePasses();
-    redrives.run(AT_ONCE);
+    redrives.run();
     assertThat(fixture.runs()).isEqualTo(runs + 2);
     assertThat(redrives.exhausted()).isEqualTo(1);
     assertThat(fixture.query("select author || ' ' || reason from operator_action order by number"))
@@ -78,7 +105,7 @@ class AutomaticRedrivesTest {
     fixture.process(sequenced("A", 2));
     fixture.process(sequenced("A", 3));
     timePasses();
-    redrives.run(AT_ONCE);
+    redrives.run();
     fixture.handlerDoes(
         (message, handle) -> {
           if (message.dedupKey().id().equals("3")) {
@@ -87,13 +114,13 @@ class AutomaticRedrivesTest {
           return Optional.empty();
         });
     timePasses();
-    redrives.run(AT_ONCE);
+    redrives.run();
     assertThat(fixture.effects("A")).containsExactly("1", "2");
     assertThat(redrives.exhausted()).isZero();
 
     fixture.handlerSucceeds();
     timePasses();
-    redrives.run(AT_ONCE);
+    redrives.run();
     assertThat(fixture.effects("A")).containsExactly("1", "2", "3");
     assertThat(fixture.query("select state from message_group")).containsExactly("open");
   }
@@ -113,7 +140,7 @@ class AutomaticRedrivesTest {
     int runs = fixture.runs();
     timePasses();
 
-    redrives.run(AT_ONCE);
+    redrives.run();
 
     assertThat(fixture.runs()).isEqualTo(runs);
     assertThat(fixture.query("select state from message_group")).containsOnly("parked");
@@ -135,7 +162,7 @@ class AutomaticRedrivesTest {
               Collections.nCopies(
                   3,
                   () -> {
-                    worker().run(AT_ONCE);
+                    worker().run();
                     return null;
                   }));
       for (Future<Void> end : ends) {
@@ -156,11 +183,87 @@ class AutomaticRedrivesTest {
     fixture.process(sequenced("A", 2));
     fixture.handlerSucceeds();
     timePasses();
-    redrives.run(() -> fixture.effects("A").isEmpty());
+    worker(runner(() -> !fixture.effects("A").isEmpty())).run();
     assertThat(fixture.effects("A")).containsExactly("1");
 
-    worker().run(AT_ONCE);
+    runner(() -> false).poll(TestRequests.actions(fixture), error -> {});
+    await().until(() -> fixture.query("select id from operator_request").isEmpty());
     assertThat(fixture.effects("A")).containsExactly("1", "2");
+  }
+
+  @Test
+  void environmentFailuresUseUpNoRedrive() {
+    park("A");
+    int runs = fixture.runs();
+    fixture.handlerDoes(
+        (message, handle) -> {
+          throw new EnvironmentException("down");
+        });
+
+    for (int i = 0; i < 4; i++) {
+      timePasses();
+      redrives.run();
+      redrives.run();
+    }
+
+    assertThat(fixture.runs()).isEqualTo(runs + 4);
+    assertThat(redrives.exhausted()).isZero();
+    fixture.handlerSucceeds();
+    timePasses();
+    redrives.run();
+    assertThat(fixture.effects("A")).containsExactly("1");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "AGAIN, false, 1",
+    "AUTO, true, 1",
+    "AUTO, false, 0",
+    "PARK, true, 0",
+    "RECONCILE, true, 0"
+  })
+  void unknownEffectIsRedrivenIfThePolicyAllowsAnotherCall(
+      OnUnknownEffect policy, boolean handlerAllowsIt, int expectedRedrives) {
+    new WorkerSettings(fixture.database().jdbi(), CONSUMER_GROUP).record(List.of("http"), policy);
+    fixture.callsOutside(
+        new EffectHandler() {
+          @Override
+          public Optional<String> call(Message message, IdempotencyKey key) throws Exception {
+            throw new UnknownOutcomeException("HTTP 500", Duration.ZERO, null);
+          }
+
+          @Override
+          public boolean mayCallAgain(Message message) {
+            return handlerAllowsIt;
+          }
+        },
+        policy);
+    fixture.processToTheEnd(sequenced("A", 1));
+    assertThat(fixture.query("select reason from message_group")).containsExactly("unknown effect");
+
+    timePasses();
+    worker().run();
+
+    assertThat(fixture.query("select action from operator_action")).hasSize(expectedRedrives);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"partly applied", "attempts"})
+  void groupWithAPartlyAppliedMessageIsLeftToAnOperator(String reasonOfGroup) {
+    park("A");
+    fixture
+        .database()
+        .jdbi()
+        .useHandle(
+            handle -> {
+              handle.execute("update held_message set why = 'partly applied'");
+              handle.execute("update message_group set reason = ?", reasonOfGroup);
+            });
+
+    timePasses();
+    redrives.run();
+
+    assertThat(fixture.query("select action from operator_action")).isEmpty();
   }
 
   private void park(String group) {

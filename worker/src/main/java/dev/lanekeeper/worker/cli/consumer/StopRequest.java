@@ -1,0 +1,49 @@
+package dev.lanekeeper.worker.cli.consumer;
+
+import dev.lanekeeper.program.CommonOptions;
+import dev.lanekeeper.program.ExitCode;
+import dev.lanekeeper.worker.cli.groups.Session;
+import dev.lanekeeper.worker.operate.request.RequestProgress;
+import dev.lanekeeper.worker.operate.request.Requests;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Stops an open request. */
+@Command(
+    name = "stop-request",
+    description = {
+      "Stop a redrive, replay or reconciliation after its current message.",
+      "",
+      "Use this if the command that started the request has ended."
+    },
+    footer = {
+      "  java -jar worker.jar status",
+      "  java -jar worker.jar stop-request 1b9d6bcd-bbfd-4b2d-9b5d-ab8dfbbd4bed"
+    })
+public final class StopRequest implements Callable<Integer> {
+  @Spec private CommandSpec spec = CommandSpec.create();
+  @Mixin private CommonOptions common = new CommonOptions();
+  @Mixin private Session session = new Session();
+
+  @Parameters(paramLabel = "REQUEST", description = "The ID of the request, as 'status' shows it.")
+  private String id = "";
+
+  @Override
+  public Integer call() throws Exception {
+    boolean isOpen =
+        session.run(
+            database -> {
+              Requests requests = new Requests(database, session.consumerGroup());
+              requests.stop(id);
+              return requests.find(id).filter(RequestProgress::isOpen).isPresent();
+            });
+    spec.commandLine()
+        .getOut()
+        .println("request " + id + (isOpen ? " stops after its current message" : " has ended"));
+    return ExitCode.OK.code();
+  }
+}

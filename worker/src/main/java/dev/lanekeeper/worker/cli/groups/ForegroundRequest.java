@@ -1,0 +1,88 @@
+package dev.lanekeeper.worker.cli.groups;
+
+import dev.lanekeeper.program.ExitCode;
+import dev.lanekeeper.worker.message.ErrorText;
+import dev.lanekeeper.worker.operate.request.ItemResult;
+import dev.lanekeeper.worker.operate.request.Request;
+import dev.lanekeeper.worker.operate.request.RequestClient;
+import dev.lanekeeper.worker.operate.request.RequestItem;
+import dev.lanekeeper.worker.operate.request.RequestProgress;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The request that a command waits for. SIGINT and SIGTERM stop it, and delay the exit until this
+ * object is closed, so that the command can print its results. Not thread-safe.
+ */
+final class ForegroundRequest implements AutoCloseable {
+  private static final Logger log = LoggerFactory.getLogger(ForegroundRequest.class);
+  private static final long STOP_TIMEOUT_SECONDS = 10;
+
+  private final RequestClient client;
+  private final Request request;
+  private final Thread shutdownHook = new Thread(this::stop, "stop-request");
+  private final CountDownLatch submitted = new CountDownLatch(1);
+  private final CountDownLatch closed = new CountDownLatch(1);
+
+  /**
+   * @param client is closed with this object
+   */
+  ForegroundRequest(RequestClient client, Request request) {
+    this.client = client;
+    this.request = request;
+  }
+
+  /**
+   * Submits the request and waits for its end.
+   *
+   * @param listener receives each result, in the order of the items
+   */
+  RequestProgress run(List<RequestItem> items, Consumer<ItemResult> listener)
+      throws InterruptedException {
+    Runtime.getRuntime().addShutdownHook(shutdownHook);
+    RequestClient.Submission submission;
+    try {
+      submission = client.submit(request, items);
+    } finally {
+      submitted.countDown();
+    }
+    return submission.await(listener);
+  }
+
+  /** Returns the exit code for a request that has ended. */
+  static ExitCode exitCode(RequestProgress end) {
+    return switch (end.state()) {
+      case DONE -> end.failed() == 0 ? ExitCode.OK : ExitCode.DATA;
+      case CANARY_FAILED, STOPPED -> ExitCode.DATA;
+      case NEW, STARTED, UNAVAILABLE, ABANDONED, WITHDRAWN -> ExitCode.TEMPORARY;
+    };
+  }
+
+  private void stop() {
+    try {
+      submitted.await(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+      client.stop(request.id());
+      closed.await(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    } catch (RuntimeException failure) {
+      log.warn(
+          "cannot stop request {}; use 'stop-request': {}", request.id(), ErrorText.brief(failure));
+    }
+  }
+
+  @Override
+  public void close() {
+    client.close();
+    closed.countDown();
+    try {
+      Runtime.getRuntime().removeShutdownHook(shutdownHook);
+    } catch (IllegalStateException shuttingDown) {
+      // The hook is already running, and ends now.
+    }
+  }
+}

@@ -1,0 +1,138 @@
+package dev.lanekeeper.worker.cli.groups;
+
+import dev.lanekeeper.api.HandlerProvider;
+import dev.lanekeeper.api.MessageHandler;
+import dev.lanekeeper.program.ExitCode;
+import dev.lanekeeper.program.Listeners;
+import dev.lanekeeper.program.ProgramException;
+import dev.lanekeeper.program.database.Database;
+import dev.lanekeeper.worker.config.HandlerOptions;
+import dev.lanekeeper.worker.config.ProcessOptions;
+import dev.lanekeeper.worker.consumer.ConsumerRules;
+import dev.lanekeeper.worker.effect.OnUnknownEffect;
+import dev.lanekeeper.worker.fault.FaultPoints;
+import dev.lanekeeper.worker.handler.Handlers;
+import dev.lanekeeper.worker.message.Decoder;
+import dev.lanekeeper.worker.observe.EventLog;
+import dev.lanekeeper.worker.observe.OutageLog;
+import dev.lanekeeper.worker.operate.WorkerSettings;
+import dev.lanekeeper.worker.operate.request.RequestActions;
+import dev.lanekeeper.worker.operate.request.RequestClient;
+import dev.lanekeeper.worker.process.Processing;
+import dev.lanekeeper.worker.receive.CircuitBreaker;
+import dev.lanekeeper.worker.store.Dialect;
+import dev.lanekeeper.worker.trace.MessageTraces;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+
+/**
+ * The handler of an operator's process. It is loaded only if this process has to execute a request,
+ * and uses the workers' recorded rules unless options name others. Thread-safe.
+ */
+public final class LocalHandler implements AutoCloseable {
+  private static final Duration OUTAGE_THRESHOLD = Duration.ofSeconds(10);
+
+  private final CommandSpec command;
+  private final LocalHandlerOptions options;
+  private final List<HandlerProvider> builtIn;
+  private @Nullable Handlers handlers;
+
+  /**
+   * @throws ProgramException if an option is invalid, or names a handler that cannot be loaded
+   */
+  public LocalHandler(
+      CommandSpec command, LocalHandlerOptions options, List<HandlerProvider> builtIn) {
+    this.command = command;
+    this.options = options;
+    this.builtIn = builtIn;
+    options.process().check();
+    if (options.areOnCommandLine(command)) {
+      load();
+    }
+  }
+
+  /** Returns a client that falls back to this handler. */
+  public RequestClient newClient(Database database, String consumerGroup) {
+    return new RequestClient(
+        database,
+        consumerGroup,
+        options.areOnCommandLine(command),
+        () -> actions(database, consumerGroup));
+  }
+
+  /** Reads the workers' settings for each request, because a console can outlive its workers. */
+  private RequestActions actions(Database database, String consumerGroup) {
+    WorkerSettings workers = new WorkerSettings(database.reading(), consumerGroup);
+    if (!options.isForced()) {
+      requireHandlerOf(workers, consumerGroup);
+    }
+    MessageHandler handler = load();
+    ProcessOptions process = options.process();
+    ConsumerRules consumerRules = process.operatorRules(database, consumerGroup);
+    Optional<OnUnknownEffect> recordedPolicy =
+        Session.isNamed(command, "--on-unknown-effect") ? Optional.empty() : workers.effectPolicy();
+    Decoder decoder = new Decoder(consumerGroup, consumerRules.keys());
+    Processing processing =
+        Processing.of(
+            database.jdbi(),
+            Dialect.of(database.engine()),
+            decoder,
+            handler,
+            process.rules(consumerGroup, handler, consumerRules.sequences(), recordedPolicy),
+            Listeners.of(
+                new EventLog(
+                    new CircuitBreaker(
+                        CircuitBreaker.Side.SETTLING,
+                        OUTAGE_THRESHOLD,
+                        System::nanoTime,
+                        new OutageLog()))),
+            MessageTraces.OFF,
+            FaultPoints.ofThisProcess());
+    return new RequestActions(database.jdbi(), processing, decoder, handler);
+  }
+
+  /** Refuses a handler that would apply messages differently, and still record them as applied. */
+  private void requireHandlerOf(WorkerSettings workers, String consumerGroup) {
+    List<String> names = options.handling().names();
+    // The default may be an oversight, so it is not enough that earlier workers had it.
+    List<String> current = workers.currentHandlers();
+    List<String> allowed =
+        Session.isNamed(command, "--handler") || current.isEmpty()
+            ? workers.allHandlers()
+            : current;
+    if (!allowed.isEmpty() && !allowed.containsAll(names)) {
+      throw new ProgramException(
+          ExitCode.CONFIGURATION,
+          String.format(
+              Locale.ROOT,
+              "the workers of consumer group %s process messages with --handler %s, and this"
+                  + " command would use the handler %s. %s, or give it their --handler and its"
+                  + " settings, such as --handlers-path or --http-url. --force allows another handler",
+              consumerGroup,
+              String.join(",", allowed),
+              String.join(",", names),
+              options.areOnCommandLine(command)
+                  ? "Leave out the handler options so that a worker does the work"
+                  : "Start or resume a worker and repeat the command"));
+    }
+  }
+
+  private synchronized MessageHandler load() {
+    if (handlers == null) {
+      HandlerOptions handling = options.handling();
+      handlers = new Handlers(handling.builtIn(builtIn), handling.paths(), handling.names());
+    }
+    return handlers.handler();
+  }
+
+  @Override
+  public synchronized void close() {
+    if (handlers != null) {
+      handlers.close();
+    }
+  }
+}

@@ -1,0 +1,104 @@
+package dev.lanekeeper.worker.console;
+
+import dev.lanekeeper.program.output.CountText;
+import dev.lanekeeper.worker.operate.BlockedGroups;
+import dev.lanekeeper.worker.operate.NotPossibleException;
+import dev.lanekeeper.worker.operate.blocked.BlockedGroup;
+import dev.lanekeeper.worker.operate.request.ItemOutcome;
+import dev.lanekeeper.worker.operate.request.ItemResult;
+import dev.lanekeeper.worker.operate.request.Request;
+import dev.lanekeeper.worker.operate.request.RequestItem;
+import dev.lanekeeper.worker.store.GroupKey;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jdbi.v3.core.Jdbi;
+
+/** Handles the forms that start and stop redrives. Thread-safe. */
+final class RedriveChanges {
+  private static final Duration RESULT_TIMEOUT = Duration.ofSeconds(8);
+
+  private final Pages pages;
+  private final BlockedGroups blocked;
+  private final RedrivePlans plans;
+  private final BackgroundRequests background;
+
+  RedriveChanges(Pages pages, Jdbi jdbi, RedrivePlans plans, BackgroundRequests background) {
+    this.pages = pages;
+    this.blocked = new BlockedGroups(jdbi);
+    this.plans = plans;
+    this.background = background;
+  }
+
+  /** Starts a plan, and returns the page that shows its progress. */
+  synchronized String start(Form form) {
+    Request.Limits limits =
+        new Request.Limits(
+            number(form, "canaries", Integer::valueOf, "The number of groups to try first"),
+            number(form, "rate", Double::valueOf, "The number of messages per second"));
+    if (limits.messagesPerSecond().filter(rate -> !(rate > 0)).isPresent()) {
+      throw new NotPossibleException("The number of messages per second has to be above 0.");
+    }
+    if (limits.canaries().filter(groups -> groups < 0).isPresent()) {
+      throw new NotPossibleException("The number of groups to try first cannot be below 0.");
+    }
+    if (pages.bulkRedrive().isPresent()) {
+      throw new NotPossibleException(
+          "Another redrive is running. Wait until it has ended, or stop it.");
+    }
+    String id = form.required("id");
+    if (pages.requests().find(id).isPresent()) {
+      throw new NotPossibleException("This redrive was already started.");
+    }
+    RedrivePlan plan =
+        plans
+            .find(id)
+            .orElseThrow(
+                () ->
+                    new NotPossibleException(
+                        "The console no longer knows this list of groups. Select them again."));
+    var unused =
+        background.submit(
+            new Request(id, Request.Kind.REDRIVE, form.operator(), limits),
+            plan.groups().stream().map(RequestItem::of).toList());
+    plans.markStarted(plan);
+    return RedrivePage.url(plan);
+  }
+
+  private static <T> Optional<T> number(
+      Form form, String field, Function<String, T> parser, String name) {
+    String text = form.text(field).strip();
+    try {
+      return text.isEmpty() ? Optional.empty() : Optional.of(parser.apply(text));
+    } catch (NumberFormatException wrong) {
+      throw new NotPossibleException(name + " is \"" + text + "\", which is not a number.");
+    }
+  }
+
+  String stop(Form form) {
+    background.stop(form.required("id"));
+    return "The redrive stops after the current message.";
+  }
+
+  /** Redrives one group at once. */
+  String redriveOne(Form form) {
+    GroupKey key = form.group();
+    BlockedGroup group =
+        blocked
+            .parked(key)
+            .orElseThrow(() -> new NotPossibleException("The group is not parked any more."));
+    Optional<ItemResult> result =
+        background.execute(
+            Request.Kind.REDRIVE, form.operator(), RequestItem.of(group), RESULT_TIMEOUT);
+    if (result.isEmpty()) {
+      return key.name() + " is being redriven. This page shows how many messages are left.";
+    }
+    String processed = CountText.of(result.get().processed(), "message") + " processed";
+    ItemOutcome outcome = result.get().outcome();
+    if (!outcome.isDone()) {
+      throw new NotPossibleException(
+          "It is still parked, with " + processed + ": " + outcome.detail());
+    }
+    return key.name() + " moves again, with " + processed + ".";
+  }
+}

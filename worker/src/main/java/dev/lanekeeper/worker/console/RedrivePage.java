@@ -1,0 +1,43 @@
+package dev.lanekeeper.worker.console;
+
+import dev.lanekeeper.worker.operate.request.RequestProgress;
+import io.javalin.http.Context;
+import java.util.Map;
+import java.util.Optional;
+
+/** Shows the plan of a redrive, and after its start the progress. Thread-safe. */
+final class RedrivePage {
+  private static final int MAX_FAILURES = 1000;
+
+  private final Pages pages;
+  private final RedrivePlans plans;
+
+  RedrivePage(Pages pages, RedrivePlans plans) {
+    this.pages = pages;
+    this.plans = plans;
+  }
+
+  static String url(RedrivePlan plan) {
+    return "redrive?id=" + plan.id();
+  }
+
+  void show(Context request) {
+    Frame frame = pages.frame(request, "Redrive", Frame.Section.GROUPS);
+    String id =
+        Optional.ofNullable(request.queryParam("id"))
+            .or(() -> frame.redrive().map(open -> open.request().id()))
+            .or(plans::lastStarted)
+            .orElse("");
+    Optional<RedrivePlan> plan = plans.find(id);
+    Optional<RequestProgress> progress = pages.requests().find(id);
+    if (progress.isPresent()) {
+      RedriveView view =
+          new RedriveView(progress.get(), pages.requests().failures(id, MAX_FAILURES));
+      pages.show(request, "redrive-progress", frame, Map.of("redrive", view));
+    } else if (plan.isPresent()) {
+      pages.show(request, "redrive-plan", frame, Map.of("plan", plan.get()));
+    } else {
+      pages.show(request, "redrive-unknown", frame, Map.of());
+    }
+  }
+}

@@ -1,0 +1,48 @@
+package dev.lanekeeper.worker.console;
+
+import dev.lanekeeper.worker.operate.blocked.BlockedGroup;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/** The parked groups that an operator has selected for a redrive. Immutable. */
+public final class RedrivePlan {
+  /** Becomes the id of the request, so a plan can be started only once. */
+  private final String id = UUID.randomUUID().toString();
+
+  private final List<BlockedGroup> groups;
+
+  RedrivePlan(List<BlockedGroup> groups) {
+    this.groups = List.copyOf(groups);
+  }
+
+  public String id() {
+    return id;
+  }
+
+  /** In the order in which they are redriven. */
+  public List<BlockedGroup> groups() {
+    return groups;
+  }
+
+  public long messages() {
+    return groups.stream().mapToLong(BlockedGroup::heldCount).sum();
+  }
+
+  /** How many groups have which error, the most frequent first. */
+  public Map<String, Long> errors() {
+    Map<String, Long> numbers =
+        groups.stream()
+            .collect(
+                Collectors.groupingBy(
+                    group -> group.error().orElse(""), LinkedHashMap::new, Collectors.counting()));
+    return numbers.entrySet().stream()
+        .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
+        .collect(
+            Collectors.toMap(
+                Map.Entry::getKey, Map.Entry::getValue, (one, other) -> one, LinkedHashMap::new));
+  }
+}

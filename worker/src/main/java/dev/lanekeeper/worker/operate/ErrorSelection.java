@@ -1,0 +1,69 @@
+package dev.lanekeeper.worker.operate;
+
+import dev.lanekeeper.worker.message.ErrorText;
+import dev.lanekeeper.worker.operate.blocked.BlockedGroup;
+import dev.lanekeeper.worker.store.GroupState;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Selects groups by the error of their head, for both commands and console. A text that equals the
+ * {@link ErrorPattern} of some groups selects exactly those. Any other text selects the groups
+ * whose error contains it. Each topic and state is considered separately. Not thread-safe.
+ */
+final class ErrorSelection {
+  private final Optional<String> text;
+  private final List<Candidate> candidates = new ArrayList<>();
+  private final Set<Scope> scopesWithExactMatch = new HashSet<>();
+
+  private record Scope(String topic, GroupState state) {}
+
+  private record Candidate(BlockedGroup group, Scope scope, boolean isExact) {}
+
+  /**
+   * @param text empty to select every group
+   */
+  ErrorSelection(Optional<String> text) {
+    this.text = text;
+  }
+
+  /** Examines a group. Only the first line of its error is kept, to save memory. */
+  void add(BlockedGroup group) {
+    boolean isExact = text.isEmpty() || ErrorPattern.of(group).text().equals(text.get());
+    String error = group.isCorrected() ? ErrorPattern.CORRECTED : group.error().orElse("");
+    Scope scope = new Scope(group.key().topic(), group.state());
+    if (isExact) {
+      scopesWithExactMatch.add(scope);
+    }
+    if (isExact || text.filter(error::contains).isPresent()) {
+      candidates.add(
+          new Candidate(
+              group.error().map(ErrorText::brief).map(group::withError).orElse(group),
+              scope,
+              isExact));
+    }
+  }
+
+  /** Takes groups into account that are outside the searched period. */
+  void addCause(BlockedGroups.Cause cause) {
+    if (text.equals(Optional.of(cause.error()))) {
+      scopesWithExactMatch.add(new Scope(cause.topic(), cause.state()));
+    }
+  }
+
+  boolean hasInexactMatch() {
+    return candidates.stream().anyMatch(candidate -> !candidate.isExact());
+  }
+
+  /** Returns the selected groups, in the order in which they were added. */
+  Stream<BlockedGroup> groups() {
+    return candidates.stream()
+        .filter(
+            candidate -> candidate.isExact() || !scopesWithExactMatch.contains(candidate.scope()))
+        .map(Candidate::group);
+  }
+}

@@ -1,0 +1,79 @@
+package dev.lanekeeper.worker.operate.request;
+
+import dev.lanekeeper.worker.operate.Operator;
+import dev.lanekeeper.worker.operate.blocked.BlockedGroup;
+import dev.lanekeeper.worker.store.GroupKey;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.Jdbi;
+
+/**
+ * Creates and executes a request for each group that is due under {@code --redrive-after}. Several
+ * workers share the groups. Thread-safe.
+ */
+public final class AutomaticRedrives {
+  private final Jdbi jdbi;
+  private final String consumerGroup;
+  private final RequestRunner runner;
+  private final RequestActions actions;
+  private final List<Duration> delays;
+  private final RedriveSchedule schedule = new RedriveSchedule();
+
+  /**
+   * @param delays the delay before the first redrive, followed by those after each failed one
+   */
+  public AutomaticRedrives(
+      Jdbi jdbi,
+      String consumerGroup,
+      RequestRunner runner,
+      RequestActions actions,
+      List<Duration> delays) {
+    this.jdbi = jdbi;
+    this.consumerGroup = consumerGroup;
+    this.runner = runner;
+    this.actions = actions;
+    this.delays = List.copyOf(delays);
+  }
+
+  /** Redrives the groups that are due, one at a time. */
+  public void run() {
+    for (int redrives = 0; redrives < delays.size() && runner.mayRun(); redrives++) {
+      redriveGroupsWith(redrives);
+    }
+  }
+
+  /** Redrives the due groups that have had this number of redrives, until the environment fails. */
+  private void redriveGroupsWith(int redrives) {
+    Operator operator =
+        new Operator(
+            "worker", "--redrive-after, number " + (redrives + 1) + " of " + delays.size());
+    for (GroupKey key :
+        jdbi.withHandle(
+            handle -> schedule.due(handle, consumerGroup, redrives, delays.get(redrives)))) {
+      Request request = Request.of(Request.Kind.AUTOMATIC_REDRIVE, operator, Request.Limits.NONE);
+      if (runner.mayRun()
+          && jdbi.inTransaction(handle -> submit(handle, request, key, redrives))
+          && RequestRunner.join(runner.start(request, actions))
+              == RequestProgress.State.UNAVAILABLE) {
+        return;
+      }
+    }
+  }
+
+  /** Stores and claims the request. Returns false if another worker has taken the group. */
+  private boolean submit(Handle handle, Request request, GroupKey key, int redrives) {
+    Optional<BlockedGroup> group = schedule.claim(handle, key, redrives, delays.get(redrives));
+    if (group.isEmpty()) {
+      return false;
+    }
+    new RequestRows(consumerGroup).insert(handle, request, List.of(RequestItem.of(group.get())));
+    return runner.claim(handle, request, false);
+  }
+
+  /** Returns the number of groups that are still parked after their last redrive. */
+  public long exhausted() {
+    return jdbi.withHandle(handle -> schedule.exhausted(handle, consumerGroup, delays.size()));
+  }
+}

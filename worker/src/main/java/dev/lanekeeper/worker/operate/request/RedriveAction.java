@@ -1,0 +1,135 @@
+package dev.lanekeeper.worker.operate.request;
+
+import dev.lanekeeper.worker.effect.ClaimedEffectException;
+import dev.lanekeeper.worker.message.ErrorText;
+import dev.lanekeeper.worker.operate.Action;
+import dev.lanekeeper.worker.operate.OperatorActions;
+import dev.lanekeeper.worker.operate.SelectedGroups;
+import dev.lanekeeper.worker.operate.blocked.BlockedGroup;
+import dev.lanekeeper.worker.operate.blocked.GroupHeads;
+import dev.lanekeeper.worker.process.HeldMessageProcessor;
+import dev.lanekeeper.worker.process.Outcome;
+import dev.lanekeeper.worker.store.Columns;
+import dev.lanekeeper.worker.store.GroupKey;
+import dev.lanekeeper.worker.store.GroupState;
+import dev.lanekeeper.worker.store.MessageGroup;
+import dev.lanekeeper.worker.store.MessageGroups;
+import dev.lanekeeper.worker.store.Reason;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.jdbi.v3.core.Jdbi;
+
+/** Processes the held messages of a parked group in order, until one fails. Thread-safe. */
+final class RedriveAction implements ItemAction {
+  /**
+   * The old reason described a message that is settled now, and would be wrong for the next one.
+   */
+  private static final String MARK_UNFINISHED =
+      """
+      update message_group
+         set reason = :reason
+       where consumer_group = :consumer_group and topic = :topic and name = :message_group
+         and state = 'parked' and reason <> :reason
+         and not exists (select 1
+                           from held_message held
+                          where held.consumer_group = :consumer_group and held.topic = :topic
+                            and held.message_group = :message_group
+                            and held.status = 'held' and held.why = message_group.reason)
+      """;
+
+  private final Jdbi jdbi;
+  private final HeldMessageProcessor heldMessages;
+  private final OperatorActions actions = new OperatorActions();
+  private final MessageGroups groups = new MessageGroups();
+  private final GroupHeads heads = new GroupHeads();
+
+  RedriveAction(Jdbi jdbi, HeldMessageProcessor heldMessages) {
+    this.jdbi = jdbi;
+    this.heldMessages = heldMessages;
+  }
+
+  @Override
+  public StepResult step(ItemContext context) {
+    RequestItem item = context.row().item();
+    GroupKey key = item.group();
+    if (!context.row().isStarted() && hasChanged(item)) {
+      return finish(key, SelectedGroups.LEFT_ALONE);
+    }
+    // Another process has run the handler since the operator decided to repeat the message.
+    if (isPartlyApplied(key) && hasChanged(item)) {
+      return finish(key, headError(key, Reason.PARTLY_APPLIED));
+    }
+    long actionNumber = context.row().actionNumber().orElseGet(() -> start(context, key));
+    Outcome outcome = heldMessages.redriveNext(key, context.request().operator().author());
+    if (outcome instanceof Outcome.Parked parked) {
+      return new Finished(ItemOutcome.failed(headError(key, parked.reason())));
+    }
+    if (outcome instanceof Outcome.TryAgain again) {
+      boolean waitsForOtherProcess =
+          again.cause() instanceof Outcome.TriedElsewhereException
+              || (context.isResumed() && again.cause() instanceof ClaimedEffectException);
+      return waitsForOtherProcess
+          ? new Continue(again.delay())
+          : new Finished(ItemOutcome.unavailable(again.cause()));
+    }
+    if (outcome instanceof Outcome.Settled settled) {
+      countMessage(context, key, actionNumber);
+      if (settled.moreMayFollow()) {
+        return new Continue(Duration.ZERO);
+      }
+    }
+    return finish(key, "another process is working on it; run the command again");
+  }
+
+  private long start(ItemContext context, GroupKey key) {
+    return jdbi.inTransaction(
+        handle -> {
+          long number =
+              actions.record(handle, key, Action.REDRIVE, context.request().operator(), 0);
+          context.start(handle, OptionalLong.of(number));
+          return number;
+        });
+  }
+
+  private void countMessage(ItemContext context, GroupKey key, long actionNumber) {
+    jdbi.useTransaction(
+        handle -> {
+          groups.lock(handle, key);
+          Columns.bindGroup(handle.createUpdate(MARK_UNFINISHED), key)
+              .bind("reason", BlockedGroup.UNFINISHED_REDRIVE)
+              .execute();
+          actions.count(handle, actionNumber);
+          context.countMessage(handle);
+        });
+  }
+
+  private boolean hasChanged(RequestItem item) {
+    return jdbi.withHandle(handle -> heads.blocked(handle, item.group()))
+        .filter(group -> group.version().equals(item.target()))
+        .isEmpty();
+  }
+
+  private boolean isPartlyApplied(GroupKey key) {
+    return parked(key)
+        .flatMap(MessageGroup::reason)
+        .equals(Optional.of(Reason.PARTLY_APPLIED.label()));
+  }
+
+  private Finished finish(GroupKey key, String errorIfParked) {
+    return new Finished(
+        parked(key).isPresent() ? ItemOutcome.failed(errorIfParked) : ItemOutcome.done(""));
+  }
+
+  private Optional<MessageGroup> parked(GroupKey key) {
+    return jdbi.withHandle(handle -> groups.read(handle, key))
+        .filter(group -> group.state() == GroupState.PARKED);
+  }
+
+  private String headError(GroupKey key, Reason reason) {
+    return jdbi.withHandle(handle -> heads.blocked(handle, key))
+        .flatMap(BlockedGroup::error)
+        .map(ErrorText::brief)
+        .orElse(reason.label());
+  }
+}

@@ -1,0 +1,136 @@
+package dev.lanekeeper.worker.operate.request;
+
+import dev.lanekeeper.worker.operate.WorkerSettings;
+import dev.lanekeeper.worker.operate.blocked.BlockedGroup;
+import dev.lanekeeper.worker.operate.blocked.GroupHeads;
+import dev.lanekeeper.worker.store.Columns;
+import dev.lanekeeper.worker.store.Dialect;
+import dev.lanekeeper.worker.store.GroupKey;
+import dev.lanekeeper.worker.store.MessageGroups;
+import java.sql.Timestamp;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.statement.Query;
+
+/**
+ * Finds the parked groups that are due for an automatic redrive, by the database's clock. Redrives
+ * are counted in the row of the head, so the count restarts when a group advances. Only causes that
+ * can pass with time qualify. Stateless and thread-safe.
+ */
+final class RedriveSchedule {
+  private static final String ELIGIBLE =
+      """
+        from message_group known
+        join held_message held
+          on held.consumer_group = known.consumer_group and held.topic = known.topic
+         and held.message_group = known.name and held.position = (
+      """
+          + GroupHeads.HEAD_POSITION
+          + """
+             )
+       where known.consumer_group = :consumer_group and known.state = 'parked'
+         and not exists (select 1
+                           from held_message other
+                          where other.consumer_group = known.consumer_group
+                            and other.topic = known.topic and other.message_group = known.name
+                            and other.status = 'held' and other.why = 'partly applied')
+         and (known.reason in ('attempts', 'unfinished redrive')
+              or (known.reason = 'unknown effect' and
+      """
+          + WorkerSettings.MAY_CALL_AGAIN
+          + "))\n";
+  private static final String DUE =
+      "select known.topic, known.name\n"
+          + ELIGIBLE
+          + """
+         and coalesce(held.redrives, 0) = :redrives and known.changed_at < :before
+         and (held.redriven_at is null or held.redriven_at < :before)
+         and not exists (select 1
+                           from request_item item
+                           join operator_request request on request.id = item.request_id
+                          where request.consumer_group = known.consumer_group
+                            and item.topic = known.topic and item.message_group = known.name
+                            and item.status is null and
+      """
+          + RequestRows.IS_OPEN
+          + ")\n";
+
+  /** A group whose service is unavailable moves to the end, so that it cannot block the others. */
+  private static final String OLDEST_DUE =
+      DUE + " order by coalesce(held.redriven_at, known.changed_at) fetch first 100 rows only";
+
+  private static final String IS_DUE =
+      DUE + " and known.topic = :topic and known.name = :message_group";
+  private static final String EXHAUSTED =
+      "select count(*)\n" + ELIGIBLE + " and held.redrives >= :redrives";
+  private static final String UPDATE_HEAD =
+      """
+      update held_message
+         set redrives = coalesce(redrives, 0) + :failures, redriven_at = current_timestamp
+       where consumer_group = :consumer_group and topic = :topic
+         and message_group = :message_group and position = :position
+      """;
+
+  private final MessageGroups groups = new MessageGroups();
+  private final GroupHeads heads = new GroupHeads();
+
+  /** Returns up to 100 groups that have had this number of redrives, and waited for the delay. */
+  List<GroupKey> due(Handle handle, String consumerGroup, int redrives, Duration delay) {
+    return query(handle, OLDEST_DUE, consumerGroup, redrives, delay)
+        .map(
+            (row, context) ->
+                new GroupKey(consumerGroup, row.getString("topic"), row.getString("name")))
+        .list();
+  }
+
+  /** Locks a group and restarts its delay. Returns empty if the group is no longer due. */
+  Optional<BlockedGroup> claim(Handle handle, GroupKey key, int redrives, Duration delay) {
+    groups.lock(handle, key);
+    return query(handle, IS_DUE, key.consumerGroup(), redrives, delay)
+        .bind("topic", key.topic())
+        .bind("message_group", key.name())
+        .mapTo(String.class)
+        .findOne()
+        .flatMap(due -> updateHead(handle, key, 0));
+  }
+
+  /** Locks a group and uses up one of its redrives. */
+  void countFailure(Handle handle, GroupKey key) {
+    groups.lock(handle, key);
+    updateHead(handle, key, 1);
+  }
+
+  /** Returns the number of groups that are still parked after this number of redrives. */
+  long exhausted(Handle handle, String consumerGroup, int redrives) {
+    return handle
+        .createQuery(EXHAUSTED)
+        .bind("consumer_group", consumerGroup)
+        .bind("redrives", redrives)
+        .mapTo(Long.class)
+        .one();
+  }
+
+  private Optional<BlockedGroup> updateHead(Handle handle, GroupKey key, int failures) {
+    Optional<BlockedGroup> group = heads.blocked(handle, key);
+    group
+        .flatMap(BlockedGroup::head)
+        .ifPresent(
+            head ->
+                Columns.bindGroup(handle.createUpdate(UPDATE_HEAD), key)
+                    .bind("position", head.position())
+                    .bind("failures", failures)
+                    .execute());
+    return group;
+  }
+
+  private static Query query(
+      Handle handle, String sql, String consumerGroup, int redrives, Duration delay) {
+    return handle
+        .createQuery(sql)
+        .bind("consumer_group", consumerGroup)
+        .bind("redrives", redrives)
+        .bind("before", Timestamp.from(Dialect.of(handle).now(handle).minus(delay)));
+  }
+}

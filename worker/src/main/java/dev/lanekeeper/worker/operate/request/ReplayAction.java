@@ -1,0 +1,72 @@
+package dev.lanekeeper.worker.operate.request;
+
+import dev.lanekeeper.program.ProgramException;
+import dev.lanekeeper.worker.effect.ClaimedEffectException;
+import dev.lanekeeper.worker.message.ErrorText;
+import dev.lanekeeper.worker.operate.Action;
+import dev.lanekeeper.worker.operate.DeadLetters;
+import dev.lanekeeper.worker.operate.OperatorActions;
+import dev.lanekeeper.worker.process.DeadLetterReplay;
+import java.time.Duration;
+import java.util.OptionalLong;
+import org.jdbi.v3.core.Jdbi;
+import org.jdbi.v3.core.JdbiException;
+
+/** Makes one attempt on a dead letter, which remains a dead letter if that fails. Thread-safe. */
+final class ReplayAction implements ItemAction {
+  private static final Finished APPLIED = new Finished(ItemOutcome.done("applied"));
+  private static final Duration CLAIM_POLL_INTERVAL = Duration.ofSeconds(1);
+
+  private final Jdbi jdbi;
+  private final DeadLetterReplay replay;
+  private final OperatorActions actions = new OperatorActions();
+
+  ReplayAction(Jdbi jdbi, DeadLetterReplay replay) {
+    this.jdbi = jdbi;
+    this.replay = replay;
+  }
+
+  @Override
+  public StepResult step(ItemContext context) {
+    if (context.row().processed() > 0) {
+      return APPLIED; // An earlier owner died after the commit.
+    }
+    RequestItem item = context.row().item();
+    return new DeadLetters(jdbi)
+        .find(item.group().consumerGroup(), item.group().topic(), item.target())
+        .map(letter -> replay(context, letter))
+        .orElseGet(() -> failed("not applied: it is not a dead letter any more"));
+  }
+
+  private StepResult replay(ItemContext context, DeadLetters.DeadLetter letter) {
+    if (letter.isReplaced()) {
+      return failed("not applied: a corrected message took its place");
+    }
+    if (letter.discarded().isPresent()) {
+      return failed("not applied: " + letter.discarded().get().author() + " discarded it");
+    }
+    jdbi.useTransaction(handle -> context.start(handle, OptionalLong.empty()));
+    try {
+      boolean isApplied =
+          replay.apply(
+              letter.key(),
+              letter.row(),
+              handle -> {
+                actions.record(
+                    handle, letter.key(), Action.REPLAY, context.request().operator(), 1);
+                context.countMessage(handle);
+              });
+      return isApplied ? APPLIED : failed("not applied: another message was, under its dedup key");
+    } catch (JdbiException | ProgramException unavailable) {
+      throw unavailable;
+    } catch (Exception failure) {
+      return context.isResumed() && failure instanceof ClaimedEffectException
+          ? new Continue(CLAIM_POLL_INTERVAL)
+          : failed("failed: " + ErrorText.brief(failure));
+    }
+  }
+
+  private static Finished failed(String detail) {
+    return new Finished(ItemOutcome.failed(detail));
+  }
+}

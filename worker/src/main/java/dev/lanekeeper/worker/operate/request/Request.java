@@ -1,0 +1,43 @@
+package dev.lanekeeper.worker.operate.request;
+
+import dev.lanekeeper.worker.operate.Operator;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.UUID;
+
+/** An action that needs a handler. Its items are stored separately. Immutable. */
+public record Request(String id, Kind kind, Operator operator, Limits limits) {
+  /** Creates a request with a new id. */
+  public static Request of(Kind kind, Operator operator, Limits limits) {
+    return new Request(UUID.randomUUID().toString(), kind, operator, limits);
+  }
+
+  /** The action that is applied to each item. */
+  public enum Kind {
+    REDRIVE,
+    AUTOMATIC_REDRIVE,
+    REPLAY,
+    RECONCILE;
+
+    /** Returns the name in the database and in the output of commands. */
+    public String label() {
+      return Labels.of(this);
+    }
+  }
+
+  /**
+   * The limits of a redrive. Immutable.
+   *
+   * @param canaries the number of groups that must succeed before the others start
+   */
+  public record Limits(Optional<Integer> canaries, Optional<Double> messagesPerSecond) {
+    public static final Limits NONE = new Limits(Optional.empty(), Optional.empty());
+
+    /** Returns the delay after each message. */
+    Duration messageInterval() {
+      return messagesPerSecond
+          .map(rate -> Duration.ofNanos((long) (1e9 / rate)))
+          .orElse(Duration.ZERO);
+    }
+  }
+}

@@ -1,0 +1,28 @@
+package dev.lanekeeper.worker.operate.request;
+
+import dev.lanekeeper.worker.operate.DeadLetters;
+import dev.lanekeeper.worker.operate.EffectReport;
+import dev.lanekeeper.worker.operate.blocked.BlockedGroup;
+import dev.lanekeeper.worker.store.GroupKey;
+import java.util.Optional;
+
+/**
+ * A group, dead letter or effect that a request acts on. Immutable.
+ *
+ * @param target the {@linkplain BlockedGroup#version version} of the group, the name of the dead
+ *     letter, or the idempotency key of the effect
+ * @param parkedFor the reason that the group had when it was selected for a redrive
+ */
+public record RequestItem(GroupKey group, String target, Optional<String> parkedFor) {
+  public static RequestItem of(BlockedGroup group) {
+    return new RequestItem(group.key(), group.version(), group.reason());
+  }
+
+  public static RequestItem of(DeadLetters.DeadLetter letter) {
+    return new RequestItem(letter.key(), letter.name(), Optional.empty());
+  }
+
+  public static RequestItem of(EffectReport.Effect effect) {
+    return new RequestItem(effect.group(), effect.idempotencyKey(), Optional.empty());
+  }
+}

@@ -1,0 +1,51 @@
+package dev.lanekeeper.worker.operate.request;
+
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * A snapshot of a stored request. Immutable.
+ *
+ * @param owner the process that has a valid lease
+ * @param finished the number of items that have succeeded or failed
+ * @param processed the number of redriven messages
+ * @param crashes how often an owner has disappeared since the last progress
+ */
+public record RequestProgress(
+    Request request,
+    State state,
+    Optional<String> owner,
+    boolean isStopRequested,
+    int items,
+    int finished,
+    int failed,
+    int processed,
+    int crashes,
+    Instant createdAt) {
+
+  /** Whether a request is open, or why it ended. */
+  public enum State {
+    /** No process has claimed the request yet. */
+    NEW,
+    STARTED,
+    /** Every item was tried. */
+    DONE,
+    CANARY_FAILED,
+    /** The database or a service was unavailable. */
+    UNAVAILABLE,
+    STOPPED,
+    /** The lease of a local request has expired. This state is derived, not stored. */
+    ABANDONED,
+    /** No worker claimed the request, and its author did not have the workers' handler. */
+    WITHDRAWN
+  }
+
+  /** Returns whether the state is final. A slow process can still renew an abandoned request. */
+  boolean hasEnded() {
+    return !isOpen() && state != State.ABANDONED;
+  }
+
+  public boolean isOpen() {
+    return state == State.NEW || state == State.STARTED;
+  }
+}

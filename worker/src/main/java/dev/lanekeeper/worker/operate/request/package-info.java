@@ -1,0 +1,9 @@
+/**
+ * Operator actions that need a handler. An action is stored as a request, which a worker executes
+ * with its own handlers and settings. A lease assigns a request to one process. It only avoids
+ * repeated work: the lock on a group's row guarantees that messages are applied once and in order.
+ */
+@NullMarked
+package dev.lanekeeper.worker.operate.request;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,144 @@
+package dev.lanekeeper.worker.console;
+
+import static dev.lanekeeper.worker.testing.Messages.sequenced;
+import static dev.lanekeeper.worker.testing.ProcessingFixture.CONSUMER_GROUP;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.lanekeeper.api.RejectedMessageException;
+import dev.lanekeeper.program.ExitCode;
+import dev.lanekeeper.program.ProgramException;
+import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.worker.config.Login;
+import dev.lanekeeper.worker.effect.OnUnknownEffect;
+import dev.lanekeeper.worker.operate.CommandHints;
+import dev.lanekeeper.worker.operate.WorkerSettings;
+import dev.lanekeeper.worker.operate.request.RequestClient;
+import dev.lanekeeper.worker.operate.request.RequestRunner;
+import dev.lanekeeper.worker.testing.CommandsHere;
+import dev.lanekeeper.worker.testing.ProcessingFixture;
+import dev.lanekeeper.worker.testing.TestRequests;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+/**
+ * A console without the workers' handler submits requests, and selects groups as the commands do.
+ */
+class ConsoleRequestsTest {
+  private static final String TOKEN = "correct-horse-battery-staple";
+
+  @AutoClose private final StuckShop shop = new StuckShop(Engine.POSTGRESQL);
+  private final ProcessingFixture fixture = shop.fixture();
+
+  @Test
+  void workerExecutesARedriveAfterTheConsoleHasStopped() throws Exception {
+    new WorkerSettings(fixture.database().jdbi(), CONSUMER_GROUP)
+        .record(List.of("application"), OnUnknownEffect.AUTO);
+    String page;
+    try (Console console = consoleWithoutHandler()) {
+      FormClient client = new FormClient(console.url());
+      client.signIn(TOKEN);
+      page =
+          client
+              .send("select-redrive", Map.of("of", "all"))
+              .headers()
+              .firstValue("Location")
+              .orElseThrow();
+      client.send("start-redrive", Map.of("id", page.replaceFirst(".*id=", "")));
+    }
+
+    RequestRunner worker = new RequestRunner(fixture.database(), CONSUMER_GROUP, () -> false);
+    worker.poll(TestRequests.actions(fixture), error -> {});
+    FormClient otherConsole = new FormClient(shop.url());
+    await()
+        .atMost(Duration.ofSeconds(30))
+        .until(() -> otherConsole.get(page).contains("13 of 13 groups move again"));
+    worker.close(Duration.ofSeconds(10));
+    assertThat(fixture.effects("order-112")).containsExactly("1", "2");
+  }
+
+  @Test
+  void formShowsWhyNoProcessCanExecuteARequest() throws Exception {
+    try (Console console = consoleWithoutHandler()) {
+      FormClient client = new FormClient(console.url());
+      client.signIn(TOKEN);
+      client.send("redrive-group", Map.of("topic", "test", "name", "order-101"));
+
+      assertThat(client.get("groups")).contains("Start a worker");
+      assertThat(fixture.effects("order-101")).isEmpty();
+    }
+  }
+
+  @Test
+  void errorTextSelectsTheSameGroupsAsInCommands() throws Exception {
+    Map<String, String> errors =
+        Map.of("g1", "timeout", "g2", "timeout after 5 s", "g3", "timeout after 7 s in billing");
+    fixture.handlerDoes(
+        (message, handle) -> {
+          throw new RejectedMessageException(errors.getOrDefault(message.messageGroup(), ""));
+        });
+    errors.keySet().forEach(group -> fixture.process(sequenced(group, 1)));
+
+    assertSelects("timeout", "g1");
+    assertSelects("timeout after * s", "g2");
+    assertSelects("out after", "g2", "g3");
+    assertSelects("timeout * billing");
+  }
+
+  private void assertSelects(String error, String... groups) throws Exception {
+    String page = new FormClient(shop.url()).get("groups?error=" + Links.encoded(error));
+    String output =
+        CommandsHere.worker(
+                List.of(
+                    "groups",
+                    "redrive",
+                    "--all-parked",
+                    "--dry-run",
+                    "--error-like",
+                    error,
+                    "--db",
+                    fixture.url(),
+                    "--group",
+                    CONSUMER_GROUP,
+                    "--topic",
+                    "test"))
+            .stdout();
+    for (String text : List.of(page, output)) {
+      assertThat(
+              Pattern.compile("\\bg[123]\\b")
+                  .matcher(text)
+                  .results()
+                  .map(match -> match.group())
+                  .distinct())
+          .as(error)
+          .containsExactlyInAnyOrder(groups);
+    }
+  }
+
+  private Console consoleWithoutHandler() {
+    RequestClient client =
+        new RequestClient(
+            fixture.database(),
+            CONSUMER_GROUP,
+            false,
+            () -> {
+              throw new ProgramException(ExitCode.CONFIGURATION, "start a worker");
+            });
+    return new Console(
+        new ConsoleSettings(
+            CONSUMER_GROUP,
+            "127.0.0.1",
+            0,
+            Optional.empty(),
+            false,
+            Optional.of(Login.withToken(TOKEN))),
+        fixture.database(),
+        CommandHints.PLAIN,
+        Optional.of(client));
+  }
+}
