@@ -18,7 +18,7 @@
       <td data-label="Waiting for"><time datetime="${Text.machine(cause.oldest())}" title="${Text.time(cause.oldest())} UTC">${frame.age(cause.oldest())}</time></td>
       @if(frame.visitor().mayChange())
         <td class="right act">
-          @if(cause.state() == GroupState.PARKED && cause.isOne())
+          @if(cause.state() == GroupState.PARKED && cause.isSingleError())
             <form method="post" action="select-redrive">
               <input type="hidden" name="page" value="${frame.visitor().page()}">
               <input type="hidden" name="topic" value="${cause.topic()}">

@@ -14,7 +14,7 @@
 @param boolean mayCallAgain
 @param Optional<HeldMessage> message
 @param Optional<PayloadText> body
-!{boolean isOpen = frame.visitor().mayChange() && !advice.ways().isEmpty();}
+!{boolean isOpen = frame.visitor().mayChange() && !advice.remedies().isEmpty();}
 @template.layout(frame = frame, isLive = true, content = @`
   <p class="path"><a href="effects">Effects</a> / <a href="${Links.group(effect.group())}">${effect.group().name()}</a></p>
   <h1>Effect of <span class="name">${effect.key().dedupKey().toString()}</span> @template.state(label = Text.word(effect.state().label()))</h1>
@@ -36,9 +36,9 @@
         `)
       </div>
     @else
-      @for(Advice.Way way : advice.ways())
-        <p>${way.purpose()}</p>
-        @for(ShellCommand command : way.commands())
+      @for(Advice.Remedy remedy : advice.remedies())
+        <p>${remedy.purpose()}</p>
+        @for(ShellCommand command : remedy.commands())
           <pre class="command" tabindex="0" aria-label="Command">${command.toString()}</pre>
         @endfor
       @endfor

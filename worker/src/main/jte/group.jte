@@ -4,7 +4,7 @@
 @import dev.lanekeeper.worker.console.Text
 @import dev.lanekeeper.worker.operate.Advice
 @import dev.lanekeeper.worker.operate.GroupReport
-@import dev.lanekeeper.worker.operate.Held
+@import dev.lanekeeper.worker.operate.HeldSummary
 @import dev.lanekeeper.worker.operate.HistoryReport
 @import dev.lanekeeper.worker.store.HeldMessage
 @import dev.lanekeeper.worker.operate.Timeline
@@ -22,10 +22,10 @@
   <h1><span class="name">${detail.group().key().name()}</span> @template.state(label = detail.group().state().label())</h1>
   <section class="card why" aria-label="What to do">
     <p>${advice.situation()}</p>
-    @for(Advice.Way way : advice.ways())
-      <p>${way.purpose()}</p>
+    @for(Advice.Remedy remedy : advice.remedies())
+      <p>${remedy.purpose()}</p>
       <div class="changes">
-        @for(ShellCommand command : way.commands())
+        @for(ShellCommand command : remedy.commands())
           @template.group-step(visitor = frame.visitor(), detail = detail, body = body, command = command)
         @endfor
       </div>
@@ -60,7 +60,7 @@
       <table>
         <thead><tr><th scope="col" class="right">Sequence</th><th scope="col">ID</th><th scope="col">Why</th><th scope="col" class="right">Attempts</th><th scope="col">Held for</th><th scope="col">Error</th></tr></thead>
         <tbody>
-        @for(Held held : detail.held().stream().limit(100).toList())
+        @for(HeldSummary held : detail.held().stream().limit(100).toList())
           <tr>
             <td data-label="Sequence" class="right">${held.sequence().map(String::valueOf).orElse("–")}</td>
             <td data-label="ID" class="name">${held.dedupKey()}</td>

@@ -6,7 +6,7 @@ import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.DatabaseOptions;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
-import dev.lanekeeper.worker.cli.groups.Remarks;
+import dev.lanekeeper.worker.cli.groups.ReportNotes;
 import dev.lanekeeper.worker.database.Schema;
 import dev.lanekeeper.worker.handler.ledger.OrderReport;
 import java.util.List;
@@ -48,7 +48,7 @@ final class OrdersCommand implements Callable<Integer> {
   public Integer call() {
     try (Database open = Database.openShared(database.settings(CONNECTIONS, System.getenv()))) {
       new Schema(open).requireCurrent();
-      Remarks.print(spec, database, open, group);
+      ReportNotes.print(spec, database, open, group);
       List<OrderReport> orders = OrderReport.read(open.reading(), group);
       table(orders).print(spec.commandLine().getOut(), output.format());
       return ExitCode.OK.code();

@@ -39,7 +39,7 @@ final class Assets {
     }
   }
 
-  /** The address of an asset, relative to every page. */
+  /** Returns the relative URL of an asset. */
   String url(String name) {
     Asset asset = assets.get(name);
     if (asset == null) {
@@ -48,7 +48,7 @@ final class Assets {
     return "assets-" + asset.version() + "-" + name;
   }
 
-  /** Answers a request for an address that {@link #url} gave. */
+  /** Serves an asset at its {@link #url}. */
   void serve(Context request) {
     String file = request.pathParam("file");
     Asset asset = assets.get(file.substring(file.indexOf('-') + 1));

@@ -8,8 +8,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Makes what operators ask for with forms, and leads back to the page of the form, which shows the
- * answer. Thread-safe.
+ * Creates handlers that execute a form and redirect to the page that shows its result. Thread-safe.
  */
 final class Changes {
   private final String consumerGroup;
@@ -20,24 +19,23 @@ final class Changes {
     this.visitors = pages.visitors();
   }
 
-  /** One change. */
   interface Change {
     /**
-     * Makes it.
+     * Makes the change.
      *
-     * @return what was done, in words
-     * @throws NotPossibleException when nothing was changed; the page shows why, next to the form
+     * @return a description for the operator
+     * @throws NotPossibleException if the change is refused; the form shows the message
      */
     String make(Form form);
   }
 
-  /** Something that has a page of its own. */
-  interface Opening {
+  /** An action that leads to a new page. */
+  interface PageAction {
     /**
-     * Does it.
+     * Executes the action.
      *
-     * @return the address of its page
-     * @throws NotPossibleException when nothing was done; the page of the form shows why
+     * @return the URL of the new page
+     * @throws NotPossibleException if the action is refused; the form shows the message
      */
     String open(Form form);
   }
@@ -50,17 +48,17 @@ final class Changes {
           form,
           () -> {
             visitors.answer(
-                request, new Answer(Links.here(request), true, change.make(form), Map.of()));
+                request, new FormResult(Links.here(request), true, change.make(form), Map.of()));
             // What was changed may have no page any more.
             return Links.page(form.text(form.text("next").isEmpty() ? "page" : "next"));
           });
     };
   }
 
-  Handler opening(Opening opening) {
+  Handler pageAction(PageAction pageAction) {
     return request -> {
       Form form = form(request);
-      answer(request, form, () -> opening.open(form));
+      answer(request, form, () -> pageAction.open(form));
     };
   }
 
@@ -68,20 +66,23 @@ final class Changes {
     return new Form(request, consumerGroup, visitors.operator(request).orElseThrow());
   }
 
-  /** Leads to the page that the work returns, or back to the form if it was refused. */
+  /**
+   * Redirects to the page that the action returns, or back to the form if the action is refused.
+   */
   private void answer(Context request, Form form, Supplier<String> work) {
     try {
       request.redirect(work.get(), HttpStatus.SEE_OTHER);
     } catch (NotPossibleException refusal) {
       visitors.answer(
           request,
-          new Answer(Links.here(request), false, Text.sentence(refusal.getMessage()), form.all()));
-      goBack(request);
+          new FormResult(
+              Links.here(request), false, Text.sentence(refusal.getMessage()), form.all()));
+      redirectBack(request);
     }
   }
 
-  /** Leads to the page of the form. A reload then sends nothing twice. */
-  static void goBack(Context request) {
+  /** Redirects to the form's page, so that a reload does not submit the form again. */
+  static void redirectBack(Context request) {
     request.redirect(Links.page(request.formParam("page")), HttpStatus.SEE_OTHER);
   }
 }

@@ -41,12 +41,12 @@ public final class Console implements AutoCloseable {
   private final Javalin server;
 
   /**
-   * Starts it.
+   * Starts the server.
    *
-   * @param commands shown where an operator can act on the command line
+   * @param commands builds the commands that pages suggest
    * @param client submits redrives and replays, and is closed with the console; empty if the
    *     console is read-only
-   * @throws IllegalStateException when the address cannot be used
+   * @throws IllegalStateException if the address cannot be bound
    */
   public Console(
       ConsoleSettings settings,
@@ -69,13 +69,13 @@ public final class Console implements AutoCloseable {
     }
   }
 
-  /** Where it answers on this machine. */
+  /** Returns the local URL of the console. */
   public String url() {
     String host = settings.host().contains(":") ? "[" + settings.host() + "]" : settings.host();
     return "http://" + host + ":" + server.port() + "/";
   }
 
-  /** Where operators sign in with the token; empty if they do not. */
+  /** Returns the URL of the sign-in page; empty if the console uses no token. */
   public Optional<String> signInUrl() {
     String base = settings.publicUrl().map(URI::toString).orElseGet(this::url);
     return settings
@@ -91,7 +91,7 @@ public final class Console implements AutoCloseable {
     config.jetty.modifyHttpConfiguration(http -> http.setSendServerVersion(false));
     config.jetty.modifyServletContextHandler(context -> Visitors.protect(context, settings));
     config.routes.before(guard::check);
-    // A proxy may pass the path on as it is, or without its own part.
+    // A proxy may forward the path with or without its prefix.
     Set<String> prefixes = new LinkedHashSet<>();
     prefixes.add("");
     settings.publicUrl().ifPresent(url -> prefixes.add(url.getPath().replaceFirst("/+$", "")));

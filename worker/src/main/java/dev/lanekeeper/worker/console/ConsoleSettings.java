@@ -5,13 +5,13 @@ import java.net.URI;
 import java.util.Optional;
 
 /**
- * How the console is reached, and what it shows. Immutable.
+ * The settings of the console. Immutable.
  *
  * @param host the address to listen on
- * @param port 0 for any free one
- * @param publicUrl where a proxy serves the console
- * @param hidesBodies whether payloads stay in the database
- * @param login of those who may change something; empty if nobody may
+ * @param port the port, or 0 for any free one
+ * @param publicUrl the URL at which a proxy serves the console
+ * @param hidesBodies whether pages omit payloads
+ * @param login how operators authenticate; empty if the console is read-only
  */
 public record ConsoleSettings(
     String consumerGroup,

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jdbi.v3.core.Jdbi;
 
-/** What operators can do to all workers of the consumer group. Thread-safe. */
+/** Handles the forms that pause and resume the consumer group. Thread-safe. */
 final class ConsumerChanges {
   private final String consumerGroup;
   private final Jdbi jdbi;

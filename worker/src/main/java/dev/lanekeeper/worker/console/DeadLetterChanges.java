@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jdbi.v3.core.Jdbi;
 
-/** What operators can do to dead letters. Thread-safe. */
+/** Handles the forms that replay and discard dead letters. Thread-safe. */
 final class DeadLetterChanges {
   private static final Duration RESULT_TIMEOUT = Duration.ofSeconds(30);
 

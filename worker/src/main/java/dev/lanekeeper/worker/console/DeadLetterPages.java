@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.jdbi.v3.core.Jdbi;
 
-/** Messages that their groups have left behind. Thread-safe. */
+/** Renders the list and the details of dead letters. Thread-safe. */
 final class DeadLetterPages {
-  private static final int MOST = 100;
+  private static final int MAX_ROWS = 100;
 
   private final Pages pages;
   private final NewestDeadLetters list;
@@ -30,12 +30,13 @@ final class DeadLetterPages {
   }
 
   void list(Context request) {
-    List<NewestDeadLetters.Row> found = list.read(pages.consumerGroup(), MOST + 1);
+    List<NewestDeadLetters.Row> found = list.read(pages.consumerGroup(), MAX_ROWS + 1);
     pages.show(
         request,
         "dead-letters",
         pages.frame(request, "Dead letters", Frame.Section.DEAD_LETTERS),
-        Map.of("letters", found.stream().limit(MOST).toList(), "isCut", found.size() > MOST));
+        Map.of(
+            "letters", found.stream().limit(MAX_ROWS).toList(), "isCut", found.size() > MAX_ROWS));
   }
 
   void show(Context request) {

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jdbi.v3.core.Jdbi;
 
-/** What operators can record about effects outside the database. Thread-safe. */
+/** Handles the form that resolves an unknown effect. Thread-safe. */
 final class EffectChanges {
   private final String consumerGroup;
   private final EffectReport report;

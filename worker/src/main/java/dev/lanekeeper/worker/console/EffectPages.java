@@ -13,9 +13,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.jdbi.v3.core.Jdbi;
 
-/** Effects outside the database that may have happened or not. Thread-safe. */
+/** Renders the list and the details of open effects. Thread-safe. */
 final class EffectPages {
-  private static final int MOST = 100;
+  private static final int MAX_ROWS = 100;
 
   private final Pages pages;
   private final EffectReport effects;
@@ -36,12 +36,13 @@ final class EffectPages {
         effects.list(
             pages.consumerGroup(),
             EnumSet.of(EffectState.UNKNOWN, EffectState.IN_PROGRESS),
-            MOST + 1);
+            MAX_ROWS + 1);
     pages.show(
         request,
         "effects",
         pages.frame(request, "Effects", Frame.Section.EFFECTS),
-        Map.of("effects", found.stream().limit(MOST).toList(), "isCut", found.size() > MOST));
+        Map.of(
+            "effects", found.stream().limit(MAX_ROWS).toList(), "isCut", found.size() > MAX_ROWS));
   }
 
   void show(Context request) {

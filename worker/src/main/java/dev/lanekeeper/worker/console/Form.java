@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What an operator has sent to change something. */
+/** The fields of a submitted form. */
 final class Form {
   private final Context request;
   private final String consumerGroup;
@@ -24,26 +24,26 @@ final class Form {
     this.author = author;
   }
 
-  /** What was typed or chosen; may be empty. */
+  /** Returns the value of a field, or an empty string. */
   String text(String field) {
     return Optional.ofNullable(request.formParam(field)).orElse("");
   }
 
-  /** All values of a field, such as those of checkboxes. */
+  /** Returns all values of a field, such as those of checkboxes. */
   List<String> texts(String field) {
     return request.formParams(field);
   }
 
-  /** What the page itself has put into the form. */
+  /** Returns the value of a field, and rejects the HTTP request if the field is missing. */
   String required(String field) {
     return Optional.ofNullable(request.formParam(field))
         .orElseThrow(() -> new BadRequestResponse("the form has no " + field));
   }
 
   /**
-   * A duration such as 10m; empty if nothing was typed.
+   * Parses a duration such as 10m. Returns empty for a blank field.
    *
-   * @throws NotPossibleException when it is none
+   * @throws NotPossibleException if the value is not a duration
    */
   Optional<Duration> duration(String field) {
     String typed = text(field).strip();
@@ -56,20 +56,20 @@ final class Form {
     }
   }
 
-  /** The message group that the form is about. */
+  /** Returns the message group that the form names. */
   GroupKey group() {
     return new GroupKey(consumerGroup, required("topic"), required("name"));
   }
 
-  /** Who acts, with a reason if there is one. */
+  /** Returns the operator of an action whose reason is optional. */
   Operator operator() {
     return Operator.of(author, text("reason"));
   }
 
   /**
-   * Who acts, with a reason.
+   * Returns the operator of an action that requires a reason.
    *
-   * @throws NotPossibleException when there is none
+   * @throws NotPossibleException if the reason is missing
    */
   Operator operatorWithReason() {
     if (text("reason").isBlank()) {

@@ -6,14 +6,12 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * What every page shows around its content. Immutable.
+ * The data of the layout that all pages share. Immutable.
  *
- * @param title for the browser's tab
- * @param section the link that is current
+ * @param section the current entry of the navigation
  * @param now the database's time
- * @param pause the pause of the whole consumer group
- * @param redrive of many groups that is running
- * @param visitor who looks at it
+ * @param pause the pause of the consumer group
+ * @param redrive the open bulk redrive
  */
 public record Frame(
     String title,
@@ -25,7 +23,7 @@ public record Frame(
     Links links,
     Visitor visitor) {
 
-  /** The pages that are always one click away. */
+  /** The entries of the navigation. */
   public enum Section {
     OVERVIEW("Overview", "./"),
     GROUPS("Groups", "groups"),
@@ -51,7 +49,7 @@ public record Frame(
     }
   }
 
-  /** For how long something has been so, in its largest unit. */
+  /** Formats the time since an instant, in its largest unit. */
   public String age(Instant since) {
     return Text.age(since, now);
   }

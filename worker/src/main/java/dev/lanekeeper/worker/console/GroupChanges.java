@@ -1,22 +1,22 @@
 package dev.lanekeeper.worker.console;
 
 import dev.lanekeeper.worker.operate.CommandHints;
+import dev.lanekeeper.worker.operate.ConditionalHeadChanges;
+import dev.lanekeeper.worker.operate.ConflictResolution;
 import dev.lanekeeper.worker.operate.GroupOperations;
-import dev.lanekeeper.worker.operate.LaterContent;
-import dev.lanekeeper.worker.operate.SeenHeads;
 import java.util.Map;
 import org.jdbi.v3.core.Jdbi;
 
-/** What operators can do to one message group. Thread-safe. */
+/** Handles the forms that change one message group. Thread-safe. */
 final class GroupChanges {
   private final GroupOperations groups;
-  private final SeenHeads heads;
-  private final LaterContent laterContent;
+  private final ConditionalHeadChanges heads;
+  private final ConflictResolution conflicts;
 
   GroupChanges(Jdbi jdbi, CommandHints commands) {
     this.groups = new GroupOperations(jdbi, commands);
-    this.heads = new SeenHeads(jdbi, commands);
-    this.laterContent = new LaterContent(jdbi, commands);
+    this.heads = new ConditionalHeadChanges(jdbi, commands);
+    this.conflicts = new ConflictResolution(jdbi, commands);
   }
 
   Map<String, Changes.Change> byRoute() {
@@ -51,7 +51,8 @@ final class GroupChanges {
   }
 
   private String acceptHead(Form form) {
-    LaterContent.Result result = laterContent.accept(form.group(), true, form.operatorWithReason());
+    ConflictResolution.Result result =
+        conflicts.accept(form.group(), true, form.operatorWithReason());
     return result.conflicts() == 0
         ? form.group().name() + " continues with its latest content."
         : form.group().name()

@@ -17,9 +17,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.Jdbi;
 
-/** One message group: first why it does not move, then all that is known of it. Thread-safe. */
+/** Renders a message group with its advice, messages and history. Thread-safe. */
 final class GroupPage {
-  private static final int EVENTS = 100;
+  private static final int MAX_EVENTS = 100;
 
   private final Pages pages;
   private final GroupReport report;
@@ -44,19 +44,19 @@ final class GroupPage {
     Map<String, Object> values = new HashMap<>();
     values.put("detail", detail);
     values.put("advice", Explanation.advice(detail, commands));
-    values.put("others", others(detail.group()));
+    values.put("others", otherCommands(detail.group()));
     values.put("head", detail.firstMessage());
     values.put(
         "body",
         hidesBodies
             ? Optional.empty()
             : detail.firstMessage().map(head -> PayloadText.of(head.raw().body())));
-    values.put("history", history.of(key, EVENTS));
+    values.put("history", history.of(key, MAX_EVENTS));
     pages.show(request, "group", pages.frame(request, key.name(), Frame.Section.GROUPS), values);
   }
 
-  /** What can be done besides the advice. */
-  private List<ShellCommand> others(GroupReport.Group group) {
+  /** Returns the available commands that the advice does not include. */
+  private List<ShellCommand> otherCommands(GroupReport.Group group) {
     Stream<String> names =
         switch (group.state()) {
           case OPEN, WAITING -> Stream.of("pause");

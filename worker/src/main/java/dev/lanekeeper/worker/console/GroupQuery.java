@@ -16,10 +16,10 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What groups are searched for, as it was typed; each text may be empty. Immutable.
+ * The unparsed fields of the group search. Each may be empty. Immutable.
  *
- * @param after where a search for an error goes on, as a time
- * @param isLong whether many rows are wanted
+ * @param after the time at which a search by error continues
+ * @param isLong whether the page uses the higher row limit
  */
 public record GroupQuery(
     String name,
@@ -32,9 +32,7 @@ public record GroupQuery(
   private static final Set<GroupState> BLOCKED =
       EnumSet.of(GroupState.WAITING, GroupState.PARKED, GroupState.PAUSED);
 
-  /**
-   * @param parameters of an address or a form
-   */
+  /** Reads the search from query or form parameters. */
   static GroupQuery of(Function<String, @Nullable String> parameters) {
     UnaryOperator<String> text =
         name -> Optional.ofNullable(parameters.apply(name)).orElse("").strip();
@@ -48,12 +46,12 @@ public record GroupQuery(
         text.apply("show").equals("more"));
   }
 
-  /** The address of the same search with more rows. */
+  /** Returns the address of the same search with more rows. */
   public String more() {
     return address() + "&after=" + Links.encoded(after) + "&show=more";
   }
 
-  /** The address of the same search among groups that stopped later. */
+  /** Returns the URL of this search for groups that were blocked after a time. */
   public String after(Instant time) {
     return address() + "&after=" + time;
   }
@@ -85,8 +83,8 @@ public record GroupQuery(
         Optional.empty());
   }
 
-  /** Whether to look at a part of the groups at a time, since no index helps. */
-  boolean isInParts() {
+  /** Returns whether the search covers one period at a time, because no index supports it. */
+  boolean isSearchedByPeriod() {
     return !error.isEmpty() && name.isEmpty();
   }
 
@@ -98,7 +96,7 @@ public record GroupQuery(
     }
   }
 
-  /** Who asks for a name wants that group, however it is. */
+  /** Returns the states to search. A search by name includes groups that are not blocked. */
   private Set<GroupState> states() {
     if (state.isEmpty()) {
       return name.isEmpty() ? BLOCKED : EnumSet.allOf(GroupState.class);

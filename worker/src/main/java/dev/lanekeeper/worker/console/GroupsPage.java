@@ -11,13 +11,13 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jdbi.v3.core.Jdbi;
 
-/** Finds message groups. The address of the page has all filters. Thread-safe. */
+/** Renders the group search. All filters are part of the URL. Thread-safe. */
 final class GroupsPage {
-  private static final int FEW = 50;
-  private static final int MOST = 1000;
+  private static final int DEFAULT_ROWS = 50;
+  private static final int MAX_ROWS = 1000;
 
-  /** So many errors are read quickly. */
-  private static final int PART = 1000;
+  /** The number of groups whose errors one page compares. */
+  private static final int GROUPS_PER_PERIOD = 1000;
 
   private final Pages pages;
   private final Jdbi jdbi;
@@ -35,17 +35,19 @@ final class GroupsPage {
   void show(Context request) {
     GroupQuery query = GroupQuery.of(request::queryParam);
     BlockedSearch.Filter filter = query.filter();
-    int most = query.isLong() ? MOST : FEW;
+    int limit = query.isLong() ? MAX_ROWS : DEFAULT_ROWS;
     Frame frame = pages.frame(request, "Groups", Frame.Section.GROUPS);
     Optional<WaitingPeriods.Period> period =
-        query.isInParts()
+        query.isSearchedByPeriod()
             ? Optional.of(
                 jdbi.withHandle(
-                    handle -> periods.next(handle, pages.consumerGroup(), query.beginning(), PART)))
+                    handle ->
+                        periods.next(
+                            handle, pages.consumerGroup(), query.beginning(), GROUPS_PER_PERIOD)))
             : Optional.empty();
     List<BlockedGroup> found =
         blocked.find(
-            pages.consumerGroup(), period.map(filter::in).orElse(filter), most + 1, causes);
+            pages.consumerGroup(), period.map(filter::in).orElse(filter), limit + 1, causes);
     pages.show(
         request,
         "groups",
@@ -54,9 +56,9 @@ final class GroupsPage {
             "query",
             query,
             "groups",
-            found.stream().limit(most).toList(),
+            found.stream().limit(limit).toList(),
             "isCut",
-            found.size() > most,
+            found.size() > limit,
             "searched",
             period.flatMap(WaitingPeriods.Period::until)));
   }

@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What an operator has to know first. Immutable.
+ * The summary at the top of the overview. Immutable.
  *
- * @param isGood whether nobody has to do anything
- * @param detail about an outage; empty if there is none
+ * @param isGood true if no action is needed
+ * @param detail the explanation of an outage, or an empty string
  */
 public record Headline(boolean isGood, String text, String detail) {
-  /** Workers confirm every two seconds that they receive. */
-  private static final Duration OUTAGE = Duration.ofSeconds(20);
+  /** Much longer than the two seconds between a receiving worker's confirmations. */
+  private static final Duration OUTAGE_THRESHOLD = Duration.ofSeconds(20);
 
   static Headline of(GroupCounts counts, ConsumerStatus status, Optional<Duration> sinceReceiving) {
     boolean isRunning = status.workers().stream().anyMatch(WorkerRow::isAlive);
@@ -27,7 +27,7 @@ public record Headline(boolean isGood, String text, String detail) {
           "No worker is running",
           "Messages wait in the broker until a worker starts." + lastSeen(status.workers()));
     }
-    Optional<Duration> outage = sinceReceiving.filter(time -> time.compareTo(OUTAGE) > 0);
+    Optional<Duration> outage = sinceReceiving.filter(time -> time.compareTo(OUTAGE_THRESHOLD) > 0);
     if (status.pause().isEmpty() && outage.isPresent()) {
       return new Headline(
           false,
@@ -43,7 +43,7 @@ public record Headline(boolean isGood, String text, String detail) {
             "");
   }
 
-  /** The list has the one first that reported last. */
+  /** Describes the worker that reported last, which is the first in the list. */
   private static String lastSeen(List<WorkerRow> workers) {
     return workers.stream()
         .findFirst()

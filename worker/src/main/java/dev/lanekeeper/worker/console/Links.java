@@ -2,9 +2,9 @@ package dev.lanekeeper.worker.console;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.lanekeeper.worker.operate.ConditionalHeadChanges;
 import dev.lanekeeper.worker.operate.DeadLetters;
 import dev.lanekeeper.worker.operate.EffectReport;
-import dev.lanekeeper.worker.operate.SeenHeads;
 import dev.lanekeeper.worker.store.EffectKey;
 import dev.lanekeeper.worker.store.GroupKey;
 import dev.lanekeeper.worker.store.HeldMessage;
@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Addresses of pages. All are relative and on one level, so they work below every path that a proxy
- * adds. Immutable.
+ * Builds the URLs of pages. They are relative and on one level, so they work under any path prefix
+ * of a proxy. Immutable.
  */
 public record Links(String css, String script, String htmx) {
   private static final String OVERVIEW = "./";
@@ -28,34 +28,34 @@ public record Links(String css, String script, String htmx) {
     return new Links(assets.url("console.css"), assets.url("console.js"), assets.url("htmx.js"));
   }
 
-  /** The page of one message group. */
+  /** Returns the page of one message group. */
   public static String group(GroupKey key) {
     return "group?topic=" + encoded(key.topic()) + "&name=" + encoded(key.name());
   }
 
-  /** Where an operator signs in, to come back to the same page. */
+  /** Returns the URL of the sign-in page, which leads back to the current page. */
   public static String signIn(Visitor visitor) {
     return SignInPage.ROUTE + "?page=" + encoded(visitor.page());
   }
 
-  /** What forms about a message group send. */
+  /** Returns the hidden form fields that identify a group. */
   public static Map<String, String> about(GroupKey key) {
     return Map.of("topic", key.topic(), "name", key.name());
   }
 
-  /** What forms about a dead letter send. */
+  /** Returns the hidden form fields that identify a dead letter. */
   public static Map<String, String> about(DeadLetters.DeadLetter letter) {
     return Map.of("topic", letter.key().topic(), "name", letter.name());
   }
 
-  /** What forms about the first message of a group send. */
+  /** Returns the hidden form fields that identify a group and its head. */
   public static Map<String, String> about(GroupKey key, Optional<HeldMessage> head) {
     Map<String, String> fields = new TreeMap<>(about(key));
-    head.map(SeenHeads::identity).ifPresent(identity -> fields.put("head", identity));
+    head.map(ConditionalHeadChanges::identity).ifPresent(identity -> fields.put("head", identity));
     return fields;
   }
 
-  /** The page of one dead letter. */
+  /** Returns the page of one dead letter. */
   public static String deadLetter(GroupKey key, long position) {
     return "dead-letter?topic="
         + encoded(key.topic())
@@ -63,18 +63,18 @@ public record Links(String css, String script, String htmx) {
         + encoded(key.name() + "/" + position);
   }
 
-  /** The page of one effect outside the database. */
+  /** Returns the page of one effect outside the database. */
   public static String effect(EffectReport.Effect effect) {
     return "effect?key=" + encoded(effect.idempotencyKey());
   }
 
-  /** The page of the effect that a held message has outside the database. */
+  /** Returns the page of the effect that a held message has outside the database. */
   public static String effect(GroupKey group, HeldMessage message) {
     return "effect?key="
         + new EffectKey(group.consumerGroup(), message.dedupKey()).idempotencyKey();
   }
 
-  /** Groups with one cause. */
+  /** Returns the URL of the search for groups with one cause. */
   public static String cause(String state, String reason, String error) {
     return "groups?state="
         + encoded(state)
@@ -84,14 +84,16 @@ public record Links(String css, String script, String htmx) {
         + encoded(error);
   }
 
-  /** The page that is asked for, with its filters. */
+  /** Returns the relative URL of the current page, with its query. */
   static String here(Context request) {
     String name = request.path().substring(request.path().lastIndexOf('/') + 1);
     String query = request.queryString();
     return (name.isEmpty() ? OVERVIEW : name) + (query == null ? "" : "?" + query);
   }
 
-  /** A page that a browser named; the overview if it is none of this console. */
+  /**
+   * Validates a redirect target. Returns the overview if the target is not a page of this console.
+   */
   static String page(@Nullable String named) {
     return named != null && PAGE.matcher(named).matches() ? named : OVERVIEW;
   }

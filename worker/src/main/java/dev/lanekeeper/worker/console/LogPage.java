@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 import org.jdbi.v3.core.Jdbi;
 
-/** Who did what, when and why. Thread-safe. */
+/** Renders the log of operator actions. Thread-safe. */
 final class LogPage {
-  private static final int MOST = 100;
+  private static final int MAX_ROWS = 100;
 
   private final Pages pages;
   private final ActionLog actions;
@@ -20,8 +20,8 @@ final class LogPage {
   }
 
   void show(Context request) {
-    List<ActionLog.Row> found = actions.read(pages.consumerGroup(), before(request), MOST + 1);
-    List<ActionLog.Row> shown = found.stream().limit(MOST).toList();
+    List<ActionLog.Row> found = actions.read(pages.consumerGroup(), before(request), MAX_ROWS + 1);
+    List<ActionLog.Row> shown = found.stream().limit(MAX_ROWS).toList();
     pages.show(
         request,
         "log",
@@ -30,7 +30,7 @@ final class LogPage {
             "actions",
             shown,
             "older",
-            found.size() > MOST ? "log?before=" + shown.get(MOST - 1).number() : ""));
+            found.size() > MAX_ROWS ? "log?before=" + shown.get(MAX_ROWS - 1).number() : ""));
   }
 
   private static long before(Context request) {

@@ -16,27 +16,28 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import org.jdbi.v3.core.Jdbi;
 
-/** What is stuck, and what works, at a glance. Thread-safe. */
+/** Renders the overview and the list of failures. Thread-safe. */
 final class OverviewPage {
-  private static final int MOST_CAUSES = 5;
+  private static final int MAX_CAUSES = 5;
 
   private final Pages pages;
   private final Jdbi jdbi;
   private final ReceivingPeriods receiving = new ReceivingPeriods();
   private final ConsumerOperations consumer;
-  private final Cached<GroupCounts> counts;
-  private final Cached<RecentActivity> activity;
-  private final Cached<List<BlockedGroups.Cause>> causes;
+  private final QueryCache<GroupCounts> counts;
+  private final QueryCache<RecentActivity> activity;
+  private final QueryCache<List<BlockedGroups.Cause>> causes;
 
   OverviewPage(Pages pages, Jdbi jdbi, Executor queries) {
     this.pages = pages;
     this.jdbi = jdbi;
     String group = pages.consumerGroup();
     this.consumer = new ConsumerOperations(jdbi);
-    this.counts = new Cached<>(() -> GroupCounts.read(jdbi, group), queries, System::nanoTime);
-    this.activity = new Cached<>(() -> RecentActivity.read(jdbi, group), queries, System::nanoTime);
+    this.counts = new QueryCache<>(() -> GroupCounts.read(jdbi, group), queries, System::nanoTime);
+    this.activity =
+        new QueryCache<>(() -> RecentActivity.read(jdbi, group), queries, System::nanoTime);
     this.causes =
-        new Cached<>(
+        new QueryCache<>(
             () ->
                 new BlockedGroups(jdbi)
                     .causes(group, EnumSet.of(GroupState.PARKED, GroupState.PAUSED)),
@@ -69,12 +70,12 @@ final class OverviewPage {
             "failed",
             BarChart.of(recent.until(), recent.failed()),
             "causes",
-            stuck.stream().limit(MOST_CAUSES).toList(),
+            stuck.stream().limit(MAX_CAUSES).toList(),
             "moreCauses",
-            Math.max(0, stuck.size() - MOST_CAUSES)));
+            Math.max(0, stuck.size() - MAX_CAUSES)));
   }
 
-  /** For how long no worker has confirmed that it receives; empty if none ever has. */
+  /** Returns the time since a worker last confirmed that it receives; empty if none ever has. */
   private Optional<Duration> sinceReceiving() {
     return jdbi.withHandle(handle -> receiving.sinceLast(handle, pages.consumerGroup()));
   }

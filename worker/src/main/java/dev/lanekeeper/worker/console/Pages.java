@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jdbi.v3.core.Jdbi;
 
-/** Makes pages of templates, with what all of them have in common. Thread-safe. */
+/** Renders templates with the shared layout. Thread-safe. */
 final class Pages {
   private static final String TEMPLATES = "dev.lanekeeper.worker.console.page";
 
@@ -64,7 +64,7 @@ final class Pages {
     return assets;
   }
 
-  /** What surrounds a page at this moment. */
+  /** Reads the current data of the layout. */
   Frame frame(Context request, String title, Frame.Section section) {
     Optional<RequestProgress> redrive = bulkRedrive();
     return jdbi.withHandle(
@@ -89,7 +89,7 @@ final class Pages {
         title, section, consumerGroup, now, pause, redrive, links, visitors.of(request));
   }
 
-  /** Answers with a page. */
+  /** Renders a template as the response. */
   void show(Context request, String template, Frame frame, Map<String, Object> values) {
     Map<String, Object> all = new HashMap<>(values);
     all.put("frame", frame);
@@ -99,12 +99,12 @@ final class Pages {
     request.attribute(ANSWERED, true);
   }
 
-  /** Whether the request has got a page. */
+  /** Returns whether a page was rendered for this request. */
   boolean hasAnswered(Context request) {
     return request.attribute(ANSWERED) != null;
   }
 
-  /** Answers with an error; needs no database. */
+  /** Renders an error page without using the database. */
   void error(Context request, int status, String title, String text) {
     request.status(status);
     show(

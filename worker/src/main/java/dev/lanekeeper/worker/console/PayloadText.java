@@ -10,17 +10,16 @@ import tools.jackson.databind.cfg.JsonNodeFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A payload that people can read. Immutable.
+ * A payload formatted for display. Immutable.
  *
- * @param format what it is
- * @param text JSON with line breaks, other text as it is, or hexadecimal digits
- * @param isWhole whether nothing was cut off
+ * @param text indented JSON, plain text, or hexadecimal digits
+ * @param isWhole false if the text is truncated
  */
 public record PayloadText(Format format, String text, boolean isWhole) {
-  private static final int MOST_CHARACTERS = 100_000;
-  private static final int MOST_BYTES_IN_HEX = 2_000;
+  private static final int MAX_CHARACTERS = 100_000;
+  private static final int MAX_BYTES_IN_HEX = 2_000;
 
-  /** Amounts keep every digit, and what JSON leaves open is shown as it came. */
+  /** Keeps every digit of numbers. Ambiguous JSON fails to parse, and is shown as plain text. */
   private static final JsonMapper JSON =
       JsonMapper.builder()
           .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
@@ -29,14 +28,14 @@ public record PayloadText(Format format, String text, boolean isWhole) {
           .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
           .build();
 
-  /** How a payload was understood. */
+  /** The detected format of a payload. */
   public enum Format {
     JSON,
     TEXT,
     BYTES
   }
 
-  /** Whether people can correct it as it is shown. */
+  /** Returns whether the text is complete and can be edited in a form. */
   public boolean isEditable() {
     return isWhole && format != Format.BYTES;
   }
@@ -44,13 +43,13 @@ public record PayloadText(Format format, String text, boolean isWhole) {
   static PayloadText of(byte[] body) {
     Optional<String> decoded = BodyText.decode(body);
     if (decoded.isEmpty()) {
-      int shown = Math.min(body.length, MOST_BYTES_IN_HEX);
+      int shown = Math.min(body.length, MAX_BYTES_IN_HEX);
       return new PayloadText(
           Format.BYTES, HexFormat.ofDelimiter(" ").formatHex(body, 0, shown), shown == body.length);
     }
     String text = decoded.get();
-    if (text.length() > MOST_CHARACTERS) {
-      return new PayloadText(Format.TEXT, text.substring(0, MOST_CHARACTERS), false);
+    if (text.length() > MAX_CHARACTERS) {
+      return new PayloadText(Format.TEXT, text.substring(0, MAX_CHARACTERS), false);
     }
     try {
       return new PayloadText(Format.JSON, JSON.readTree(text).toPrettyString(), true);

@@ -80,7 +80,7 @@ final class RedriveChanges {
     return "The redrive stops after the current message.";
   }
 
-  /** Redrives one group at once. */
+  /** Redrives one group without showing a plan first. */
   String redriveOne(Form form) {
     GroupKey key = form.group();
     BlockedGroup group =

@@ -23,7 +23,7 @@ public final class RedrivePlan {
     return id;
   }
 
-  /** In the order in which they are redriven. */
+  /** Returns the groups in the order of the redrive. */
   public List<BlockedGroup> groups() {
     return groups;
   }
@@ -32,7 +32,7 @@ public final class RedrivePlan {
     return groups.stream().mapToLong(BlockedGroup::heldCount).sum();
   }
 
-  /** How many groups have which error, the most frequent first. */
+  /** Returns how many groups have which error, the most frequent first. */
   public Map<String, Long> errors() {
     Map<String, Long> numbers =
         groups.stream()

@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Optional;
 import org.jdbi.v3.core.Jdbi;
 
-/** Finds the parked groups that an operator wants to redrive, as they are now. Thread-safe. */
+/** Creates redrive plans from the selections in forms. Thread-safe. */
 final class RedriveSelection {
-  static final int MOST_GROUPS = 200_000;
+  static final int MAX_GROUPS = 200_000;
 
   private final String consumerGroup;
   private final BlockedGroups blocked;
@@ -28,17 +28,17 @@ final class RedriveSelection {
   }
 
   /**
-   * Remembers what a form selects, so that the redrive is about exactly these.
+   * Stores the selected groups as a plan, so that exactly these are redriven.
    *
-   * @return the page that shows them
-   * @throws NotPossibleException when there is none
+   * @return the URL of the plan
+   * @throws NotPossibleException if none of the groups is parked
    */
   String open(Form form) {
     List<BlockedGroup> groups =
         switch (form.required("of")) {
           case "selected" -> selected(form);
           case "all" ->
-              blocked.parked(consumerGroup, GroupQuery.of(form::text).filter(), MOST_GROUPS);
+              blocked.parked(consumerGroup, GroupQuery.of(form::text).filter(), MAX_GROUPS);
           case "cause" -> ofCause(form);
           case "rest" -> unfinished(form.required("id"));
           default -> throw new BadRequestResponse("the form selects nothing");

@@ -12,12 +12,12 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** Checks every request, and tells the browser what pages may do. Immutable and thread-safe. */
+/** Authorizes HTTP requests and sets the security headers. Immutable and thread-safe. */
 final class RequestGuard {
-  private static final String POLICY =
+  private static final String CONTENT_SECURITY_POLICY =
       "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:;"
           + " connect-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
-  private static final Set<HandlerType> READING = Set.of(HandlerType.GET, HandlerType.HEAD);
+  private static final Set<HandlerType> SAFE_METHODS = Set.of(HandlerType.GET, HandlerType.HEAD);
 
   private final boolean isLocal;
   private final Optional<URI> publicUrl;
@@ -31,13 +31,10 @@ final class RequestGuard {
     this.visitors = visitors;
   }
 
-  /**
-   * A page of another site can give its own name this machine's address. Its requests then have
-   * that name, which this console does not have.
-   */
+  /** Rejects unauthorized changes and unknown host names. The latter prevents DNS rebinding. */
   void check(Context request) {
     request
-        .header("Content-Security-Policy", POLICY)
+        .header("Content-Security-Policy", CONTENT_SECURITY_POLICY)
         .header("X-Content-Type-Options", "nosniff")
         .header("Referrer-Policy", "same-origin")
         .header("Cache-Control", "no-store");
@@ -48,7 +45,7 @@ final class RequestGuard {
               + host
               + ". If a proxy serves it, start it with --public-url URL");
     }
-    if (!READING.contains(request.method())) {
+    if (!SAFE_METHODS.contains(request.method())) {
       checkChange(request);
     }
   }
@@ -58,7 +55,7 @@ final class RequestGuard {
       throw new ForbiddenResponse("This console only reads. Start it with --allow-changes.");
     }
     String origin = Optional.ofNullable(request.header("Origin")).orElse("");
-    if (!isOwn(origin, request)) {
+    if (!isOwnOrigin(origin, request)) {
       throw new ForbiddenResponse(
           "The form came from "
               + (origin.isEmpty() ? "an unknown page" : origin)
@@ -74,14 +71,17 @@ final class RequestGuard {
     }
   }
 
-  /** A site that gives its name this machine's address can send a proxy's header itself. */
-  private boolean isOwn(String origin, Context request) {
+  /**
+   * Returns whether the origin is this console. With a user header only the public URL counts,
+   * because a site could forge that header through DNS rebinding.
+   */
+  private boolean isOwnOrigin(String origin, Context request) {
     return publicUrl.filter(url -> origin.equalsIgnoreCase(originOf(url))).isPresent()
         || (login.flatMap(Login::userHeader).isEmpty()
             && origin.equalsIgnoreCase("http://" + request.host()));
   }
 
-  /** As browsers write it: without the port that is usual. */
+  /** Returns the origin as browsers send it, without the default port. */
   private static String originOf(URI url) {
     String scheme = url.getScheme().toLowerCase(Locale.ROOT);
     boolean isUsual = url.getPort() == -1 || url.getPort() == (scheme.equals("https") ? 443 : 80);

@@ -12,13 +12,13 @@ import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.Jdbi;
 
-/** Which address shows or changes what. Immutable. */
+/** Maps routes to their handlers. Immutable. */
 final class Routes {
   private final Map<String, Handler> reading = new HashMap<>();
   private final Map<String, Handler> changing = new HashMap<>();
 
   /**
-   * @param queries runs those that are slow on large databases
+   * @param queries runs the queries that are slow on large databases
    * @param background submits requests; empty if the console is read-only
    */
   Routes(
@@ -86,14 +86,14 @@ final class Routes {
 
     changing.put(
         "select-redrive",
-        changes.opening(
+        changes.pageAction(
             new RedriveSelection(pages.consumerGroup(), jdbi, plans, pages.requests())::open));
-    changing.put("start-redrive", changes.opening(redrives::start));
+    changing.put("start-redrive", changes.pageAction(redrives::start));
     changing.put("stop-redrive", changes.handler(redrives::stop));
     changing.put("redrive-group", changes.handler(redrives::redriveOne));
   }
 
-  /** Lets the server answer below a path. */
+  /** Registers all routes under a path prefix. */
   void add(RoutesConfig server, String prefix) {
     reading.forEach((route, page) -> server.get(prefix + "/" + route, page));
     changing.forEach((route, change) -> server.post(prefix + "/" + route, change));

@@ -11,13 +11,13 @@ import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.Map;
 
-/** Lets operators in who know the token. Thread-safe. */
+/** Signs operators in with the token. Thread-safe. */
 final class SignInPage {
   static final String ROUTE = "sign-in";
   static final int ATTEMPTS_PER_MINUTE = 20;
 
-  /** The database has room for 255 characters. */
-  private static final int LONGEST_NAME = 100;
+  /** Must not exceed the 255 characters of the author column. */
+  private static final int MAX_NAME_LENGTH = 100;
 
   private final Pages pages;
   private final Visitors visitors;
@@ -52,12 +52,12 @@ final class SignInPage {
       return;
     }
     visitors.signIn(request, name);
-    Changes.goBack(request);
+    Changes.redirectBack(request);
   }
 
   void signOut(Context request) {
     visitors.signOut(request);
-    Changes.goBack(request);
+    Changes.redirectBack(request);
   }
 
   private void check(String name, String given) {
@@ -68,9 +68,9 @@ final class SignInPage {
       throw new NotPossibleException(
           "This is not the token. Open the address that the console printed when it started.");
     }
-    if (name.isEmpty() || name.length() > LONGEST_NAME) {
+    if (name.isEmpty() || name.length() > MAX_NAME_LENGTH) {
       throw new NotPossibleException(
-          "Enter your name, with " + LONGEST_NAME + " characters at most.");
+          "Enter your name, with " + MAX_NAME_LENGTH + " characters at most.");
     }
   }
 

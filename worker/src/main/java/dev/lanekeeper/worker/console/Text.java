@@ -13,14 +13,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Values as pages show them. Stateless. */
+/** Formats values for pages. Stateless. */
 public final class Text {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
   private Text() {}
 
-  /** A duration in its largest unit. */
+  /** Formats a duration in its largest unit. */
   public static String age(Duration age) {
     if (age.toDays() > 1) {
       return age.toDays() + " days";
@@ -35,27 +35,27 @@ public final class Text {
     return age(Duration.between(since, now));
   }
 
-  /** A time to the second, in UTC. */
+  /** Formats a time in UTC, to the second. */
   public static String time(Instant time) {
     return TIME.format(time);
   }
 
-  /** A time for programs. */
+  /** Formats a time in ISO 8601. */
   public static String machine(Instant time) {
     return time.truncatedTo(ChronoUnit.SECONDS).toString();
   }
 
-  /** A number with a thin space between thousands. */
+  /** Formats a number with a thin space between thousands. */
   public static String number(long number) {
     return String.format(Locale.ROOT, "%,d", number).replace(',', '\u202f');
   }
 
-  /** The first line of an error. */
+  /** Returns the first line of an error. */
   public static String brief(Optional<String> error) {
     return error.map(ErrorText::brief).orElse("");
   }
 
-  /** Why something does not move, for people. */
+  /** Describes the reason of a blocked group or a held message. */
   public static String reason(String label) {
     return switch (label) {
       case "early" -> "waits for an earlier message";
@@ -74,7 +74,7 @@ public final class Text {
     };
   }
 
-  /** Why groups are parked. */
+  /** Returns the parking reasons that the search offers. */
   public static List<Reason> reasons() {
     return List.of(
         Reason.ATTEMPTS,
@@ -86,19 +86,19 @@ public final class Text {
         Reason.UNKNOWN_EFFECT);
   }
 
-  /** The same from the end. */
+  /** Returns a reversed copy of a chronological list. */
   public static <T> List<T> newestFirst(List<T> events) {
     List<T> reversed = new ArrayList<>(events);
     Collections.reverse(reversed);
     return reversed;
   }
 
-  /** One word of the database for people. */
+  /** Replaces the hyphens and underscores of a label with spaces. */
   public static String word(String label) {
     return label.replace('-', ' ').replace('_', ' ');
   }
 
-  /** A text that may begin with a small letter, as a sentence. */
+  /** Capitalizes the first letter. */
   static String sentence(String text) {
     return text.isEmpty() ? text : Character.toUpperCase(text.charAt(0)) + text.substring(1);
   }

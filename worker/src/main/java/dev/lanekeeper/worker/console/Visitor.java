@@ -4,47 +4,47 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Who looks at a page. Immutable.
+ * The user who views a page. Immutable.
  *
- * @param canSignIn whether a token makes changes possible
- * @param name of the operator; only operators see forms that change something
- * @param page its address, to which its forms lead back
- * @param answer to the form that this operator sent last
+ * @param canSignIn whether the console accepts a token
+ * @param name the operator's name; empty for a user who may only read
+ * @param page the URL of the page, to which its forms return
+ * @param answer the result of the user's last form
  */
 public record Visitor(
-    boolean canSignIn, Optional<String> name, String page, Optional<Answer> answer) {
+    boolean canSignIn, Optional<String> name, String page, Optional<FormResult> answer) {
 
-  /** Whether forms are shown. */
+  /** Returns whether forms are shown. */
   public boolean mayChange() {
     return name.isPresent();
   }
 
-  /** What was done. */
+  /** Returns the message of the last form if it succeeded. */
   public Optional<String> done() {
-    return answer.filter(Answer::isDone).map(Answer::text);
+    return answer.filter(FormResult::isDone).map(FormResult::text);
   }
 
-  /** Why nothing was done. */
+  /** Returns the error of the last form if it was refused. */
   public Optional<String> refusal() {
-    return answer.filter(last -> !last.isDone()).map(Answer::text);
+    return answer.filter(last -> !last.isDone()).map(FormResult::text);
   }
 
   /**
-   * Whether this form was refused, of several with its route.
+   * Returns whether a particular form was refused.
    *
-   * @param about what tells it from the others
+   * @param about the hidden fields that distinguish it from other forms with this route
    */
   public boolean isRefused(String route, Map<String, String> about) {
     return !problem(route).isEmpty()
         && answer.filter(last -> last.typed().entrySet().containsAll(about.entrySet())).isPresent();
   }
 
-  /** Why the form of this route was refused; empty if it was not. */
+  /** Returns the error of the form with this route, or an empty string. */
   public String problem(String route) {
     return answer.map(last -> last.problemOf(route)).orElse("");
   }
 
-  /** What was typed into a field of the form that was refused. */
+  /** Returns the value that a field of the refused form had. */
   public String typed(String route, String field) {
     return problem(route).isEmpty()
         ? ""

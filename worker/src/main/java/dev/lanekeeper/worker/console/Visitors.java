@@ -10,9 +10,9 @@ import org.eclipse.jetty.ee10.servlet.SessionHandler;
 import org.eclipse.jetty.http.HttpCookie;
 import org.jspecify.annotations.Nullable;
 
-/** Knows who has signed in, and what their last form did. Thread-safe. */
+/** Keeps the signed-in operator and the last form result in the HTTP session. Thread-safe. */
 final class Visitors {
-  private static final Duration LIFE = Duration.ofHours(12);
+  private static final Duration SESSION_TIMEOUT = Duration.ofHours(12);
   private static final String OPERATOR = "operator";
   private static final String ANSWER = "answer";
 
@@ -24,7 +24,7 @@ final class Visitors {
 
   private record SignedIn(String name, long atNanos) {}
 
-  /** Lets no other site and no script use the cookie of a session. */
+  /** Protects the session cookie from scripts and other sites. */
   static void protect(ServletContextHandler server, ConsoleSettings settings) {
     SessionHandler sessions = server.getSessionHandler();
     // Browsers keep cookies by host, not by port: two consoles must not share one.
@@ -35,29 +35,29 @@ final class Visitors {
     sessions.setHttpOnly(true);
     sessions.setSecureCookies(
         settings.publicUrl().filter(url -> "https".equalsIgnoreCase(url.getScheme())).isPresent());
-    sessions.setMaxInactiveInterval((int) LIFE.toSeconds());
+    sessions.setMaxInactiveInterval((int) SESSION_TIMEOUT.toSeconds());
   }
 
-  /** The operator's name; empty for those who only read. */
+  /** Returns the operator's name; empty if the user may only read. */
   Optional<String> operator(Context request) {
     return login.flatMap(
-        by ->
-            by.userHeader().isPresent()
-                ? by.userHeader().map(request::header).filter(name -> !name.isBlank())
+        method ->
+            method.userHeader().isPresent()
+                ? method.userHeader().map(request::header).filter(name -> !name.isBlank())
                 : signedIn(request));
   }
 
   private static Optional<String> signedIn(Context request) {
     @Nullable SignedIn person = request.sessionAttribute(OPERATOR);
     return Optional.ofNullable(person)
-        .filter(known -> System.nanoTime() - known.atNanos() < LIFE.toNanos())
+        .filter(known -> System.nanoTime() - known.atNanos() < SESSION_TIMEOUT.toNanos())
         .map(SignedIn::name);
   }
 
-  /** What a page needs to know of the one who asks for it. */
+  /** Returns the user of an HTTP request. */
   Visitor of(Context request) {
     return new Visitor(
-        login.filter(by -> by.token().isPresent()).isPresent(),
+        login.filter(method -> method.token().isPresent()).isPresent(),
         operator(request),
         Links.here(request),
         takeAnswer(request));
@@ -75,14 +75,14 @@ final class Visitors {
     }
   }
 
-  /** Keeps an answer for the next page. */
-  void answer(Context request, Answer answer) {
+  /** Stores a form result for the next page. */
+  void answer(Context request, FormResult answer) {
     request.sessionAttribute(ANSWER, answer);
   }
 
-  /** A page that only refreshes itself leaves it to the one that the operator waits for. */
-  private static Optional<Answer> takeAnswer(Context request) {
-    @Nullable Answer answer = request.sessionAttribute(ANSWER);
+  /** Removes and returns the form result. A background refresh must not consume it. */
+  private static Optional<FormResult> takeAnswer(Context request) {
+    @Nullable FormResult answer = request.sessionAttribute(ANSWER);
     if (answer == null || "live".equals(request.header("HX-Target"))) {
       return Optional.empty();
     }

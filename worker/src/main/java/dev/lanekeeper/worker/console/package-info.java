@@ -1,4 +1,4 @@
-/** Web pages on which operators see what is stuck, and why. Only the command console loads them. */
+/** The web console for operators. Only the {@code console} command loads this package. */
 @NullMarked
 package dev.lanekeeper.worker.console;
 

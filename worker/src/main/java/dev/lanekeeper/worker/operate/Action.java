@@ -2,7 +2,7 @@ package dev.lanekeeper.worker.operate;
 
 import java.util.Locale;
 
-/** What an operator can do to a message group, or to a whole consumer group. */
+/** The recorded actions of operators on message groups and consumer groups. */
 public enum Action {
   PAUSE,
   RESUME,
@@ -20,7 +20,7 @@ public enum Action {
 
   private final String label = name().toLowerCase(Locale.ROOT).replace('_', '-');
 
-  /** The word in the database and on the command line. */
+  /** Returns the name in the database and on the command line. */
   public String label() {
     return label;
   }

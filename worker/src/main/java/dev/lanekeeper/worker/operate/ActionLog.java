@@ -4,7 +4,7 @@ import dev.lanekeeper.worker.store.GroupKey;
 import java.util.List;
 import org.jdbi.v3.core.Jdbi;
 
-/** Reads what operators did in a consumer group. Takes no locks. Thread-safe. */
+/** Reads the operator actions of a consumer group. Takes no locks. Thread-safe. */
 public final class ActionLog {
   private static final String PAGE =
       """
@@ -12,7 +12,7 @@ public final class ActionLog {
         from operator_action
        where consumer_group = :consumer_group and number < :before
        order by number desc
-       fetch first :most rows only
+       fetch first :max_rows rows only
       """;
 
   private final Jdbi jdbi;
@@ -22,9 +22,9 @@ public final class ActionLog {
   }
 
   /**
-   * One action. Immutable.
+   * A recorded action. Immutable.
    *
-   * @param group with an empty topic and name, if it was about the whole consumer group
+   * @param group has an empty topic and name for an action on the whole consumer group
    */
   public record Row(long number, GroupKey group, OperatorActions.Entry entry) {
     public boolean isAboutAll() {
@@ -33,18 +33,18 @@ public final class ActionLog {
   }
 
   /**
-   * The last actions, newest first.
+   * Returns the latest actions, newest first.
    *
-   * @param before only those with a smaller number
+   * @param before the exclusive upper bound of their numbers
    */
-  public List<Row> read(String consumerGroup, long before, int most) {
+  public List<Row> read(String consumerGroup, long before, int limit) {
     return jdbi.withHandle(
         handle ->
             handle
                 .createQuery(PAGE)
                 .bind("consumer_group", consumerGroup)
                 .bind("before", before)
-                .bind("most", most)
+                .bind("max_rows", limit)
                 .map(
                     (row, context) ->
                         new Row(

@@ -4,25 +4,25 @@ import dev.lanekeeper.program.output.ShellCommand;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Why a group does not move, and what can be done. */
+/** The explanation of a blocked group or an open effect, with possible remedies. */
 public final class Advice {
   private final String situation;
-  private final List<Way> ways = new ArrayList<>();
+  private final List<Remedy> remedies = new ArrayList<>();
 
   Advice(String situation) {
     this.situation = situation;
   }
 
   /**
-   * One way out. Immutable.
+   * One remedy. Immutable.
    *
-   * @param purpose what the commands are for
-   * @param commands in the order in which they are to be run; none if the purpose says it all
+   * @param purpose the text that introduces the commands
+   * @param commands the commands in the order of execution; may be empty
    */
-  public record Way(String purpose, List<ShellCommand> commands) {}
+  public record Remedy(String purpose, List<ShellCommand> commands) {}
 
   Advice option(String purpose, ShellCommand... commands) {
-    ways.add(new Way(purpose, List.of(commands)));
+    remedies.add(new Remedy(purpose, List.of(commands)));
     return this;
   }
 
@@ -30,17 +30,17 @@ public final class Advice {
     return situation;
   }
 
-  public List<Way> ways() {
-    return List.copyOf(ways);
+  public List<Remedy> remedies() {
+    return List.copyOf(remedies);
   }
 
-  /** The situation, and below it each way with its commands in lines of their own. */
+  /** Returns the explanation and the remedies, with each command on its own line. */
   @Override
   public String toString() {
     StringBuilder text = new StringBuilder(situation);
-    for (Way way : ways) {
-      text.append('\n').append(way.purpose());
-      way.commands().forEach(command -> text.append("\n  ").append(command));
+    for (Remedy remedy : remedies) {
+      text.append('\n').append(remedy.purpose());
+      remedy.commands().forEach(command -> text.append("\n  ").append(command));
     }
     return text.toString();
   }

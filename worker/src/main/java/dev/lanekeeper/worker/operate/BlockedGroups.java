@@ -21,15 +21,12 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.Jdbi;
 
-/**
- * Finds what many blocked groups have in common, and selects those with one error. Takes no locks.
- * Thread-safe.
- */
+/** Aggregates blocked groups by cause, and selects them by error. Takes no locks. Thread-safe. */
 public final class BlockedGroups {
-  /** Causes that are told apart; more would be no overview, and take any amount of memory. */
-  static final int MOST_CAUSES = 1000;
+  /** Limits the memory and the length of a report. Further causes are combined. */
+  static final int MAX_CAUSES = 1000;
 
-  /** The error of groups whose head has a corrected payload, for a selection of them. */
+  /** The error text that selects groups whose head has a corrected payload. */
   public static final String CORRECTED = ErrorPattern.CORRECTED;
 
   private static final String OTHERS = "(other errors)";
@@ -45,10 +42,10 @@ public final class BlockedGroups {
   /**
    * Groups that are blocked for the same reason and error. Immutable.
    *
-   * @param error without ids and numbers; empty when there is none
-   * @param groups how many
-   * @param oldest since when the first of them is blocked
-   * @param example the name of that one
+   * @param error the error without ids and numbers, or an empty string
+   * @param groups the number of groups
+   * @param oldest the time at which the first group was blocked
+   * @param example the name of that group
    */
   public record Cause(
       String topic,
@@ -59,8 +56,8 @@ public final class BlockedGroups {
       Instant oldest,
       String example) {
 
-    /** Whether this is one error, which selects these groups. */
-    public boolean isOne() {
+    /** Returns false for the entry that combines all further errors. */
+    public boolean isSingleError() {
       return !error.equals(OTHERS);
     }
 
@@ -75,7 +72,7 @@ public final class BlockedGroups {
     }
   }
 
-  /** Why the groups in these states are blocked, the most frequent cause first. */
+  /** Returns the causes of the groups in these states, most frequent first. */
   public List<Cause> causes(String consumerGroup, Collection<GroupState> states) {
     Map<List<Object>, Cause> causes = new HashMap<>();
     jdbi.useTransaction(
@@ -86,7 +83,7 @@ public final class BlockedGroups {
                 states,
                 group -> {
                   Cause cause = cause(group, ErrorPattern.of(group).text());
-                  boolean isKept = causes.size() < MOST_CAUSES || causes.containsKey(cause.key());
+                  boolean isKept = causes.size() < MAX_CAUSES || causes.containsKey(cause.key());
                   Cause counted = isKept ? cause : cause(group, OTHERS);
                   causes.merge(counted.key(), counted, Cause::and);
                 }));
@@ -107,13 +104,11 @@ public final class BlockedGroups {
   }
 
   /**
-   * The groups of a topic that are parked now, the oldest first. Their errors are without ids and
-   * numbers.
+   * Returns the parked groups of a topic, oldest first, with their error patterns.
    *
-   * @param reason only those that are parked for this
-   * @param errorLike only those with this error: as {@link #causes} has it, which selects exactly
-   *     these; or a part of the recorded error
-   * @throws NotPossibleException when that text is empty, which would select all
+   * @param reason restricts the result to one parking reason
+   * @param errorLike restricts the result by the rule of {@link ErrorSelection}
+   * @throws NotPossibleException if the error text is blank, which would select every group
    */
   public List<BlockedGroup> parked(
       String consumerGroup, String topic, Optional<String> reason, Optional<String> errorLike) {
@@ -135,16 +130,16 @@ public final class BlockedGroups {
         .toList();
   }
 
-  /** One group as it is now; empty if it is not parked. */
+  /** Returns a group if it is parked. */
   public Optional<BlockedGroup> parked(GroupKey key) {
     return jdbi.withHandle(handle -> heads.blocked(handle, key))
         .filter(group -> group.state() == GroupState.PARKED)
         .map(BlockedGroups::withPattern);
   }
 
-  /** The parked ones of the groups that a search finds, in its order. */
-  public List<BlockedGroup> parked(String consumerGroup, BlockedSearch.Filter filter, int most) {
-    return find(consumerGroup, filter.in(GroupState.PARKED), most, List::of).stream()
+  /** Returns the parked groups that match a filter, in the order of the search. */
+  public List<BlockedGroup> parked(String consumerGroup, BlockedSearch.Filter filter, int limit) {
+    return find(consumerGroup, filter.in(GroupState.PARKED), limit, List::of).stream()
         .map(BlockedGroups::withPattern)
         .toList();
   }

@@ -7,14 +7,14 @@ import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Shows message bodies. They come from others, so nothing in them may control a terminal. */
+/** Formats message bodies. They are untrusted, so terminal control characters are escaped. */
 public final class BodyText {
   private static final int MAX_LENGTH = 2000;
   private static final int SHOWN_BYTES = 32;
 
   private BodyText() {}
 
-  /** The text of a body in UTF-8; empty if it is not text. */
+  /** Returns the text of a body in UTF-8; empty if it is not text. */
   public static Optional<String> decode(byte[] body) {
     try {
       return Optional.of(
@@ -24,25 +24,21 @@ public final class BodyText {
     }
   }
 
-  /** The body in one line, with a remark if it is long, or not text. */
+  /** Formats a body as one line, with a note if it is truncated or binary. */
   public static String line(byte[] body) {
     return line(body, MAX_LENGTH);
   }
 
-  /**
-   * The same with another limit.
-   *
-   * @param most how many characters are shown
-   */
-  static String line(byte[] body, int most) {
-    return decode(body).map(text -> line(text, body.length, most)).orElseGet(() -> binary(body));
+  /** Formats a body as one line, truncated to the given number of characters. */
+  static String line(byte[] body, int limit) {
+    return decode(body).map(text -> line(text, body.length, limit)).orElseGet(() -> binary(body));
   }
 
-  private static String line(String text, int bytes, int most) {
-    if (text.codePointCount(0, text.length()) <= most) {
+  private static String line(String text, int bytes, int limit) {
+    if (text.codePointCount(0, text.length()) <= limit) {
       return escape(text);
     }
-    String beginning = text.substring(0, text.offsetByCodePoints(0, most));
+    String beginning = text.substring(0, text.offsetByCodePoints(0, limit));
     return escape(beginning) + String.format(Locale.ROOT, "… (cut, %d bytes in all)", bytes);
   }
 

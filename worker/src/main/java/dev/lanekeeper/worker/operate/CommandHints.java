@@ -11,15 +11,15 @@ import dev.lanekeeper.worker.store.GroupKey;
  * @param settings the flags that name the settings file and the database; may be empty
  */
 public record CommandHints(String program, String settings) {
-  /** For those who reach the database without flags. */
+  /** Hints for commands that need no database options. */
   public static final CommandHints PLAIN = new CommandHints("java -jar worker.jar", "");
 
-  /** A command about one message group, such as {@code groups redrive}. */
+  /** Builds a command for one message group, such as {@code groups redrive}. */
   public ShellCommand group(String command, GroupKey group) {
     return topic(command, group).operand(group.name());
   }
 
-  /** A command about the topic of a message group, such as {@code effects list}. */
+  /** Builds a command for a group's topic, such as {@code effects list}. */
   public ShellCommand topic(String command, GroupKey group) {
     return ShellCommand.of(program + " " + command)
         .flags(settings)

@@ -47,7 +47,7 @@ public final class ConsumerOperations {
         });
   }
 
-  /** Whether it is paused, and its workers. */
+  /** Returns the pause and the workers of a consumer group. */
   public ConsumerStatus status(String consumerGroup) {
     return jdbi.inTransaction(
         handle ->

@@ -6,11 +6,11 @@ import dev.lanekeeper.worker.consumer.WorkerState;
 import java.util.List;
 import java.util.Optional;
 
-/** What a consumer group does. Immutable. */
+/** The pause and the workers of a consumer group. Immutable. */
 public record ConsumerStatus(
     String consumerGroup, Optional<ConsumerPause> pause, List<WorkerRow> workers) {
 
-  /** The workers that run and have not stopped processing yet. */
+  /** Returns the live workers that have not finished pausing. */
   public List<WorkerRow> stillBusy() {
     return workers.stream()
         .filter(WorkerRow::isAlive)

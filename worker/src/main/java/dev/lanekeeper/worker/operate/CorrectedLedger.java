@@ -30,7 +30,7 @@ final class CorrectedLedger {
   private final LedgerObjectParser parser;
   private final Problems problems;
 
-  /** How many records each order has had, for ledgers without numbers. */
+  /** The number of records of each order so far, for ledgers without sequence numbers. */
   private final Map<String, Long> counts = new HashMap<>();
 
   CorrectedLedger(Path file, Problems problems) {
@@ -42,17 +42,17 @@ final class CorrectedLedger {
             new LedgerRecordParser(ValueRules.of(NumberFormat.DOT), List::of, notes), notes);
   }
 
-  /** Takes a record, with its place in its order and its line in the file. */
-  interface Reader {
+  /** Receives a record with its sequence number and line number. */
+  interface RecordConsumer {
     void read(LedgerRecord record, long sequence, long line);
   }
 
   /**
-   * Reads the whole file, and notes each line that is not a valid record as a problem.
+   * Reads the whole file, and reports each invalid line.
    *
-   * @param orders the records of others are checked, and then ignored
+   * @param orders the orders to pass on; records of other orders are only validated
    */
-  void forEach(Set<String> orders, Reader reader) throws IOException {
+  void forEach(Set<String> orders, RecordConsumer consumer) throws IOException {
     long number = 0;
     // Lines are decoded one by one, so that an encoding error has a line number.
     try (BufferedReader lines = Files.newBufferedReader(file, ISO_8859_1)) {
@@ -63,7 +63,7 @@ final class CorrectedLedger {
                 .filter(valid -> orders.contains(valid.orderId()));
         if (record.isPresent()) {
           long count = counts.merge(record.get().orderId(), 1L, Long::sum);
-          reader.read(record.get(), record.get().sequence().orElse(count), number);
+          consumer.read(record.get(), record.get().sequence().orElse(count), number);
         }
       }
     }
@@ -96,7 +96,7 @@ final class CorrectedLedger {
     return Optional.empty();
   }
 
-  /** What is wrong with a file. */
+  /** Receives the problems of a file. */
   interface Problems {
     void add(long line, String problem);
   }

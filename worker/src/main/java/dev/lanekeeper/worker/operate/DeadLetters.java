@@ -35,7 +35,7 @@ public final class DeadLetters {
   private static final String ONE =
       "select * from held_message\n" + AT_POSITION + "   and status in ('dead', 'discarded')\n";
 
-  /** Nothing is left to do for it. It keeps its row until it is old. */
+  /** A discarded dead letter keeps its row until retention deletes it. */
   private static final String DISCARD =
       """
       update held_message
@@ -57,15 +57,15 @@ public final class DeadLetters {
   /**
    * A dead letter and its group. Immutable.
    *
-   * @param discarded who has closed it, and why; empty while it is open
+   * @param discarded the action that discarded it, if any
    */
   public record DeadLetter(GroupKey key, HeldRow row, Optional<OperatorActions.Entry> discarded) {
-    /** What it is called on the command line. */
+    /** Returns the name by which commands refer to the dead letter. */
     public String name() {
       return key.name() + "/" + row.position();
     }
 
-    /** Whether a corrected payload took its place, so that it must not be applied. */
+    /** Returns whether this is the original of a corrected message, which must not be applied. */
     public boolean isReplaced() {
       return message().reason() == Reason.REPLACED;
     }
@@ -79,7 +79,7 @@ public final class DeadLetters {
     }
   }
 
-  /** All dead letters, the oldest first, 10,000 at most. */
+  /** Returns all dead letters, the oldest first, 10,000 at most. */
   public List<DeadLetter> list(String consumerGroup) {
     return jdbi.withHandle(
         handle ->
@@ -97,8 +97,7 @@ public final class DeadLetters {
   }
 
   /**
-   * The dead letter of this name in a topic. Discarded ones stay readable, and so does the original
-   * of a corrected message.
+   * Finds a dead letter by name, including discarded ones and the originals of corrected messages.
    */
   public Optional<DeadLetter> find(String consumerGroup, String topic, String name) {
     Matcher parts = NAME.matcher(name);
@@ -117,8 +116,7 @@ public final class DeadLetters {
   }
 
   /**
-   * Closes a dead letter that nobody needs. It is not applied any more, and is deleted with the
-   * inbox rows of its age.
+   * Discards a dead letter. It can no longer be replayed, and expires like an inbox row.
    *
    * @throws NotPossibleException if it is not a dead letter any more
    */

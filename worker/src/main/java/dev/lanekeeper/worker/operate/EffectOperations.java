@@ -12,9 +12,9 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * Decides about effects that may have happened. Each decision is one transaction under the lock on
- * the group's row, with its record, and rests on the epoch that was looked at: what a worker has
- * decided meanwhile stands. Thread-safe.
+ * Resolves unknown effects. Each resolution is recorded in one transaction under the group's row
+ * lock. It requires the epoch that the caller read, so it never overwrites a worker's newer result.
+ * Thread-safe.
  */
 public final class EffectOperations {
   private final Jdbi jdbi;
@@ -28,17 +28,16 @@ public final class EffectOperations {
   }
 
   /**
-   * Writes down what is known now. The message is not settled by that: a redrive of its group, or
-   * its next delivery, does it with the result, or calls again.
+   * Records whether an effect happened. The next redrive or delivery then settles the message with
+   * the result, or repeats the call.
    *
-   * @param found that it happened, or did not
-   * @throws NotPossibleException when the effect is not unknown, or not any more
+   * @throws NotPossibleException if the effect is not unknown
    */
   public void resolve(EffectReport.Effect effect, Reconciliation found, Operator operator) {
     jdbi.useTransaction(
         handle -> {
           groups.lock(handle, effect.group());
-          long epoch = unknown(handle, effect);
+          long epoch = epochOfUnknown(handle, effect);
           boolean decided =
               switch (found.finding()) {
                 case HAPPENED -> effects.happened(handle, effect.key(), epoch, found.result());
@@ -50,8 +49,8 @@ public final class EffectOperations {
         });
   }
 
-  /** The epoch under which it is decided; a claim that has ended is given up for that. */
-  private long unknown(Handle handle, EffectReport.Effect effect) {
+  /** Returns the epoch of an unknown effect. An expired claim is released first. */
+  private long epochOfUnknown(Handle handle, EffectReport.Effect effect) {
     require(
         !effect.isClaimed(),
         effect,
@@ -72,7 +71,7 @@ public final class EffectOperations {
     return effect.epoch();
   }
 
-  /** The message that the effect belongs to, where it is held here. */
+  /** Returns the effect's message if it is stored in the database. */
   public Optional<HeldMessage> messageOf(EffectReport.Effect effect) {
     return jdbi
         .withHandle(handle -> heldMessages.find(handle, effect.group(), effect.key().dedupKey()))
@@ -80,8 +79,8 @@ public final class EffectOperations {
         .findFirst();
   }
 
-  private static void require(boolean holds, EffectReport.Effect effect, String explanation) {
-    if (!holds) {
+  private static void require(boolean condition, EffectReport.Effect effect, String explanation) {
+    if (!condition) {
       throw new NotPossibleException("effect " + effect.idempotencyKey() + ": " + explanation);
     }
   }

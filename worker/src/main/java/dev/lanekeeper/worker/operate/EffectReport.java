@@ -15,7 +15,7 @@ import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
-/** Reads the effects outside the database. Takes no locks; what it shows was true a moment ago. */
+/** Reads effects outside the database. Takes no locks, so results can be outdated. */
 public final class EffectReport {
   private static final String COLUMNS =
       """
@@ -31,7 +31,7 @@ public final class EffectReport {
           + """
                and state in (<states>)
              order by changed_at
-             fetch first :most rows only
+             fetch first :max_rows rows only
             """;
 
   private static final String FIND =
@@ -54,9 +54,9 @@ public final class EffectReport {
   }
 
   /**
-   * One effect. Immutable.
+   * A stored effect. Immutable.
    *
-   * @param isClaimed whether it is in progress, and its claim is alive
+   * @param isClaimed whether it is in progress under an unexpired claim
    */
   public record Effect(
       EffectKey key,
@@ -70,34 +70,34 @@ public final class EffectReport {
       Optional<String> result,
       Instant changedAt) {}
 
-  /** The effects in these states, the one that changed first at the top, 10,000 at most. */
+  /** Returns up to 10,000 effects in these states, least recently changed first. */
   public List<Effect> list(String consumerGroup, Collection<EffectState> states) {
     return list(consumerGroup, states, 10_000);
   }
 
-  /** The same, with another limit. */
-  public List<Effect> list(String consumerGroup, Collection<EffectState> states, int most) {
+  /** Returns the effects in these states, least recently changed first. */
+  public List<Effect> list(String consumerGroup, Collection<EffectState> states, int limit) {
     return jdbi.withHandle(
         handle ->
             handle
                 .createQuery(LIST)
                 .bind("consumer_group", consumerGroup)
-                .bind("most", most)
+                .bind("max_rows", limit)
                 .bindList("states", states.stream().map(EffectState::label).toList())
                 .map((row, context) -> effect(row))
                 .list());
   }
 
   /**
-   * The effect whose idempotency key begins so.
+   * Finds an effect by a prefix of its idempotency key.
    *
-   * @throws NotPossibleException when there is none, or more than one
+   * @throws NotPossibleException unless exactly one effect matches
    */
-  public Effect find(String consumerGroup, String beginning) {
-    if (!beginning.matches("[0-9a-f]{1,64}")) {
+  public Effect find(String consumerGroup, String prefix) {
+    if (!prefix.matches("[0-9a-f]{1,64}")) {
       throw new NotPossibleException(
           "\""
-              + beginning
+              + prefix
               + "\" is not an idempotency key: these have hexadecimal digits, 64 at"
               + " most");
     }
@@ -107,7 +107,7 @@ public final class EffectReport {
                 handle
                     .createQuery(FIND)
                     .bind("consumer_group", consumerGroup)
-                    .bind("beginning", beginning + "%")
+                    .bind("beginning", prefix + "%")
                     .map((row, context) -> effect(row))
                     .list());
     if (found.size() != 1) {
@@ -117,7 +117,7 @@ public final class EffectReport {
               "%s effect of consumer group %s has a key that begins with %s",
               found.isEmpty() ? "no" : "more than one",
               consumerGroup,
-              beginning));
+              prefix));
     }
     return found.get(0);
   }

@@ -6,23 +6,22 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The text of an error without what differs from message to message, so that errors of one cause
- * are equal. Immutable.
+ * An error text without its variable parts, so that errors with one cause are equal. Immutable.
  *
- * @param text in one line, with {@value #ANY} for ids, numbers and quoted text
+ * @param text one line, with {@value #ANY} for ids, numbers and quoted text
  */
 record ErrorPattern(String text) {
-  /** Stands for whatever differs. */
+  /** The placeholder for a variable part. */
   static final String ANY = "*";
 
-  /** Of a head whose payload was corrected: the error was that of the original. */
+  /** The pattern of a corrected head, whose recorded error belongs to the original payload. */
   static final String CORRECTED = "corrected, and not processed since";
 
   private static final int MAX_LENGTH = 300;
 
   private static final Pattern SPACE = Pattern.compile("[\\s\\p{Cntrl}]+");
 
-  /** An apostrophe inside a word begins no quotation. */
+  /** Matches quoted text. An apostrophe inside a word does not start a quotation. */
   private static final Pattern QUOTED =
       Pattern.compile("\"[^\"]*\"|`[^`]*`|(?<![\\p{L}\\p{N}])'[^']*'(?![\\p{L}\\p{N}])");
 
@@ -32,10 +31,13 @@ record ErrorPattern(String text) {
   /** A number, or a word with a digit in it: hexadecimal and other ids. */
   private static final Pattern WITH_DIGIT = Pattern.compile("[\\p{L}_]*\\p{N}[\\p{L}\\p{N}_]*");
 
-  /** Times, addresses and decimals have several parts, and not always the same number. */
-  private static final Pattern SEVERAL = Pattern.compile("\\*(?:[-+.,:/]?\\*)+");
+  /**
+   * Matches adjacent placeholders, because times, addresses and decimals vary in their number of
+   * parts.
+   */
+  private static final Pattern ADJACENT_PLACEHOLDERS = Pattern.compile("\\*(?:[-+.,:/]?\\*)+");
 
-  /** The error of a group's head; an empty text when it has none. */
+  /** Returns the pattern of a group's head. Its text is empty if the head has no error. */
   static ErrorPattern of(BlockedGroup group) {
     if (group.isCorrected()) {
       return new ErrorPattern(CORRECTED);
@@ -46,11 +48,11 @@ record ErrorPattern(String text) {
         .orElseGet(() -> new ErrorPattern(""));
   }
 
-  /** The first line of a recorded error of this message group. */
+  /** Returns the pattern of an error's first line. The group's name counts as a variable part. */
   static ErrorPattern of(String recorded, String messageGroup) {
     String text = SPACE.matcher(ErrorText.brief(recorded)).replaceAll(" ").strip();
     text = ownName(messageGroup).matcher(text).replaceAll(ANY);
-    for (Pattern varying : new Pattern[] {QUOTED, UUID, WITH_DIGIT, SEVERAL}) {
+    for (Pattern varying : new Pattern[] {QUOTED, UUID, WITH_DIGIT, ADJACENT_PLACEHOLDERS}) {
       text = varying.matcher(text).replaceAll(Matcher.quoteReplacement(ANY));
     }
     return new ErrorPattern(

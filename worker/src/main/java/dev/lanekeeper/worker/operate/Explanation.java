@@ -10,7 +10,7 @@ import dev.lanekeeper.worker.store.GroupKey;
 import dev.lanekeeper.worker.store.Reason;
 import java.util.Optional;
 
-/** Explains why a group does not move, and what to do, with the commands for it. */
+/** Explains why a group is blocked, and suggests commands that fix it. */
 public final class Explanation {
   private static final String REDRIVE = "groups redrive";
   private static final String SKIP_HEAD = "groups skip-head";
@@ -32,7 +32,7 @@ public final class Explanation {
     return advice(detail, commands).toString();
   }
 
-  /** The same in its parts. */
+  /** Returns the explanation as separate parts. */
   public static Advice advice(GroupReport.Detail detail, CommandHints commands) {
     Advice advice = new Explanation(detail, commands).advice();
     return QueueGroup.matches(detail.group().key().name())
@@ -85,9 +85,9 @@ public final class Explanation {
   }
 
   private Advice parked() {
-    Optional<Held> head = detail.head();
-    String name = head.map(Held::dedupKey).orElse("its head");
-    if (head.filter(Held::isCorrected).isPresent()) {
+    Optional<HeldSummary> head = detail.head();
+    String name = head.map(HeldSummary::dedupKey).orElse("its head");
+    if (head.filter(HeldSummary::isCorrected).isPresent()) {
       return new Advice(
               name + " has a corrected payload, which was not processed yet. " + heldMessages())
           .option("To process it:", redrive());
@@ -96,7 +96,8 @@ public final class Explanation {
       return new Advice("Its redrive has not finished; " + name + " is next. " + heldMessages())
           .option("If 'status' shows no open request, continue with:", redrive());
     }
-    String error = head.flatMap(Held::lastError).map(ErrorText::brief).orElse("no error recorded");
+    String error =
+        head.flatMap(HeldSummary::lastError).map(ErrorText::brief).orElse("no error recorded");
     return switch (Reason.ofLabel(group.reason().orElse(Reason.BEHIND.label()))) {
       case ATTEMPTS ->
           withOtherContent(
@@ -104,7 +105,7 @@ public final class Explanation {
                       "The handler failed for "
                           + name
                           + " in all of its "
-                          + head.map(Held::attempts).orElse(0)
+                          + head.map(HeldSummary::attempts).orElse(0)
                           + " attempts: "
                           + sentence(error)
                           + heldMessages())

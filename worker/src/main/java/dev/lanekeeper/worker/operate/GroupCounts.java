@@ -8,15 +8,15 @@ import java.util.Map;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * How many groups do not simply move, and how much is held: what a gauge shows. Counts no open and
- * no ended groups, of which there may be millions. Immutable.
+ * The numbers of blocked groups and stored messages, for gauges. Open and ended groups are not
+ * counted, because there can be millions. Immutable.
  *
- * @param groups by state: waiting, parked and paused
- * @param held held messages
- * @param dead dead letters
- * @param oldestHeld for how long the oldest held message is held, by the database's clock
- * @param redriven messages that operators have redriven
- * @param inboxBytes how much room the inbox takes; 0 if the database does not know
+ * @param groups the numbers of waiting, parked and paused groups
+ * @param held the number of held messages
+ * @param dead the number of dead letters
+ * @param oldestHeld the age of the oldest held message, by the database's clock
+ * @param redriven the number of redriven messages
+ * @param inboxBytes the size of the inbox; 0 if the database does not report it
  */
 public record GroupCounts(
     Map<GroupState, Long> groups,
@@ -55,12 +55,11 @@ public record GroupCounts(
     groups = Map.copyOf(groups);
   }
 
-  /** Before anything was counted. */
+  /** Returns counts that are all zero. */
   public static GroupCounts nothing() {
     return new GroupCounts(Map.of(), 0, 0, Duration.ZERO, 0, 0);
   }
 
-  /** Counts. */
   public static GroupCounts read(Jdbi jdbi, String consumerGroup) {
     return jdbi.withHandle(
         handle -> {

@@ -20,8 +20,8 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * Changes groups by hand. Each change is one transaction under the lock on the group's row, with
- * its record, so it is safe beside workers and beside other operators. Thread-safe.
+ * Changes groups for operators. Each change is made and recorded in one transaction under the
+ * group's row lock, so workers and other operators can run concurrently. Thread-safe.
  */
 public final class GroupOperations {
   private static final long MAX_SKIPPED_GAP = 10_000;
@@ -32,27 +32,24 @@ public final class GroupOperations {
   private final HeldMessages heldMessages = new HeldMessages();
   private final OperatorActions actions = new OperatorActions();
   private final CommandHints commands;
-  private final HeadEffect headEffect;
+  private final HeadEffectCheck headEffect;
 
   public GroupOperations(Jdbi jdbi) {
     this(jdbi, CommandHints.PLAIN);
   }
 
-  /**
-   * @param commands shown in explanations of what is not possible
-   */
+  /** Creates operations whose errors suggest commands with the given hints. */
   public GroupOperations(Jdbi jdbi, CommandHints commands) {
     this.jdbi = jdbi;
     this.commands = commands;
-    this.headEffect = new HeadEffect(commands);
+    this.headEffect = new HeadEffectCheck(commands);
   }
 
   /**
-   * Holds whatever arrives for the group from now on. A group that was never seen can be paused
-   * too. One that is parked is left alone by redrives then; when it is resumed, the workers try its
-   * head again.
+   * Pauses a group, so that its new messages are held. The group need not exist yet. A parked group
+   * is excluded from redrives while it is paused, and workers retry its head when it is resumed.
    *
-   * @throws NotPossibleException when the group is paused or has ended
+   * @throws NotPossibleException if the group is paused or has ended
    */
   public void pause(GroupKey key, Operator operator) {
     jdbi.useTransaction(handle -> pause(handle, key, operator));
@@ -68,9 +65,9 @@ public final class GroupOperations {
   }
 
   /**
-   * Lets a paused group go on: what is held is processed by the workers, in order and first.
+   * Resumes a paused group. Workers process its held messages before new ones.
    *
-   * @throws NotPossibleException when the group is not paused
+   * @throws NotPossibleException if the group is not paused
    */
   public void resume(GroupKey key, Operator operator) {
     jdbi.useTransaction(
@@ -79,15 +76,15 @@ public final class GroupOperations {
           NotPossibleException.unless(
               group.state() == GroupState.PAUSED,
               key + " is " + group.state().label() + ", not paused");
-          change(handle, key, group, moving(group.heldCount()), operator);
+          change(handle, key, group, unblockedState(group.heldCount()), operator);
           actions.record(handle, key, Action.RESUME, operator, group.heldCount());
         });
   }
 
   /**
-   * Takes messages for a group that has ended again.
+   * Reopens an ended group for further messages.
    *
-   * @throws NotPossibleException when the group has not ended
+   * @throws NotPossibleException if the group has not ended
    */
   public void reopen(GroupKey key, Operator operator) {
     jdbi.useTransaction(
@@ -96,17 +93,17 @@ public final class GroupOperations {
           NotPossibleException.unless(
               group.state() == GroupState.ENDED,
               key + " is " + group.state().label() + ", not ended");
-          change(handle, key, group, moving(group.heldCount()), operator);
+          change(handle, key, group, unblockedState(group.heldCount()), operator);
           actions.record(handle, key, Action.REOPEN, operator, 0);
         });
   }
 
   /**
-   * Lets a parked group go on without its head, which becomes a dead letter; or without the
-   * messages that are missing, when it waits for some. The workers process what is held behind.
+   * Turns the head of a parked group into a dead letter, or skips the missing messages of a gap.
+   * Workers then process the remaining held messages.
    *
-   * @return what was skipped, in words
-   * @throws NotPossibleException when the group is not parked, or its head is being called for
+   * @return a description of the skipped messages
+   * @throws NotPossibleException if the group is not parked, or a call for its head may be running
    */
   public String skipHead(GroupKey key, Operator operator) {
     return jdbi.inTransaction(handle -> skipHead(handle, key, operator));
@@ -159,7 +156,7 @@ public final class GroupOperations {
         message.lastError());
     actions.record(handle, key, Action.SKIP_HEAD, operator, 1);
     String skipped = "the head " + message.dedupKey() + " is a dead letter now";
-    // A misrouted or contradicting message has no place in this group: its sequence is not passed.
+    // A misrouted or conflicting message does not advance the sequence of this group.
     boolean ofThisGroup =
         message.reason() != Reason.MISROUTED && message.reason() != Reason.CONFLICT;
     if (ofThisGroup) {
@@ -177,17 +174,17 @@ public final class GroupOperations {
       return skipped + "; it was the last of its sequence, so the group has ended";
     }
     int left = group.heldCount() - 1;
-    groups.change(handle, key, moving(left), left, Optional.empty(), operator.author());
+    groups.change(handle, key, unblockedState(left), left, Optional.empty(), operator.author());
     return skipped;
   }
 
   /**
-   * Gives the head of a parked group another payload, under the same dedup key. The original stays
-   * as history, which says so.
+   * Replaces the payload of a parked group's head. The dedup key stays, and the original is kept as
+   * history.
    *
-   * @return the head as it was
-   * @throws NotPossibleException when the group is not parked, or parked for a conflict or a gap,
-   *     or the effect of its head outside the database happened, or may have
+   * @return the original head
+   * @throws NotPossibleException if the group is not parked, is parked for a conflict or a gap, or
+   *     the head's effect may have happened
    */
   public HeldMessage replaceHead(GroupKey key, Payload payload, Operator operator) {
     return jdbi.inTransaction(handle -> replaceHead(handle, key, payload, operator));
@@ -203,7 +200,7 @@ public final class GroupOperations {
     return message;
   }
 
-  /** Locks a group, and returns its head if that can have another payload. */
+  /** Locks a group and returns its head, or throws if the payload must not be replaced. */
   HeldRow lockReplaceable(Handle handle, GroupKey key) {
     ParkedGroup parked = ParkedGroup.lock(handle, key, commands);
     HeldMessage message = parked.head().message();
@@ -240,7 +237,7 @@ public final class GroupOperations {
         operator.author());
   }
 
-  private static GroupState moving(int held) {
+  private static GroupState unblockedState(int held) {
     return held > 0 ? GroupState.WAITING : GroupState.OPEN;
   }
 }

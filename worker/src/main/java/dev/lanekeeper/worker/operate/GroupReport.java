@@ -19,9 +19,9 @@ import java.util.OptionalLong;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
-/** Reads what operators want to see. Takes no locks; what it shows was true a moment ago. */
+/** Reads message groups for operators. Takes no locks, so results can be outdated. */
 public final class GroupReport {
-  /** A waiting group names what it waits for, unless its held messages are being processed. */
+  /** The missing sequence is null if a held message can be processed next. */
   private static final String COLUMNS =
       """
       select known.consumer_group, known.topic, known.name, known.state, known.last_sequence,
@@ -76,9 +76,9 @@ public final class GroupReport {
   }
 
   /**
-   * A group as it stands. Immutable.
+   * A snapshot of a group. Immutable.
    *
-   * @param missingSequence what it waits for; empty when it waits for none
+   * @param missingSequence the sequence number that the group waits for, if any
    */
   public record Group(
       GroupKey key,
@@ -91,39 +91,40 @@ public final class GroupReport {
       OptionalLong missingSequence) {}
 
   /**
-   * A group with all that belongs to it. Immutable.
+   * A group with its stored messages and latest actions. Immutable.
    *
-   * @param firstMessage the held message that is the cause of the group's state, with its payload
-   * @param hint settings that can read the first message, if that is undecodable
-   * @param contradicted the content that it contradicts, where that was settled
+   * @param firstMessage the head, with its payload
+   * @param hint settings that can read the head, if it is undecodable
+   * @param contradicted the settled content with which the head conflicts
    * @param mayCallAgain whether the head has an unknown effect that the workers may repeat
    */
   public record Detail(
       Group group,
-      List<Held> held,
+      List<HeldSummary> held,
       Optional<HeldMessage> firstMessage,
       Optional<ProducerHints.Hint> hint,
       Optional<SettledContent> contradicted,
       boolean mayCallAgain,
       List<OperatorActions.Entry> actions) {
 
-    /** The held message that is the cause of the group's state, or failing that the first. */
-    Optional<Held> head() {
-      List<Held> waiting = held.stream().filter(Held::isWaiting).toList();
+    /** Returns the held message that blocks the group, or else the first held message. */
+    Optional<HeldSummary> head() {
+      List<HeldSummary> waiting = held.stream().filter(HeldSummary::isWaiting).toList();
       return waiting.stream()
           .filter(message -> group.reason().equals(Optional.of(message.reason())))
           .findFirst()
           .or(() -> waiting.stream().findFirst());
     }
 
-    /** Whether another held message has the head's dedup key or sequence. */
+    /** Returns whether another held message has the head's dedup key or sequence. */
     boolean hasOtherContent() {
       return head().stream()
-          .anyMatch(head -> held.stream().filter(Held::isWaiting).anyMatch(head::competesWith));
+          .anyMatch(
+              head -> held.stream().filter(HeldSummary::isWaiting).anyMatch(head::competesWith));
     }
   }
 
-  /** The groups in these states, the one that changed first at the top, 10,000 at most. */
+  /** Returns up to 10,000 groups in these states, least recently changed first. */
   public List<Group> list(String consumerGroup, Collection<GroupState> states) {
     return jdbi.withHandle(
         handle ->
@@ -135,7 +136,7 @@ public final class GroupReport {
                 .list());
   }
 
-  /** One group; empty when it was never seen. */
+  /** Returns the details of a group; empty if the group is unknown. */
   public Optional<Detail> show(GroupKey key) {
     return jdbi.inTransaction(
         handle ->
@@ -153,13 +154,13 @@ public final class GroupReport {
     Optional<SettledContent> contradicted =
         head.filter(message -> message.reason() == Reason.CONFLICT)
             .flatMap(message -> SettledContent.contradictedBy(handle, group.key(), message));
-    List<Held> rows =
+    List<HeldSummary> rows =
         Columns.bindGroup(handle.createQuery(HELD), group.key())
-            .map((row, context) -> Held.read(row))
+            .map((row, context) -> HeldSummary.read(row))
             .list();
     return new Detail(
         group,
-        Held.current(rows),
+        HeldSummary.current(rows),
         head,
         head.flatMap(message -> hint(handle, group.key(), message)),
         contradicted,

@@ -19,7 +19,7 @@ import org.jdbi.v3.core.Jdbi;
  * the first is written. Thread-safe.
  */
 public final class HeadReplacements {
-  private static final int MOST_PROBLEMS = 20;
+  private static final int MAX_PROBLEMS = 20;
 
   private final Jdbi jdbi;
   private final BlockedGroups blocked;
@@ -34,10 +34,9 @@ public final class HeadReplacements {
   }
 
   /**
-   * A head that gets another payload. Immutable.
+   * A planned replacement of a head's payload. Immutable.
    *
-   * @param line of the record in the file
-   * @param change what is different
+   * @param line the record's line in the file
    */
   public record Replacement(
       BlockedGroup group, DedupKey head, long line, Payload payload, PayloadChange change) {}
@@ -59,7 +58,7 @@ public final class HeadReplacements {
     List<Replacement> replacements = new ArrayList<>();
     CorrectedLedger.Problems noted =
         (line, problem) -> {
-          if (problems.size() < MOST_PROBLEMS) {
+          if (problems.size() < MAX_PROBLEMS) {
             problems.add(file + ": line " + line + ": " + problem);
           }
         };
@@ -103,7 +102,7 @@ public final class HeadReplacements {
         });
   }
 
-  /** Writes them, each in a transaction of its own. The original payloads stay as history. */
+  /** Writes each replacement in its own transaction. The original payloads are kept as history. */
   public List<SelectedGroups.Result> replace(List<Replacement> replacements, Operator operator) {
     return replacements.stream()
         .map(

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jdbi.v3.core.Jdbi;
 
-/** Reads what happened to message groups. Takes no locks. Thread-safe. */
+/** Reads the history of message groups. Takes no locks. Thread-safe. */
 public final class HistoryReport {
   private final Jdbi jdbi;
   private final KnownGroups known;
@@ -20,39 +20,37 @@ public final class HistoryReport {
   }
 
   /**
-   * What happened to a group, in order of time. Immutable.
+   * The events of a group in chronological order. Immutable.
    *
-   * @param isComplete whether nothing older was left out
+   * @param isComplete false if older events were omitted
    */
   public record History(GroupKey key, List<Timeline.Entry> entries, boolean isComplete) {}
 
   /**
-   * What happened to a group.
+   * Returns the latest events of a group.
    *
-   * @param topic may be empty if the name is known in one topic only
-   * @param most how many events; older ones are left out
-   * @throws NotPossibleException when the group is unknown, or known in several topics
+   * @param topic may be empty if only one topic has a group of this name
+   * @throws NotPossibleException if the group is unknown or ambiguous
    */
-  public History of(String consumerGroup, Optional<String> topic, String name, int most) {
-    return of(known.find(consumerGroup, topic, name), most);
+  public History of(String consumerGroup, Optional<String> topic, String name, int limit) {
+    return of(known.find(consumerGroup, topic, name), limit);
   }
 
-  /** The same for a group that is known. */
-  public History of(GroupKey key, int most) {
-    List<Timeline.Entry> newest = jdbi.withHandle(handle -> timeline.last(handle, key, most + 1));
-    boolean isComplete = newest.size() <= most;
-    List<Timeline.Entry> entries = new ArrayList<>(isComplete ? newest : newest.subList(0, most));
+  /** Returns the latest events of the group with this key. */
+  public History of(GroupKey key, int limit) {
+    List<Timeline.Entry> newest = jdbi.withHandle(handle -> timeline.last(handle, key, limit + 1));
+    boolean isComplete = newest.size() <= limit;
+    List<Timeline.Entry> entries = new ArrayList<>(isComplete ? newest : newest.subList(0, limit));
     Collections.reverse(entries);
     return new History(key, entries, isComplete);
   }
 
   /**
-   * The groups whose messages were repeated, contradicted others or were retried, most first.
+   * Returns the groups with the most duplicates, conflicts and retries.
    *
    * @param since how far to look back
-   * @param most how many groups
    */
-  public List<Timeline.Repeats> repeats(String consumerGroup, Duration since, int most) {
-    return jdbi.withHandle(handle -> timeline.repeats(handle, consumerGroup, since, most));
+  public List<Timeline.Repeats> repeats(String consumerGroup, Duration since, int limit) {
+    return jdbi.withHandle(handle -> timeline.repeats(handle, consumerGroup, since, limit));
   }
 }

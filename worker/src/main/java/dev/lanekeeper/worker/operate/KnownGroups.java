@@ -9,13 +9,13 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * Finds what an operator has probably meant, when nothing is there under the consumer group or
- * topic that was named. Takes no locks. Thread-safe.
+ * Suggests other consumer groups and topics if the requested ones have no data. Takes no locks.
+ * Thread-safe.
  */
 public final class KnownGroups {
-  private static final int MOST = 20;
+  private static final int MAX_SUGGESTIONS = 20;
 
-  /** One step through the primary key, whatever the number of rows. */
+  /** Skips to the next distinct value in the primary key, without scanning rows. */
   private static final String NEXT_CONSUMER_GROUP =
       """
       select consumer_group
@@ -60,18 +60,16 @@ public final class KnownGroups {
     this.jdbi = jdbi;
   }
 
-  /**
-   * Says which consumer groups have message groups, when this one has none; empty when it has some.
-   */
+  /** Returns a note that lists other consumer groups, if this one has no message groups. */
   public Optional<String> remarkAbout(String consumerGroup) {
     return jdbi.withHandle(
         handle -> {
-          if (is(handle, HAS_ROWS, consumerGroup)) {
+          if (queryBoolean(handle, HAS_ROWS, consumerGroup)) {
             return Optional.empty();
           }
           List<String> others = consumerGroups(handle);
           List<String> parked =
-              others.stream().filter(other -> is(handle, HAS_PARKED, other)).toList();
+              others.stream().filter(other -> queryBoolean(handle, HAS_PARKED, other)).toList();
           String nothing = "no groups for " + consumerGroup;
           if (!parked.isEmpty()) {
             return Optional.of(nothing + "; parked groups exist for: " + String.join(", ", parked));
@@ -83,7 +81,7 @@ public final class KnownGroups {
         });
   }
 
-  /** The topics in which the consumer group knows a message group of this name. */
+  /** Returns the topics in which the consumer group knows a message group of this name. */
   private List<String> topicsOf(String consumerGroup, String name) {
     return jdbi.withHandle(
         handle ->
@@ -96,10 +94,10 @@ public final class KnownGroups {
   }
 
   /**
-   * The message group of this name.
+   * Finds a message group by name.
    *
-   * @param topic may be empty if one topic only has a group of this name
-   * @throws NotPossibleException when there is none, or more than one
+   * @param topic may be empty if only one topic has a group of this name
+   * @throws NotPossibleException if the group is unknown or ambiguous
    */
   GroupKey find(String consumerGroup, Optional<String> topic, String name) {
     List<String> topics = topicsOf(consumerGroup, name);
@@ -121,7 +119,9 @@ public final class KnownGroups {
     return new GroupKey(consumerGroup, topics.get(0), name);
   }
 
-  /** Says that a group was never seen, and in which topics there is one of its name. */
+  /**
+   * Creates the exception for an unknown group. It lists the topics that have a group of this name.
+   */
   public NotPossibleException unknown(GroupKey key) {
     List<String> topics = topicsOf(key.consumerGroup(), key.name());
     return new NotPossibleException(
@@ -133,7 +133,7 @@ public final class KnownGroups {
                 : "; it has a group of this name with --topic " + String.join(" or ", topics)));
   }
 
-  /** Another topic of which the consumer group has processed messages. */
+  /** Returns another topic of which the consumer group has processed messages. */
   public Optional<String> otherTopic(String consumerGroup, String topic) {
     return jdbi.withHandle(
         handle ->
@@ -150,7 +150,7 @@ public final class KnownGroups {
   private static List<String> consumerGroups(Handle handle) {
     List<String> found = new ArrayList<>();
     Optional<String> next = next(handle, "");
-    while (next.isPresent() && found.size() < MOST) {
+    while (next.isPresent() && found.size() < MAX_SUGGESTIONS) {
       found.add(next.get());
       next = next(handle, next.get());
     }
@@ -165,7 +165,7 @@ public final class KnownGroups {
         .findOne();
   }
 
-  private static boolean is(Handle handle, String query, String consumerGroup) {
+  private static boolean queryBoolean(Handle handle, String query, String consumerGroup) {
     return handle
         .createQuery(query)
         .bind("consumer_group", consumerGroup)

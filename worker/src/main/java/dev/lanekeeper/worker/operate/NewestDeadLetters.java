@@ -16,7 +16,7 @@ public final class NewestDeadLetters {
         from held_message
        where consumer_group = :consumer_group and status = 'dead' and why <> 'replaced'
        order by held_at desc, message_group, position
-       fetch first :most rows only
+       fetch first :max_rows rows only
       """;
 
   private final Jdbi jdbi;
@@ -25,7 +25,6 @@ public final class NewestDeadLetters {
     this.jdbi = jdbi;
   }
 
-  /** A dead letter in the list. Immutable. */
   public record Row(
       GroupKey group,
       long position,
@@ -34,20 +33,20 @@ public final class NewestDeadLetters {
       int attempts,
       Optional<String> lastError,
       Instant heldAt) {
-    /** What it is called on the command line. */
+    /** Returns the name by which commands refer to the dead letter. */
     public String name() {
       return group.name() + "/" + position;
     }
   }
 
-  /** The last dead letters. */
-  public List<Row> read(String consumerGroup, int most) {
+  /** Returns the latest dead letters, newest first. */
+  public List<Row> read(String consumerGroup, int limit) {
     return jdbi.withHandle(
         handle ->
             handle
                 .createQuery(PAGE)
                 .bind("consumer_group", consumerGroup)
-                .bind("most", most)
+                .bind("max_rows", limit)
                 .map((row, context) -> row(consumerGroup, row))
                 .list());
   }

@@ -1,22 +1,20 @@
 package dev.lanekeeper.worker.operate;
 
-/** The group is not in a state in which this can be done; nothing was changed. */
+/** Thrown if the current state does not allow an operator's action. Nothing was changed. */
 public final class NotPossibleException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   private final String explanation;
 
-  /**
-   * @param explanation what stands in the way, and what to do
-   */
+  /** Creates an exception whose message names the obstacle and the remedy. */
   public NotPossibleException(String explanation) {
     super(explanation);
     this.explanation = explanation;
   }
 
-  /** Throws it unless the condition holds. */
-  static void unless(boolean holds, String explanation) {
-    if (!holds) {
+  /** Throws this exception if the condition is false. */
+  static void unless(boolean condition, String explanation) {
+    if (!condition) {
       throw new NotPossibleException(explanation);
     }
   }

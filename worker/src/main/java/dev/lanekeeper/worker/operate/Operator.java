@@ -1,14 +1,14 @@
 package dev.lanekeeper.worker.operate;
 
 /**
- * Who acts, and why. Immutable.
+ * The author and the reason of an action. Immutable.
  *
- * @param author a person's or a system's name
- * @param reason in words, for those who look later
+ * @param author the name of a person or a system
+ * @param reason free text for the log of actions
  */
 public record Operator(String author, String reason) {
 
-  /** Who acts; the reason may be blank. */
+  /** Creates an operator. A blank reason is replaced with a default text. */
   public static Operator of(String author, String reason) {
     return new Operator(author, reason.isBlank() ? "no reason given" : reason);
   }

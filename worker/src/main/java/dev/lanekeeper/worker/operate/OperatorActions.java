@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
-/** The record of who did what to which group, when and why. Stateless and thread-safe. */
+/** Writes and reads the log of operator actions. Stateless and thread-safe. */
 public final class OperatorActions {
 
   private static final String RECORD =
@@ -54,10 +54,10 @@ public final class OperatorActions {
   public record Entry(String action, String author, String reason, int messages, Instant doneAt) {}
 
   /**
-   * Records an action, in the transaction that does it.
+   * Records an action in the transaction that performs it.
    *
-   * @param messages how many messages it was about
-   * @return the number of the record
+   * @param messages the number of affected messages
+   * @return the number of the new row
    */
   public long record(Handle handle, GroupKey key, Action action, Operator operator, int messages) {
     return Columns.bindGroup(handle.createUpdate(RECORD), key)
@@ -70,19 +70,19 @@ public final class OperatorActions {
         .one();
   }
 
-  /** Counts one more message of an action that goes on. */
+  /** Increments the message count of a running action. */
   public void count(Handle handle, long number) {
     handle.createUpdate(COUNT).bind("number", number).execute();
   }
 
-  /** The last actions on a group, newest first. */
+  /** Returns the last actions on a group, newest first. */
   public List<Entry> last(Handle handle, GroupKey key) {
     return Columns.bindGroup(handle.createQuery(LAST), key)
         .map((row, context) -> entry(row))
         .list();
   }
 
-  /** Who has discarded a dead letter, and why; empty if nobody has. */
+  /** Returns the action that discarded a dead letter, if any. */
   Optional<Entry> discard(Handle handle, GroupKey key, long position) {
     return Columns.bindGroup(handle.createQuery(DISCARD), key)
         .bind("position", position)

@@ -11,8 +11,8 @@ import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
 /**
- * A parked group and the message that is the cause. Immutable; true only while the transaction that
- * read it holds the lock on the group's row.
+ * A parked group and its head. Immutable, and valid only while the transaction holds the group's
+ * row lock.
  */
 record ParkedGroup(MessageGroup group, HeldRow head) {
   private static final MessageGroups GROUPS = new MessageGroups();
@@ -52,7 +52,7 @@ record ParkedGroup(MessageGroup group, HeldRow head) {
     return GROUPS.lock(handle, key);
   }
 
-  /** Whether it waits for a message that did not come. */
+  /** Returns whether the group is parked for a missing message. */
   boolean isForGap() {
     return group.reason().equals(Optional.of(Reason.GAP.label()));
   }

@@ -6,18 +6,15 @@ import dev.lanekeeper.worker.store.HeldMessage;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
 
-/** A corrected payload. Immutable, but for its bytes, which nobody may change. */
+/** A corrected payload. Callers must not modify the array. */
 public record Payload(byte[] body) {
 
-  /** Its fingerprint in place of the message's own payload. */
+  /** Returns the fingerprint that the message would have with this payload. */
   String fingerprint(HeldMessage message) {
     return message.keys().format().fingerprint(message.raw().withBody(body));
   }
 
-  /**
-   * Why it is not valid JSON, which the message's own payload is meant to be; empty if nothing is
-   * wrong.
-   */
+  /** Returns the syntax error if the message requires JSON and this payload is not valid JSON. */
   public Optional<String> jsonProblem(HeldMessage message) {
     return isJson(message)
         ? problem(body).map(where -> "is not valid JSON" + where)
@@ -30,7 +27,7 @@ public record Payload(byte[] body) {
         .orElseGet(() -> problem(head.raw().body()).isEmpty());
   }
 
-  /** What is wrong with JSON; empty if it is valid. */
+  /** Returns the location and the text of a JSON syntax error, if any. */
   private static Optional<String> problem(byte[] json) {
     try {
       CanonicalJson.read(json);

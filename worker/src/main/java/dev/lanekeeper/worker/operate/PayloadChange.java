@@ -9,39 +9,41 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What a corrected payload changes, in short. Immutable.
+ * A short comparison of two payloads. Immutable.
  *
- * @param before the members that are different or go, as JSON; all of it if it was not an object
- * @param after the same members afterwards, and the new ones
+ * @param before the changed and removed members as JSON, or the whole payload if it was not an
+ *     object
+ * @param after the changed and added members
  */
 public record PayloadChange(String before, String after) {
-  private static final int SHOWN = 200;
-  private static final String NOTHING = "{}";
+  private static final int MAX_LENGTH = 200;
+  private static final String EMPTY_OBJECT = "{}";
 
   /** Compares two payloads, of which the new one is a JSON object. */
   static PayloadChange of(byte[] old, byte[] corrected) {
     Optional<ObjectNode> before = object(old);
     Optional<ObjectNode> after = object(corrected);
     if (before.isEmpty() || after.isEmpty()) {
-      return new PayloadChange(BodyText.line(old, SHOWN), BodyText.line(corrected, SHOWN));
+      return new PayloadChange(
+          BodyText.line(old, MAX_LENGTH), BodyText.line(corrected, MAX_LENGTH));
     }
-    ObjectNode gone = JsonNodeFactory.instance.objectNode();
-    ObjectNode come = JsonNodeFactory.instance.objectNode();
+    ObjectNode oldMembers = JsonNodeFactory.instance.objectNode();
+    ObjectNode newMembers = JsonNodeFactory.instance.objectNode();
     TreeSet<String> names = new TreeSet<>(before.get().propertyNames());
     names.addAll(after.get().propertyNames());
     for (String name : names) {
       if (!isSame(before.get(), after.get(), name)) {
-        copy(before.get(), gone, name);
-        copy(after.get(), come, name);
+        copy(before.get(), oldMembers, name);
+        copy(after.get(), newMembers, name);
       }
     }
     return new PayloadChange(
-        BodyText.line(CanonicalJson.write(gone), SHOWN),
-        BodyText.line(CanonicalJson.write(come), SHOWN));
+        BodyText.line(CanonicalJson.write(oldMembers), MAX_LENGTH),
+        BodyText.line(CanonicalJson.write(newMembers), MAX_LENGTH));
   }
 
   boolean isNone() {
-    return before.equals(NOTHING) && after.equals(NOTHING);
+    return before.equals(EMPTY_OBJECT) && after.equals(EMPTY_OBJECT);
   }
 
   private static boolean isSame(ObjectNode before, ObjectNode after, String name) {

@@ -11,16 +11,14 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * How many messages were applied, and how many attempts failed, in each minute of the last hour.
- * Immutable.
+ * The numbers of applied messages and failed attempts per minute of the last hour. Minutes without
+ * events are absent. Immutable.
  *
  * @param until the current minute
- * @param applied by minute; minutes without a message are missing
- * @param failed by minute, likewise
  */
 public record RecentActivity(Instant until, Map<Instant, Long> applied, Map<Instant, Long> failed) {
 
-  /** In less than an hour, each minute of the clock comes once. */
+  /** The range is shorter than an hour, so the minute of the hour is a unique key. */
   private static final String APPLIED =
       """
       select min(settled_at) as since, count(*) as number
@@ -46,7 +44,6 @@ public record RecentActivity(Instant until, Map<Instant, Long> applied, Map<Inst
     failed = Map.copyOf(failed);
   }
 
-  /** Counts. */
   public static RecentActivity read(Jdbi jdbi, String consumerGroup) {
     return jdbi.withHandle(
         handle ->

@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * Lets the broker deliver messages again that a restored database does not know. The inbox skips
- * those that it knows. For one thread.
+ * Resets broker offsets, so that a restored database receives its missing messages again. The inbox
+ * skips duplicates. Not thread-safe.
  */
 public final class Rewind {
   private final Jdbi jdbi;
@@ -34,24 +34,24 @@ public final class Rewind {
   }
 
   /**
-   * What happens to one queue. Immutable.
+   * The planned reset of one queue. Immutable.
    *
-   * @param next where the group would continue without a rewind
-   * @param target where it continues after it
-   * @param deleted how many of the messages the broker has deleted already
+   * @param next the current offset
+   * @param target the offset after the reset
+   * @param deleted the number of required messages that the broker has already deleted
    */
   public record Step(String queue, long next, long target, long deleted) {
 
-    /** How many messages come again. */
+    /** Returns the number of messages that will be redelivered. */
     public long again() {
       return next - target;
     }
   }
 
   /**
-   * Goes back to a time: all messages that the broker stored since then come again.
+   * Plans the redelivery of all messages that the broker has stored since a time.
    *
-   * @throws IOException when a broker cannot be reached, or refuses
+   * @throws IOException if a broker is unavailable or refuses the call
    */
   public List<Step> toTime(Instant time) throws IOException {
     return broker.positions(time).stream()
@@ -60,10 +60,10 @@ public final class Rewind {
   }
 
   /**
-   * Goes back to the first message of each queue that the restored database may not know.
+   * Plans a reset to the queue offsets that the restored database has recorded.
    *
-   * @throws NotPossibleException when the database has this for no queue
-   * @throws IOException when a broker cannot be reached, or refuses
+   * @throws NotPossibleException if no offsets are recorded
+   * @throws IOException if a broker is unavailable or refuses the call
    */
   public List<Step> toRestore() throws IOException {
     Map<String, Long> known =
@@ -77,7 +77,7 @@ public final class Rewind {
         "the database does not know how far the queues were: the workers ran without"
             + " --admin-endpoint. Use --to TIME, with the time at which the oldest waiting message was"
             + " sent when the backup was made");
-    // In a queue that it does not know, the group had not begun when the backup was made.
+    // A queue without a recorded offset had not been consumed when the backup was made.
     return broker.positions(Instant.EPOCH).stream()
         .map(
             position -> {

@@ -11,8 +11,8 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * Does the same to each of many groups that were selected before, in a transaction for each. One
- * that has changed since is left alone: its head may be another message. Thread-safe.
+ * Applies one change to many selected groups, each in its own transaction. A group that has changed
+ * since the selection is skipped, because it may have another head. Thread-safe.
  */
 public final class SelectedGroups {
   public static final String LEFT_ALONE = "left alone, since it changed after it was selected";
@@ -33,9 +33,9 @@ public final class SelectedGroups {
   }
 
   /**
-   * What became of a group. Immutable.
+   * The result for one group. Immutable.
    *
-   * @param text what was done, or why nothing was
+   * @param text a description of the change, or the reason for refusing it
    */
   public record Result(GroupKey key, boolean isDone, String text) {}
 
@@ -43,12 +43,12 @@ public final class SelectedGroups {
     String make(Handle handle, GroupKey key);
   }
 
-  /** Lets each go on without its head: {@link GroupOperations#skipHead}. */
+  /** Applies {@link GroupOperations#skipHead} to each group. */
   public List<Result> skipHeads(List<BlockedGroup> selected, Operator operator) {
     return change(selected, (handle, key) -> operations.skipHead(handle, key, operator));
   }
 
-  /** Pauses each: {@link GroupOperations#pause}. */
+  /** Applies {@link GroupOperations#pause} to each group. */
   public List<Result> pause(List<BlockedGroup> selected, Operator operator) {
     return change(
         selected,
@@ -62,13 +62,13 @@ public final class SelectedGroups {
     return selected.stream().map(group -> change(group, change)).toList();
   }
 
-  /** Changes one in a transaction of its own. */
+  /** Changes one group in its own transaction. */
   Result change(BlockedGroup group, Change change) {
     GroupKey key = group.key();
     try {
       return jdbi.inTransaction(
           handle ->
-              isStill(handle, group)
+              isUnchanged(handle, group)
                   ? new Result(key, true, change.make(handle, key))
                   : new Result(key, false, LEFT_ALONE));
     } catch (NotPossibleException notPossible) {
@@ -76,7 +76,7 @@ public final class SelectedGroups {
     }
   }
 
-  private boolean isStill(Handle handle, BlockedGroup group) {
+  private boolean isUnchanged(Handle handle, BlockedGroup group) {
     Optional<MessageGroup> known = groups.read(handle, group.key());
     if (known.isEmpty()) {
       return false;

@@ -8,9 +8,9 @@ import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
 /**
- * What the inbox keeps of a message's content. Immutable.
+ * The content of a message in the inbox. Immutable.
  *
- * @param text empty if only the fingerprint is kept
+ * @param text empty if only the fingerprint is stored
  */
 public record SettledContent(String fingerprint, Optional<String> text) {
   private static final String CONTENT =

@@ -7,11 +7,11 @@ import java.util.List;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * A group that does not move, and for how long its messages are held. Immutable.
+ * A blocked group and its waiting time. Immutable.
  *
- * @param waited since the oldest was held, by the database's clock
- * @param attempts of its head
- * @param held how many are held, the head included
+ * @param waited the age of its oldest held message, by the database's clock
+ * @param attempts the attempts of its head
+ * @param held the number of held messages, including the head
  */
 public record SlowestHeld(
     GroupKey key, GroupState state, Duration waited, int attempts, long held) {
@@ -38,7 +38,7 @@ public record SlowestHeld(
        fetch first :limit rows only
       """;
 
-  /** The groups whose messages are held longest, the longest first. */
+  /** Returns the groups whose messages are held longest, the longest first. */
   public static List<SlowestHeld> read(Jdbi jdbi, String consumerGroup, int limit) {
     return jdbi.withHandle(
         handle ->

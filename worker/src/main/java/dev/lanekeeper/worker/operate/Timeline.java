@@ -15,15 +15,15 @@ import java.util.OptionalLong;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Reads what happened to message groups, from all tables that know a part of it. Takes no locks.
- * Stateless and thread-safe.
+ * Merges the events of message groups from several tables. Takes no locks. Stateless and
+ * thread-safe.
  */
 public final class Timeline {
 
   /**
-   * Messages arrive and are settled in the inbox; those that are not applied arrive among the held
-   * messages, some of them in both. The original of a corrected message is a copy, and never
-   * arrived by itself. In one transaction, what happened comes before what came of it.
+   * Arrivals come from the inbox and from held messages; a message in both counts once. The stored
+   * original of a corrected message is a copy, not an arrival. Within a transaction, {@code place}
+   * orders causes before their results.
    */
   private static final String OF_GROUP =
       """
@@ -87,7 +87,7 @@ public final class Timeline {
                                         and said.event_id = known.event_id
                                         and said.first_at = known.settled_at))) happened
        order by first_at desc, place desc
-       fetch first :most rows only
+       fetch first :max_rows rows only
       """;
 
   private static final String REPEATS =
@@ -103,18 +103,18 @@ public final class Timeline {
          and last_at >= current_timestamp - cast(:seconds as double precision) * interval '1' second
        group by topic, message_group
        order by sum(times) desc, topic, message_group
-       fetch first :most rows only
+       fetch first :max_rows rows only
       """;
 
   /**
-   * One thing that happened, or several equal ones in a row. Immutable.
+   * An event, or a series of equal events. Immutable.
    *
    * @param event a {@link GroupEvent}, a {@link Fate}, an operator's action, or {@code received}
-   * @param why one word for the reason, or nothing
-   * @param id the message's dedup key, of the last one if there were several
+   * @param why the label of the reason; may be empty
+   * @param id the dedup key of the last message in the series
    * @param attempts how often the handler had been started
-   * @param author who did it, if an operator did
-   * @param detail the error, or the operator's reason, or nothing
+   * @param author the operator's name; may be empty
+   * @param detail the error or the operator's reason; may be empty
    */
   public record Entry(
       Instant firstAt,
@@ -128,25 +128,25 @@ public final class Timeline {
       String author,
       String detail) {}
 
-  /** How often messages of a group came again, contradicted others or were retried. Immutable. */
+  /** The numbers of duplicates, conflicts and retries of a group. Immutable. */
   public record Repeats(
       GroupKey key, long duplicates, long conflicts, long retries, Instant lastAt) {}
 
-  /** The last events of a group, newest first. */
-  public List<Entry> last(Handle handle, GroupKey key, int most) {
+  /** Returns the last events of a group, newest first. */
+  public List<Entry> last(Handle handle, GroupKey key, int limit) {
     return Columns.bindGroup(handle.createQuery(OF_GROUP), key)
-        .bind("most", most)
+        .bind("max_rows", limit)
         .map((row, context) -> entry(row))
         .list();
   }
 
-  /** The groups with the most repeats lately, by the database's clock. */
-  public List<Repeats> repeats(Handle handle, String consumerGroup, Duration since, int most) {
+  /** Returns the groups with the most repeats lately, by the database's clock. */
+  public List<Repeats> repeats(Handle handle, String consumerGroup, Duration since, int limit) {
     return handle
         .createQuery(REPEATS)
         .bind("consumer_group", consumerGroup)
         .bind("seconds", since.toSeconds())
-        .bind("most", most)
+        .bind("max_rows", limit)
         .map(
             (row, context) ->
                 new Repeats(

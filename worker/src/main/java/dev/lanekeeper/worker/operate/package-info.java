@@ -1,4 +1,4 @@
-/** What operators see of groups and do to them, each change under the lock on the group's row. */
+/** Reports and actions for operators. Every change of a group holds the lock on its row. */
 @NullMarked
 package dev.lanekeeper.worker.operate;
 

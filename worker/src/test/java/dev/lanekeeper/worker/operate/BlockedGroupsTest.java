@@ -100,11 +100,11 @@ class BlockedGroupsTest {
 
   @Test
   void causesBeyondAnOverviewAreCountedTogether() {
-    for (int i = 0; i < BlockedGroups.MOST_CAUSES + 2; i++) {
+    for (int i = 0; i < BlockedGroups.MAX_CAUSES + 2; i++) {
       reject("G" + i, "no currency " + new String(Character.toChars(0x4E00 + i)));
     }
     List<BlockedGroups.Cause> causes = groups.causes(CONSUMER_GROUP, NOT_MOVING);
-    assertThat(causes).hasSize(BlockedGroups.MOST_CAUSES + 1);
+    assertThat(causes).hasSize(BlockedGroups.MAX_CAUSES + 1);
     assertThat(causes.get(0).groups() + causes.get(0).error()).isEqualTo("2(other errors)");
   }
 

@@ -316,8 +316,8 @@ class GroupOperationsTest {
         });
   }
 
-  private LaterContent.Result accept(String group, boolean severalMessages) {
-    return new LaterContent(fixture.database().jdbi(), CommandHints.PLAIN)
+  private ConflictResolution.Result accept(String group, boolean severalMessages) {
+    return new ConflictResolution(fixture.database().jdbi(), CommandHints.PLAIN)
         .accept(key(group), severalMessages, OPERATOR);
   }
 

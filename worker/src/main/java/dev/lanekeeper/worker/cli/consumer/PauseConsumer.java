@@ -61,7 +61,7 @@ public final class PauseConsumer implements Callable<Integer> {
           "How long to wait until the workers have finished their messages. Default: ${DEFAULT-VALUE}.")
   private Duration wait = Duration.ofSeconds(30);
 
-  /** When the workers continue by themselves. */
+  /** The options that end the pause automatically. */
   static final class End {
     @Option(
         names = "--until",
@@ -88,24 +88,24 @@ public final class PauseConsumer implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    Operator who = operator.operatorWithReason();
+    Operator author = operator.operatorWithReason();
     ZonedDateTime now = ZonedDateTime.now();
     Optional<Instant> until = end.from(now);
     if (until.filter(time -> !time.isAfter(now.toInstant())).isPresent()) {
       throw new ProgramException(ExitCode.USAGE, "--until " + until.get() + " is in the past");
     }
-    ConsumerStatus status = session.run(database -> pause(database, who, until));
+    ConsumerStatus status = session.run(database -> pause(database, author, until));
     StatusView.print(spec.commandLine().getOut(), status, output.format());
     return (status.stillBusy().isEmpty() ? ExitCode.OK : ExitCode.TEMPORARY).code();
   }
 
-  private ConsumerStatus pause(Database database, Operator who, Optional<Instant> until)
+  private ConsumerStatus pause(Database database, Operator author, Optional<Instant> until)
       throws InterruptedException {
     ConsumerOperations consumer = new ConsumerOperations(database.jdbi());
-    consumer.pause(session.consumerGroup(), who, until);
-    long begun = System.nanoTime();
+    consumer.pause(session.consumerGroup(), author, until);
+    long start = System.nanoTime();
     ConsumerStatus status = consumer.status(session.consumerGroup());
-    while (!status.stillBusy().isEmpty() && System.nanoTime() - begun < wait.toNanos()) {
+    while (!status.stillBusy().isEmpty() && System.nanoTime() - start < wait.toNanos()) {
       Thread.sleep(POLL_MILLIS);
       status = consumer.status(session.consumerGroup());
     }

@@ -65,7 +65,7 @@ public final class RewindConsumer implements Callable<Integer> {
       description = "Show what would happen to each queue, and change nothing.")
   private boolean dryRun;
 
-  /** How far to go back. */
+  /** The options that choose the position to rewind to. */
   static final class Target {
     @Option(
         names = "--to",

@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Prints what a consumer group does. */
+/** Prints the status of a consumer group as text or JSON. */
 final class StatusView {
   private StatusView() {}
 

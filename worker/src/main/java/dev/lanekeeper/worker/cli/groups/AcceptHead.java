@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.cli.groups;
 import dev.lanekeeper.program.CommonOptions;
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.output.CountText;
-import dev.lanekeeper.worker.operate.LaterContent;
+import dev.lanekeeper.worker.operate.ConflictResolution;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -12,7 +12,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Lets one group go on with the content that came last. */
+/** Continues a parked group with the latest content of its head. */
 @Command(
     name = "accept-head",
     description = {
@@ -39,12 +39,12 @@ final class AcceptHead implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    LaterContent.Result result =
+    ConflictResolution.Result result =
         target
             .session()
             .run(
                 database ->
-                    new LaterContent(database.jdbi(), target.session().hints(spec))
+                    new ConflictResolution(database.jdbi(), target.session().hints(spec))
                         .accept(target.key(), allConflicts, operator.operatorWithReason()));
     PrintWriter out = spec.commandLine().getOut();
     result.accepted().forEach(message -> out.println(message + " has its new content"));

@@ -5,7 +5,7 @@ import java.util.Base64;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** One dead letter as a JSON object, with all that is needed to send it elsewhere. */
+/** Converts a dead letter to JSON, with every field that is needed to resend it. */
 final class DeadLetterJson {
   private DeadLetterJson() {}
 

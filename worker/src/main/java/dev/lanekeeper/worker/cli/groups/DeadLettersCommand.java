@@ -10,7 +10,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Looks at dead letters and replays them. */
+/** The parent of the commands for dead letters. */
 @Command(
     name = "dead-letters",
     description = "List, export, replay and discard messages that were given up.",
@@ -29,7 +29,7 @@ public final class DeadLettersCommand implements Callable<Integer> {
 
   private DeadLettersCommand() {}
 
-  /** The command line, whose replay knows these handlers beside those in jars. */
+  /** Creates the command line. The built-in handlers are available in addition to those in jars. */
   public static CommandLine line(List<HandlerProvider> builtIn) {
     return new CommandLine(new DeadLettersCommand()).addSubcommand(new ReplayDeadLetters(builtIn));
   }

@@ -10,7 +10,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Looks at effects outside the database and decides about them. */
+/** The parent of the commands for effects outside the database. */
 @Command(
     name = "effects",
     description = {
@@ -25,7 +25,7 @@ public final class EffectsCommand implements Callable<Integer> {
 
   private EffectsCommand() {}
 
-  /** The command line, whose reconcile knows these handlers beside those in jars. */
+  /** Creates the command line. The built-in handlers are available in addition to those in jars. */
   public static CommandLine line(List<HandlerProvider> builtIn) {
     return new CommandLine(new EffectsCommand()).addSubcommand(new ReconcileEffects(builtIn));
   }

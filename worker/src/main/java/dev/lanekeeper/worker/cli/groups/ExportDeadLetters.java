@@ -9,7 +9,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Writes dead letters out. */
+/** Exports dead letters as JSON Lines. */
 @Command(
     name = "export",
     description = "Write all dead letters to standard output, one JSON object per line.",

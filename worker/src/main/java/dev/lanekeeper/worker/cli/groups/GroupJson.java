@@ -2,7 +2,7 @@ package dev.lanekeeper.worker.cli.groups;
 
 import dev.lanekeeper.worker.operate.BodyText;
 import dev.lanekeeper.worker.operate.GroupReport;
-import dev.lanekeeper.worker.operate.Held;
+import dev.lanekeeper.worker.operate.HeldSummary;
 import dev.lanekeeper.worker.operate.OperatorActions;
 import dev.lanekeeper.worker.store.HeldMessage;
 import java.io.PrintWriter;
@@ -11,7 +11,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Writes one group for programs. */
+/** Prints the details of a group as JSON. */
 final class GroupJson {
   private GroupJson() {}
 
@@ -53,7 +53,7 @@ final class GroupJson {
             () -> json.put("body_base64", Base64.getEncoder().encodeToString(body)));
   }
 
-  private static void put(ObjectNode json, Held held) {
+  private static void put(ObjectNode json, HeldSummary held) {
     json.put("position", held.position());
     held.sequence().ifPresent(sequence -> json.put("sequence", sequence));
     json.put("status", held.status());

@@ -10,7 +10,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Looks at message groups and operates them. */
+/** The parent of the commands for message groups. */
 @Command(
     name = "groups",
     description = {
@@ -39,7 +39,7 @@ public final class GroupsCommand implements Callable<Integer> {
 
   private GroupsCommand() {}
 
-  /** The command line, whose redrive knows these handlers beside those in jars. */
+  /** Creates the command line. The built-in handlers are available in addition to those in jars. */
   public static CommandLine line(List<HandlerProvider> builtIn) {
     return new CommandLine(new GroupsCommand()).addSubcommand(new RedriveGroups(builtIn));
   }

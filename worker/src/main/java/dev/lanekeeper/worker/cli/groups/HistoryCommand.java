@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
       "  java -jar worker.jar history --repeats --since 1d"
     })
 public final class HistoryCommand implements Callable<Integer> {
-  private static final int MOST = 1_000_000;
+  private static final int MAX_ROWS = 1_000_000;
 
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private CommonOptions common = new CommonOptions();
@@ -71,9 +71,9 @@ public final class HistoryCommand implements Callable<Integer> {
     if (repeats == (name != null)) {
       throw new ProgramException(ExitCode.USAGE, "name a message group, or use --repeats");
     }
-    if (limit < 1 || limit > MOST) {
+    if (limit < 1 || limit > MAX_ROWS) {
       throw new ProgramException(
-          ExitCode.USAGE, "--limit has to be 1 or more, and at most " + MOST);
+          ExitCode.USAGE, "--limit has to be 1 or more, and at most " + MAX_ROWS);
     }
     Table table = name == null ? repeats() : history(name);
     table.print(spec.commandLine().getOut(), output.format());
@@ -93,8 +93,8 @@ public final class HistoryCommand implements Callable<Integer> {
           .println("only the newest " + limit + " events are shown; --limit N shows more");
     }
     return output.format() == OutputFormat.JSON
-        ? HistoryTable.forPrograms(history)
-        : HistoryTable.forPeople(history);
+        ? HistoryTable.detailed(history)
+        : HistoryTable.summary(history);
   }
 
   private Table repeats() throws Exception {

@@ -10,14 +10,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Lays out the history of a group: short lines for people, all fields for programs. */
+/** Formats the history of a group: a summary for text output, all fields for JSON. */
 final class HistoryTable {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
 
   private HistoryTable() {}
 
-  static Table forPrograms(HistoryReport.History history) {
+  static Table detailed(HistoryReport.History history) {
     Table table =
         new Table(
             "at", "until", "event", "why", "sequence", "id", "attempts", "times", "by", "detail");
@@ -37,7 +37,7 @@ final class HistoryTable {
     return table;
   }
 
-  static Table forPeople(HistoryReport.History history) {
+  static Table summary(HistoryReport.History history) {
     Table table = new Table("time (UTC)", "event", "sequence", "id", "details");
     for (Timeline.Entry entry : history.entries()) {
       table.row(

@@ -5,7 +5,7 @@ import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.worker.operate.Operator;
 import picocli.CommandLine.Option;
 
-/** Who acts and why; a picocli mixin. */
+/** The author and the reason of an action; a picocli mixin. */
 public final class OperatorOptions {
   @Option(
       names = "--reason",
@@ -21,15 +21,15 @@ public final class OperatorOptions {
       description = "Who does this. Default: ${DEFAULT-VALUE}.")
   private String author = "";
 
-  /** Who acts, with a reason if there is one. */
+  /** Returns the operator of an action whose reason is optional. */
   public Operator operator() {
     return Operator.of(author, reason);
   }
 
   /**
-   * Who acts, with a reason.
+   * Returns the operator of an action that requires a reason.
    *
-   * @throws ProgramException when there is none
+   * @throws ProgramException if the reason is missing
    */
   public Operator operatorWithReason() {
     if (reason.isBlank()) {

@@ -20,7 +20,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Lets handlers find out what became of unknown effects. */
+/** Asks the handlers whether unknown effects happened. */
 @Command(
     name = "reconcile",
     description = {

@@ -17,7 +17,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Gives the head of one group another payload. */
+/** Replaces the payload of a group's head. */
 @Command(
     name = "replace-head",
     description = {

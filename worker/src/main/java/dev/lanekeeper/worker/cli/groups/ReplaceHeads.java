@@ -21,7 +21,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Gives the heads of many groups other payloads. */
+/** Replaces the payloads of many heads from a corrected ledger. */
 @Command(
     name = "replace-heads",
     description = {

@@ -19,7 +19,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Applies dead letters after all. */
+/** Applies dead letters out of order. */
 @Command(
     name = "replay",
     description = {

@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Says of one effect whether it happened. */
+/** Records whether an unknown effect happened. */
 @Command(
     name = "resolve",
     description = {
@@ -65,7 +65,7 @@ final class ResolveEffect implements Callable<Integer> {
           ExitCode.USAGE,
           "name either --happened, if you want with --result TEXT, or --did-not-happen");
     }
-    Operator who = operator.operatorWithReason();
+    Operator author = operator.operatorWithReason();
     Reconciliation found =
         happened
             ? Reconciliation.happened(Optional.ofNullable(result))
@@ -75,7 +75,7 @@ final class ResolveEffect implements Callable<Integer> {
             database -> {
               EffectReport.Effect one =
                   new EffectReport(database.reading()).find(session.consumerGroup(), key);
-              new EffectOperations(database.jdbi()).resolve(one, found, who);
+              new EffectOperations(database.jdbi()).resolve(one, found, author);
               return one;
             });
     spec.commandLine()

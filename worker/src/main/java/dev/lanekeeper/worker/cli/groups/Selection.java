@@ -18,7 +18,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** One message group, or all that are parked with an error; a picocli mixin. */
+/** Selects one message group by name, or parked groups by error; a picocli mixin. */
 final class Selection {
   @Mixin private Session session = new Session();
   @Mixin private OutputOptions output = new OutputOptions();
@@ -42,13 +42,13 @@ final class Selection {
       description = "With --error-like, only list the groups.")
   private boolean dryRun;
 
-  /** What is done with one group; returns it in words. */
-  interface One {
+  /** Changes one group, and returns a description of the change. */
+  interface SingleChange {
     String change(Database database, GroupKey key);
   }
 
-  /** What is done with many groups. */
-  interface Many {
+  /** Changes several groups, and returns a result for each. */
+  interface BulkChange {
     List<SelectedGroups.Result> change(SelectedGroups groups, List<BlockedGroup> selected);
   }
 
@@ -56,30 +56,31 @@ final class Selection {
     return session;
   }
 
-  /** Changes what is selected, and prints what became of it. */
-  Integer change(CommandSpec running, One one, Many many) throws Exception {
+  /** Changes the selected groups and prints the results. */
+  Integer change(CommandSpec command, SingleChange singleChange, BulkChange bulkChange)
+      throws Exception {
     if ((name == null) == (errorLike == null)) {
       throw new ProgramException(
           ExitCode.USAGE,
           "name one GROUP, or select parked groups with --error-like TEXT, one of the two");
     }
     if (name == null) {
-      return session.run(database -> changeMany(running, database, many));
+      return session.run(database -> changeMany(command, database, bulkChange));
     }
     if (dryRun) {
       throw new ProgramException(ExitCode.USAGE, "--dry-run needs --error-like TEXT");
     }
     GroupKey key = session.key(name);
-    String done = session.run(database -> one.change(database, key));
+    String done = session.run(database -> singleChange.change(database, key));
     if (output.format() == OutputFormat.JSON) {
-      print(running, List.of(new SelectedGroups.Result(key, true, done)));
+      print(command, List.of(new SelectedGroups.Result(key, true, done)));
     } else {
-      running.commandLine().getOut().println(done);
+      command.commandLine().getOut().println(done);
     }
     return ExitCode.OK.code();
   }
 
-  private Integer changeMany(CommandSpec running, Database database, Many many) {
+  private Integer changeMany(CommandSpec command, Database database, BulkChange bulkChange) {
     List<BlockedGroup> selected =
         new BlockedGroups(database.reading())
             .parked(
@@ -89,23 +90,23 @@ final class Selection {
                 Optional.ofNullable(errorLike));
     if (dryRun) {
       print(
-          running,
+          command,
           selected.stream()
               .map(group -> new SelectedGroups.Result(group.key(), true, "selected"))
               .toList());
       return ExitCode.OK.code();
     }
     List<SelectedGroups.Result> results =
-        many.change(new SelectedGroups(database.jdbi(), session.hints(running)), selected);
-    print(running, results);
+        bulkChange.change(new SelectedGroups(database.jdbi(), session.hints(command)), selected);
+    print(command, results);
     return results.stream().allMatch(SelectedGroups.Result::isDone)
         ? ExitCode.OK.code()
         : ExitCode.DATA.code();
   }
 
-  private void print(CommandSpec running, List<SelectedGroups.Result> results) {
+  private void print(CommandSpec command, List<SelectedGroups.Result> results) {
     Table table = new Table("group", "result");
     results.forEach(result -> table.row(result.key().name(), result.text()));
-    table.print(running.commandLine().getOut(), output.format());
+    table.print(command.commandLine().getOut(), output.format());
   }
 }

@@ -19,7 +19,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 
-/** The database and the consumer group that an operator looks at; a picocli mixin. */
+/** The database, consumer group and topic of an operator's command; a picocli mixin. */
 @InSection(Section.CONSUMER_GROUP)
 public final class Session {
   private static final int CONNECTIONS = 3;
@@ -40,9 +40,9 @@ public final class Session {
       description = "The topic. Default: ${DEFAULT-VALUE}.")
   private String topic = "ledger";
 
-  /** What is done with the open database. */
-  public interface Work<T> {
-    T with(Database database) throws Exception;
+  /** A callback that uses the open database. */
+  public interface DatabaseCallback<T> {
+    T apply(Database database) throws Exception;
   }
 
   public String consumerGroup() {
@@ -53,57 +53,56 @@ public final class Session {
     return topic;
   }
 
-  /** The topic that was named, in whatever way; empty if the default is used. */
-  Optional<String> namedTopic(CommandSpec running) {
-    return isNamed(running, "--topic") ? Optional.of(topic) : Optional.empty();
+  /** Returns the topic if it was set explicitly. */
+  Optional<String> namedTopic(CommandSpec command) {
+    return isNamed(command, "--topic") ? Optional.of(topic) : Optional.empty();
   }
 
-  /** Whether an option was given in whatever way, and has not just its default. */
-  static boolean isNamed(CommandSpec running, String name) {
-    OptionSpec option = running.findOption(name);
-    return running.commandLine().getParseResult().hasMatchedOption(option)
-        || (running.defaultValueProvider() instanceof Settings settings
+  /** Returns whether an option was set by a flag, a variable or the settings file. */
+  static boolean isNamed(CommandSpec command, String name) {
+    OptionSpec option = command.findOption(name);
+    return command.commandLine().getParseResult().hasMatchedOption(option)
+        || (command.defaultValueProvider() instanceof Settings settings
             && settings.find(option).isPresent());
   }
 
-  /** A message group of the consumer group and topic. */
+  /** Returns the key of a message group in the selected consumer group and topic. */
   GroupKey key(String name) {
     return new GroupKey(consumerGroup, topic, name);
   }
 
-  /** Commands that reach the same database as the one that runs. */
-  public CommandHints hints(CommandSpec running) {
-    return ShownCommands.hints(running, database);
+  /** Returns a builder of suggested commands that use the current command's database. */
+  public CommandHints hints(CommandSpec command) {
+    return CommandPrefix.hints(command, database);
   }
 
   /**
-   * Opens the database for a command that only reads, names it on standard error, and does the
-   * work.
+   * Runs a read-only callback, after printing the database's name to standard error.
    *
-   * @throws ProgramException in place of what an operator can expect to go wrong
+   * @throws ProgramException if the database fails or the operation is refused
    */
-  public <T> T read(CommandSpec running, Work<T> work) throws Exception {
+  public <T> T read(CommandSpec command, DatabaseCallback<T> callback) throws Exception {
     return run(
         open -> {
-          Remarks.print(running, database, open, consumerGroup);
-          return work.with(open);
+          ReportNotes.print(command, database, open, consumerGroup);
+          return callback.apply(open);
         });
   }
 
   /**
-   * Opens the database, beside its worker where one runs, and does the work.
+   * Opens the database and runs the callback. An embedded database is shared with its worker.
    *
-   * @throws ProgramException in place of what an operator can expect to go wrong
+   * @throws ProgramException if the database fails or the operation is refused
    */
-  public <T> T run(Work<T> work) throws Exception {
-    return run(CONNECTIONS, work);
+  public <T> T run(DatabaseCallback<T> callback) throws Exception {
+    return run(CONNECTIONS, callback);
   }
 
-  /** Does the same with more connections, for work that does several things at once. */
-  public <T> T run(int connections, Work<T> work) throws Exception {
+  /** Runs the callback with a connection pool of the given size. */
+  public <T> T run(int connections, DatabaseCallback<T> callback) throws Exception {
     try (Database open = Database.openShared(database.settings(connections, System.getenv()))) {
       new Schema(open).requireCurrent();
-      return work.with(open);
+      return callback.apply(open);
     } catch (NotPossibleException notPossible) {
       throw new ProgramException(ExitCode.DATA, notPossible.getMessage(), notPossible);
     } catch (JdbiException failure) {

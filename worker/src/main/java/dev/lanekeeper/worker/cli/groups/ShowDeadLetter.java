@@ -44,12 +44,12 @@ final class ShowDeadLetter implements Callable<Integer> {
     return ExitCode.OK.code();
   }
 
-  static ProgramException unknown(String name, Session session, CommandSpec running) {
+  static ProgramException unknown(String name, Session session, CommandSpec command) {
     return new ProgramException(
         ExitCode.DATA,
         "no dead letter \""
             + name
             + "\"; see: "
-            + session.hints(running).topic("dead-letters list", session.key("")));
+            + session.hints(command).topic("dead-letters list", session.key("")));
   }
 }

@@ -11,7 +11,7 @@ import dev.lanekeeper.worker.message.ErrorText;
 import dev.lanekeeper.worker.operate.BodyText;
 import dev.lanekeeper.worker.operate.Explanation;
 import dev.lanekeeper.worker.operate.GroupReport;
-import dev.lanekeeper.worker.operate.Held;
+import dev.lanekeeper.worker.operate.HeldSummary;
 import dev.lanekeeper.worker.operate.KnownGroups;
 import dev.lanekeeper.worker.operate.OperatorActions;
 import dev.lanekeeper.worker.store.GroupKey;
@@ -84,13 +84,12 @@ final class ShowGroup implements Callable<Integer> {
     return ExitCode.OK.code();
   }
 
-  /** The group that was asked for. */
-  static GroupReport.Detail read(CommandSpec running, Target target) throws Exception {
+  static GroupReport.Detail read(CommandSpec command, Target target) throws Exception {
     GroupKey key = target.key();
     return target
         .session()
         .read(
-            running,
+            command,
             database ->
                 new GroupReport(database.reading())
                     .show(key)
@@ -100,7 +99,7 @@ final class ShowGroup implements Callable<Integer> {
   private static Table held(GroupReport.Detail detail) {
     Table table =
         new Table("position", "sequence", "status", "why", "attempts", "since", "id", "error");
-    for (Held held : detail.held()) {
+    for (HeldSummary held : detail.held()) {
       table.row(
           held.position(),
           held.sequence().map(String::valueOf).orElse(""),

@@ -9,7 +9,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Lets groups go on without their heads. */
+/** Continues parked groups without their heads. */
 @Command(
     name = "skip-head",
     description = {

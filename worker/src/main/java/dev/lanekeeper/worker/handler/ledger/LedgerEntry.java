@@ -11,10 +11,10 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
 /**
- * One ledger record, as it stands in a message's body. Immutable.
+ * The ledger record in a message's body. Immutable.
  *
- * @param amount exact; zero where the operation has none
- * @param currency empty where the operation has none
+ * @param amount zero if the operation has none
+ * @param currency empty if the operation has none
  */
 record LedgerEntry(
     LedgerOperation operation,
@@ -25,15 +25,15 @@ record LedgerEntry(
     Optional<OffsetDateTime> occurredAt,
     Optional<String> note) {
 
-  /** The amount columns are numeric(38, 9); what does not fit is refused, never rounded. */
+  /** The amount columns are numeric(38, 9). Larger or finer amounts are rejected, never rounded. */
   private static final int MAX_DECIMALS = 9;
 
   private static final int MAX_INTEGER_DIGITS = 29;
 
   /**
-   * Reads a body.
+   * Parses a message body.
    *
-   * @throws RejectedMessageException when it is no ledger record
+   * @throws RejectedMessageException if it is not a ledger record
    */
   static LedgerEntry read(byte[] body) {
     JsonNode record;

@@ -74,7 +74,7 @@ public final class LedgerHandler implements MessageHandler {
     }
   }
 
-  /** Says what is wrong with an order that did not change. */
+  /** Checks that an order accepts the record, and rejects the message with the reason otherwise. */
   private void requireOpen(Message message, Handle handle, LedgerEntry entry) {
     LedgerOrder order = requireExisting(message, handle, entry);
     if (!order.currency().equals(entry.currency())) {

@@ -1,4 +1,4 @@
 package dev.lanekeeper.worker.handler.ledger;
 
-/** What an order allows. Immutable. */
+/** The state of an order, which decides the records that it accepts. Immutable. */
 record LedgerOrder(boolean isDeleted, String currency) {}

@@ -8,9 +8,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Makes the ledger handler known. Immutable.
+ * Provides the ledger handler. Immutable.
  *
- * @param handler the ledger handler, or one that stands in for it
+ * @param handler the ledger handler, or a substitute
  */
 public record LedgerProvider(MessageHandler handler) implements HandlerProvider {
   public static final String NAME = "ledger";

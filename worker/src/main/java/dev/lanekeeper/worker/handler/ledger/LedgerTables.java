@@ -90,7 +90,7 @@ final class LedgerTables {
         .execute();
   }
 
-  /** Adds the amount of a new transaction; false if the order is not open for it. */
+  /** Adds the amount of a new transaction. Returns false if the order does not accept it. */
   boolean add(Handle handle, Message message, LedgerEntry entry) {
     return bind(handle.createUpdate(CHANGE_ORDER + AND_TRANSACTION_IS_NEW), message, entry)
             .bind("currency", entry.currency())
@@ -100,7 +100,7 @@ final class LedgerTables {
         == 1;
   }
 
-  /** Changes the balance; false if the order is not open for it. */
+  /** Changes the balance. Returns false if the order does not accept the change. */
   boolean change(Handle handle, Message message, LedgerEntry entry, BigDecimal difference) {
     return bind(handle.createUpdate(CHANGE_ORDER), message, entry)
             .bind("currency", entry.currency())
@@ -114,7 +114,7 @@ final class LedgerTables {
     return bind(handle.createUpdate(DELETE_ORDER), message, entry).execute() == 1;
   }
 
-  /** The amount that a transaction has now. */
+  /** Returns the amount that a transaction has now. */
   Optional<BigDecimal> findAmount(Handle handle, Message message, LedgerEntry entry) {
     return bind(handle.createQuery(FIND_AMOUNT), message, entry)
         .bind("txn_id", entry.transactionId())

@@ -16,7 +16,9 @@ public record OrderReport(
        where consumer_group = :consumer_group
       """;
 
-  /** All orders of a consumer group, sorted by id, character by character on every database. */
+  /**
+   * Returns all orders of a consumer group, sorted by id, character by character on every database.
+   */
   public static List<OrderReport> read(Jdbi jdbi, String consumerGroup) {
     return jdbi.withHandle(
         handle ->

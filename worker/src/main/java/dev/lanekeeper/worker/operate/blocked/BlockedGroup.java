@@ -10,13 +10,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * A group that does not move, with the error of its head. Immutable.
+ * A blocked group with the error of its head. Immutable.
  *
- * @param reason why it is in its state; empty when it waits for a message
- * @param changedAt since when it is in its state
- * @param head the message that is the cause; empty when none is held
- * @param error what went wrong with it; empty when nothing did
- * @param isCorrected whether the head has a corrected payload, which was not processed yet
+ * @param reason the reason for its state; empty for a waiting group
+ * @param changedAt the time at which it entered that state
+ * @param head the message that blocks it; empty if no message is held
+ * @param error the head's last error, if any
+ * @param isCorrected whether the head has a corrected payload that was not processed yet
  */
 public record BlockedGroup(
     GroupKey key,
@@ -31,7 +31,7 @@ public record BlockedGroup(
   /** The reason of a parked group whose redrive has settled some of its messages, but not all. */
   public static final String UNFINISHED_REDRIVE = "unfinished redrive";
 
-  /** What tells a message, its payload and its last attempt from any later ones. Immutable. */
+  /** Identifies a held message, its payload and its latest attempt. Immutable. */
   public record Head(
       long position, String eventId, OptionalLong sequence, String fingerprint, int attempts) {
 
@@ -49,7 +49,9 @@ public record BlockedGroup(
               row.getInt("attempts")));
     }
 
-    /** Whether a record with this number is about this message. */
+    /**
+     * Returns whether the message has this sequence number or, without a sequence, this event id.
+     */
     public boolean isNumber(long number) {
       return sequence.isPresent()
           ? sequence.getAsLong() == number
@@ -69,7 +71,7 @@ public record BlockedGroup(
             .orElse(""));
   }
 
-  /** The same with another text for its error: whole errors of many groups take much memory. */
+  /** Returns a copy with another error text. Long lists use short texts to save memory. */
   public BlockedGroup withError(String text) {
     return new BlockedGroup(
         key, state, reason, heldCount, changedAt, head, Optional.of(text), isCorrected);

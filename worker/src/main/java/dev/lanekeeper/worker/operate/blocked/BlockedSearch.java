@@ -15,14 +15,14 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.Query;
 
 /**
- * Finds message groups by what operators know of them, a page at a time. Takes no locks. Stateless
- * and thread-safe.
+ * Searches message groups by state, reason, age and name. Takes no locks. Stateless and
+ * thread-safe.
  */
 public final class BlockedSearch {
-  private static final int MOST_TOPICS = 20;
+  private static final int MAX_TOPICS = 20;
   private static final Instant NEVER = Instant.parse("9999-01-01T00:00:00Z");
 
-  /** One step through the primary key, whatever the number of rows. */
+  /** Skips to the next distinct value in the primary key, without scanning rows. */
   private static final String NEXT_TOPIC =
       """
       select topic
@@ -40,7 +40,7 @@ public final class BlockedSearch {
          and state in (<states>)
       """;
 
-  /** Names the rows of an index, which has no others. */
+  /** Repeats the predicate of a partial index, so that the planner can use it. */
   private static final String BLOCKED =
       """
          and state in ('waiting', 'parked', 'paused')
@@ -76,22 +76,20 @@ public final class BlockedSearch {
 
   private static final String LIMIT =
       """
-       fetch first :most rows only
+       fetch first :max_rows rows only
       """;
 
-  /** After every name that begins so, in the order of bytes. */
+  /** Appended to a prefix, this gives the upper bound of a range in byte order. */
   private static final String END = new String(Character.toChars(Character.MAX_CODE_POINT));
 
   /**
-   * What is searched for. Immutable.
+   * The criteria of a search. Immutable.
    *
-   * @param states any of them
-   * @param reason why they are in that state
    * @param error an error text. The search only leaves out groups without a head; the caller
    *     compares the text
-   * @param longerThan for how long they have been in that state
-   * @param name how the name begins
-   * @param period in which they have come into that state; empty for any time
+   * @param longerThan the minimum time in the current state
+   * @param name a prefix of the name
+   * @param period the period in which the group entered its state
    */
   public record Filter(
       Collection<GroupState> states,
@@ -104,31 +102,31 @@ public final class BlockedSearch {
       states = List.copyOf(states);
     }
 
-    /** The same for groups in this state alone. */
+    /** Returns a copy that matches only this state. */
     public Filter in(GroupState state) {
       return new Filter(List.of(state), reason, error, longerThan, name, period);
     }
 
-    /** The same for groups that have come into their state in this period. */
+    /** Returns a copy that matches only this period. */
     public Filter in(WaitingPeriods.Period time) {
       return new Filter(states, reason, error, longerThan, name, Optional.of(time));
     }
   }
 
-  /** The groups that match, those that wait longest first, or by name if a name is given. */
-  public List<BlockedGroup> find(Handle handle, String consumerGroup, Filter filter, int most) {
+  /** Returns the matching groups, oldest first. A search by name is sorted by name. */
+  public List<BlockedGroup> find(Handle handle, String consumerGroup, Filter filter, int limit) {
     List<BlockedGroup> found = new ArrayList<>();
-    forEach(handle, consumerGroup, filter, most, found::add);
+    forEach(handle, consumerGroup, filter, limit, found::add);
     return found;
   }
 
-  /**
-   * Reads the same groups one by one. On PostgreSQL only a transaction reads in parts.
-   *
-   * @param most groups that are read
-   */
+  /** Streams the matching groups. PostgreSQL fetches rows in batches only inside a transaction. */
   public void forEach(
-      Handle handle, String consumerGroup, Filter filter, int most, Consumer<BlockedGroup> reader) {
+      Handle handle,
+      String consumerGroup,
+      Filter filter,
+      int limit,
+      Consumer<BlockedGroup> reader) {
     String order = filter.name().isPresent() ? " order by topic, name\n" : " order by changed_at\n";
     String groups =
         GROUPS
@@ -144,7 +142,7 @@ public final class BlockedSearch {
         handle
             .createQuery(GroupHeads.blocked("(" + groups + ")") + order.replace("by ", "by known."))
             .bind("consumer_group", consumerGroup)
-            .bind("most", most)
+            .bind("max_rows", limit)
             .bindList("states", filter.states().stream().map(GroupState::label).toList());
     filter.reason().ifPresent(reason -> query.bind("reason", reason));
     filter.longerThan().ifPresent(age -> query.bind("seconds", age.toSeconds()));
@@ -167,7 +165,7 @@ public final class BlockedSearch {
           .bind("name_end", filter.name().get() + END);
     }
     query
-        .setFetchSize(GroupHeads.FETCH)
+        .setFetchSize(GroupHeads.FETCH_SIZE)
         .map((row, context) -> BlockedGroup.read(consumerGroup, row))
         .forEach(reader);
   }
@@ -175,7 +173,7 @@ public final class BlockedSearch {
   private static List<String> topics(Handle handle, String consumerGroup) {
     List<String> found = new ArrayList<>();
     Optional<String> next = next(handle, consumerGroup, "");
-    while (next.isPresent() && found.size() < MOST_TOPICS) {
+    while (next.isPresent() && found.size() < MAX_TOPICS) {
       found.add(next.get());
       next = next(handle, consumerGroup, next.get());
     }

@@ -11,14 +11,14 @@ import java.util.function.Consumer;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Finds the groups that do not move, and the head of each: the held message that is the cause.
- * Takes no locks. Stateless and thread-safe.
+ * Reads blocked groups and their heads. The head is the held message that blocks its group. Takes
+ * no locks. Stateless and thread-safe.
  */
 public final class GroupHeads {
 
   /**
-   * The cause of its group's state, or failing that the first, whether it is in turn or not. In
-   * place of %s stands why the group is in this state.
+   * Selects the first held message with the group's reason, or else the first held message. The
+   * placeholder is the expression for that reason.
    */
   private static final String HEAD_FIRST =
       """
@@ -36,7 +36,10 @@ public final class GroupHeads {
       """
           + String.format(Locale.ROOT, HEAD_FIRST, ":why");
 
-  /** An error that an operator has answered with a corrected payload is none any more. */
+  /**
+   * A head counts as corrected until its next attempt, because its error belongs to the old
+   * payload.
+   */
   private static final String BLOCKED_COLUMNS =
       """
       select known.topic, known.name, known.state, known.reason, known.held_count, known.changed_at,
@@ -88,20 +91,20 @@ public final class GroupHeads {
                and known.name = :message_group
             """;
 
-  static final int FETCH = 1000;
+  static final int FETCH_SIZE = 1000;
 
   /**
-   * The beginning of a query for {@link BlockedGroup#read}.
+   * Returns the select and from clauses for {@link BlockedGroup#read}.
    *
-   * @param groups the table of the groups, or a query for some of its rows
+   * @param groups the table of groups, or a subquery on it
    */
   static String blocked(String groups) {
     return BLOCKED_COLUMNS + groups + BLOCKED_HEAD;
   }
 
   /**
-   * Reads the groups in these states one by one, however many there are. On PostgreSQL only a
-   * transaction reads in parts.
+   * Streams the groups in these states. PostgreSQL fetches rows in batches only inside a
+   * transaction.
    */
   public void forEachBlocked(
       Handle handle,
@@ -110,18 +113,14 @@ public final class GroupHeads {
       Consumer<BlockedGroup> reader) {
     handle
         .createQuery(BLOCKED)
-        .setFetchSize(FETCH)
+        .setFetchSize(FETCH_SIZE)
         .bind("consumer_group", consumerGroup)
         .bindList("states", states.stream().map(GroupState::label).toList())
         .map((row, context) -> BlockedGroup.read(consumerGroup, row))
         .forEach(reader);
   }
 
-  /**
-   * The head of a parked group: the message that is the cause.
-   *
-   * @param reason why the group is parked
-   */
+  /** Returns the head of a group that is parked for the given reason. */
   public Optional<HeldRow> head(Handle handle, GroupKey key, String reason) {
     return Columns.bindGroup(handle.createQuery(HEAD), key)
         .bind("why", reason)
@@ -129,7 +128,7 @@ public final class GroupHeads {
         .findOne();
   }
 
-  /** One group, in any state. */
+  /** Returns a group in any state, with its head. */
   public Optional<BlockedGroup> blocked(Handle handle, GroupKey key) {
     return Columns.bindGroup(handle.createQuery(BLOCKED_ONE), key)
         .map((row, context) -> BlockedGroup.read(key.consumerGroup(), row))

@@ -6,8 +6,8 @@ import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Divides the groups that do not move by the time since when. No index finds a part of an error, so
- * a search through all of them at once takes seconds on a large database. Stateless, thread-safe.
+ * Partitions blocked groups by the time at which they were blocked. No index supports a search by
+ * error, so searching all groups at once can take seconds. Stateless and thread-safe.
  */
 public final class WaitingPeriods {
   private static final String END =
@@ -19,15 +19,15 @@ public final class WaitingPeriods {
                  and state in ('waiting', 'parked', 'paused')
                  and changed_at > :after
                order by changed_at
-               fetch first :most rows only) part
-      having count(*) = :most
+               fetch first :max_rows rows only) part
+      having count(*) = :max_rows
       """;
 
   /**
-   * A part of the time. Immutable.
+   * A time range. Immutable.
    *
-   * @param after not a part of it
-   * @param until its last moment; empty if it has not ended
+   * @param after the exclusive start
+   * @param until the inclusive end; empty for the last period
    */
   public record Period(Instant after, Optional<Instant> until) {
     /** Returns whether other periods precede or follow this one. */
@@ -37,18 +37,18 @@ public final class WaitingPeriods {
   }
 
   /**
-   * The period in which so many groups have stopped.
+   * Returns the next period that contains the given number of blocked groups.
    *
-   * @param after the end of the one before
+   * @param after the end of the previous period
    */
-  public Period next(Handle handle, String consumerGroup, Instant after, int most) {
+  public Period next(Handle handle, String consumerGroup, Instant after, int limit) {
     return new Period(
         after,
         handle
             .createQuery(END)
             .bind("consumer_group", consumerGroup)
             .bind("after", Timestamp.from(after))
-            .bind("most", most)
+            .bind("max_rows", limit)
             .map((row, context) -> row.getTimestamp(1).toInstant())
             .findOne());
   }

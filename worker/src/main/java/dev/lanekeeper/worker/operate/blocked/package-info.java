@@ -1,4 +1,4 @@
-/** Finds the groups that do not move, and the message that is the cause of each. */
+/** Queries for blocked groups and their heads. */
 @NullMarked
 package dev.lanekeeper.worker.operate.blocked;
 

@@ -104,7 +104,7 @@ class BulkRedriveTest {
 
     redrive(Optional.empty());
 
-assertThat(results)
+    assertThat(results)
         .extracting(
             done ->
                 done.item().group().name()

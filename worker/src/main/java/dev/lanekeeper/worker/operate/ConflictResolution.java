@@ -16,11 +16,11 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * Lets a parked group go on with the content that came last for a message, as when a corrected
- * ledger was sent. What it takes the place of was never applied, and stays as history. Each
- * decision is one transaction under the lock on the group's row. Thread-safe.
+ * Resolves conflicts between held messages in favor of the latest content, for example after a
+ * corrected ledger was sent. The earlier content was never applied, and is kept as history. Each
+ * resolution is one transaction under the group's row lock. Thread-safe.
  */
-public final class LaterContent {
+public final class ConflictResolution {
   private static final String HELD =
       """
       select position, source, event_id, sequence, why
@@ -65,36 +65,36 @@ public final class LaterContent {
 
   private final Jdbi jdbi;
   private final CommandHints commands;
-  private final HeadEffect headEffect;
+  private final HeadEffectCheck headEffect;
   private final Inbox inbox = new Inbox();
   private final MessageGroups groups = new MessageGroups();
   private final OperatorActions actions = new OperatorActions();
 
-  public LaterContent(Jdbi jdbi, CommandHints commands) {
+  public ConflictResolution(Jdbi jdbi, CommandHints commands) {
     this.jdbi = jdbi;
     this.commands = commands;
-    this.headEffect = new HeadEffect(commands);
+    this.headEffect = new HeadEffectCheck(commands);
   }
 
   /**
-   * What was accepted. Immutable.
+   * The result of a resolution. Immutable.
    *
-   * @param accepted the messages that go on, by their dedup keys
-   * @param conflicts messages of the group that still contradict others, and keep it parked
+   * @param accepted the dedup keys of the accepted messages
+   * @param conflicts the number of remaining conflicts, which keep the group parked
    */
   public record Result(List<DedupKey> accepted, long conflicts) {}
 
-  /** A held message with what decides about its place. */
-  private record Place(long position, DedupKey dedupKey, OptionalLong sequence, Reason reason) {
-    static Place read(ResultSet row) throws SQLException {
-      return new Place(
+  /** The fields of a held message that determine its order and its conflicts. */
+  private record HeldEntry(long position, DedupKey dedupKey, OptionalLong sequence, Reason reason) {
+    static HeldEntry read(ResultSet row) throws SQLException {
+      return new HeldEntry(
           row.getLong("position"),
           new DedupKey(row.getString("source"), row.getString("event_id")),
           Columns.optionalLong(row, "sequence"),
           Reason.ofLabel(row.getString("why")));
     }
 
-    boolean competesWith(Place other) {
+    boolean competesWith(HeldEntry other) {
       return position != other.position
           && (dedupKey.equals(other.dedupKey)
               || (sequence.isPresent() && sequence.equals(other.sequence)));
@@ -102,43 +102,42 @@ public final class LaterContent {
   }
 
   /**
-   * Accepts the later content. The workers go on with the group, unless it holds a message that
-   * contradicts a settled one.
+   * Accepts the latest content. The group continues unless a message conflicts with a settled one.
    *
-   * @param severalMessages whether more than one message may get its later content
-   * @throws NotPossibleException when the group is not parked, no other content is held, or the
-   *     effect of what was to be replaced happened, or may have
+   * @param severalMessages whether more than one message may be replaced
+   * @throws NotPossibleException if the group is not parked, holds no other content, or the effect
+   *     of the earlier content may have happened
    */
   public Result accept(GroupKey key, boolean severalMessages, Operator operator) {
     return jdbi.inTransaction(
         handle -> {
           ParkedGroup parked = ParkedGroup.lock(handle, key, commands);
-          List<Place> held =
+          List<HeldEntry> held =
               Columns.bindGroup(handle.createQuery(HELD), key)
-                  .map((row, context) -> Place.read(row))
+                  .map((row, context) -> HeldEntry.read(row))
                   .list();
-          List<Place> accepted =
+          List<HeldEntry> accepted =
               held.stream()
-                  .filter(place -> isLatestOfSeveral(place, held))
-                  .filter(place -> !isSettled(handle, key, parked, place))
+                  .filter(entry -> isLatestOfSeveral(entry, held))
+                  .filter(entry -> !isSettled(handle, key, parked, entry))
                   .toList();
           requireChoice(key, parked, accepted, severalMessages);
-          List<Place> replaced =
+          List<HeldEntry> replaced =
               held.stream()
-                  .filter(place -> accepted.stream().anyMatch(place::competesWith))
+                  .filter(entry -> accepted.stream().anyMatch(entry::competesWith))
                   .toList();
-          for (Place place : replaced) {
-            headEffect.requireReplaceable(handle, key, place.dedupKey());
-            update(handle, REPLACE, key, place);
+          for (HeldEntry entry : replaced) {
+            headEffect.requireReplaceable(handle, key, entry.dedupKey());
+            update(handle, REPLACE, key, entry);
           }
-          accepted.forEach(place -> update(handle, ACCEPT, key, place));
+          accepted.forEach(entry -> update(handle, ACCEPT, key, entry));
           accepted.stream()
-              .filter(place -> place.sequence().isEmpty())
-              .forEach(place -> exchange(handle, key, place, firstOf(replaced, place)));
+              .filter(entry -> entry.sequence().isEmpty())
+              .forEach(entry -> swapPositions(handle, key, entry, firstOf(replaced, entry)));
           long conflicts =
               held.stream()
-                  .filter(place -> place.reason() == Reason.CONFLICT)
-                  .filter(place -> !accepted.contains(place) && !replaced.contains(place))
+                  .filter(entry -> entry.reason() == Reason.CONFLICT)
+                  .filter(entry -> !accepted.contains(entry) && !replaced.contains(entry))
                   .count();
           groups.change(
               handle,
@@ -148,25 +147,25 @@ public final class LaterContent {
               conflicts > 0 ? Optional.of(Reason.CONFLICT.label()) : Optional.empty(),
               operator.author());
           actions.record(handle, key, Action.ACCEPT_HEAD, operator, accepted.size());
-          return new Result(accepted.stream().map(Place::dedupKey).toList(), conflicts);
+          return new Result(accepted.stream().map(HeldEntry::dedupKey).toList(), conflicts);
         });
   }
 
-  private static boolean isLatestOfSeveral(Place place, List<Place> held) {
-    List<Place> others = held.stream().filter(place::competesWith).toList();
+  private static boolean isLatestOfSeveral(HeldEntry entry, List<HeldEntry> held) {
+    List<HeldEntry> others = held.stream().filter(entry::competesWith).toList();
     return !others.isEmpty()
-        && others.stream().allMatch(other -> other.position() < place.position());
+        && others.stream().allMatch(other -> other.position() < entry.position());
   }
 
-  private boolean isSettled(Handle handle, GroupKey key, ParkedGroup parked, Place place) {
+  private boolean isSettled(Handle handle, GroupKey key, ParkedGroup parked, HeldEntry entry) {
     boolean isPassed =
-        place.sequence().isPresent()
-            && place.sequence().getAsLong() <= parked.group().lastSequence();
-    return isPassed || inbox.find(handle, key.consumerGroup(), place.dedupKey()).isPresent();
+        entry.sequence().isPresent()
+            && entry.sequence().getAsLong() <= parked.group().lastSequence();
+    return isPassed || inbox.find(handle, key.consumerGroup(), entry.dedupKey()).isPresent();
   }
 
   private void requireChoice(
-      GroupKey key, ParkedGroup parked, List<Place> accepted, boolean severalMessages) {
+      GroupKey key, ParkedGroup parked, List<HeldEntry> accepted, boolean severalMessages) {
     DedupKey head = parked.head().message().dedupKey();
     if (accepted.isEmpty() && parked.head().message().reason() == Reason.CONFLICT) {
       throw new NotPossibleException(
@@ -187,14 +186,13 @@ public final class LaterContent {
             + "; then accept all of them with --all-conflicts");
   }
 
-  private static Place firstOf(List<Place> replaced, Place accepted) {
+  private static HeldEntry firstOf(List<HeldEntry> replaced, HeldEntry accepted) {
     return replaced.stream().filter(accepted::competesWith).findFirst().orElseThrow();
   }
 
-  /**
-   * Messages without a sequence are processed by position, so this one comes in the other's turn.
-   */
-  private static void exchange(Handle handle, GroupKey key, Place accepted, Place replaced) {
+  /** Swaps two positions, because messages without a sequence are processed by position. */
+  private static void swapPositions(
+      Handle handle, GroupKey key, HeldEntry accepted, HeldEntry replaced) {
     move(handle, key, replaced.position(), -1);
     move(handle, key, accepted.position(), replaced.position());
     move(handle, key, -1, accepted.position());
@@ -207,7 +205,7 @@ public final class LaterContent {
         .execute();
   }
 
-  private static void update(Handle handle, String sql, GroupKey key, Place place) {
-    Columns.bindGroup(handle.createUpdate(sql), key).bind("position", place.position()).execute();
+  private static void update(Handle handle, String sql, GroupKey key, HeldEntry entry) {
+    Columns.bindGroup(handle.createUpdate(sql), key).bind("position", entry.position()).execute();
   }
 }

@@ -19,15 +19,15 @@ import org.junit.jupiter.params.ParameterizedClass;
 /** An operator changes the message that the page showed, and no other. */
 @ParameterizedClass
 @EachDatabase
-class SeenHeadsTest {
+class ConditionalHeadChangesTest {
   private static final Operator OPERATOR = new Operator("ada", "because of a test");
 
   private final ProcessingFixture fixture;
-  private final SeenHeads heads;
+  private final ConditionalHeadChanges heads;
 
-  SeenHeadsTest(Engine engine) {
+  ConditionalHeadChangesTest(Engine engine) {
     fixture = new ProcessingFixture(engine, OnExhausted.PARK, FirstSequence.ONE);
-    heads = new SeenHeads(fixture.database().jdbi(), CommandHints.PLAIN);
+    heads = new ConditionalHeadChanges(fixture.database().jdbi(), CommandHints.PLAIN);
   }
 
   @AfterEach
@@ -74,7 +74,7 @@ class SeenHeadsTest {
   }
 
   private String seen() {
-    return SeenHeads.identity(detail().firstMessage().orElseThrow());
+    return ConditionalHeadChanges.identity(detail().firstMessage().orElseThrow());
   }
 
   private String body() {

@@ -11,22 +11,22 @@ import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
 /**
- * What the effect of a group's head outside the database forbids to do with that head. Asked under
- * the lock on the group's row, which every claim of an effect takes first. Thread-safe.
+ * Checks whether the effect of a group's head allows changing that head. The caller holds the
+ * group's row lock, which excludes new claims. Thread-safe.
  */
-final class HeadEffect {
+final class HeadEffectCheck {
   private final Effects effects = new Effects();
   private final CommandHints commands;
 
-  HeadEffect(CommandHints commands) {
+  HeadEffectCheck(CommandHints commands) {
     this.commands = commands;
   }
 
   /**
-   * While its call runs, what comes behind the head would overtake it, and another payload would be
-   * settled with the result of this one's call.
+   * Requires that no call is running. Otherwise later messages could overtake the head, or a new
+   * payload could be settled with the old call's result.
    *
-   * @throws NotPossibleException when the effect of the head is claimed
+   * @throws NotPossibleException if the head's effect is claimed
    */
   void requireUnclaimed(Handle handle, GroupKey group, DedupKey head) {
     EffectKey key = keyOf(group, head);
@@ -44,9 +44,9 @@ final class HeadEffect {
   }
 
   /**
-   * An effect keeps its key, so another payload could not have one of its own.
+   * Requires that the effect did not happen, because a new payload would reuse its idempotency key.
    *
-   * @throws NotPossibleException when the effect of the head has happened, or may have
+   * @throws NotPossibleException if the head's effect may have happened
    */
   void requireReplaceable(Handle handle, GroupKey group, DedupKey head) {
     requireUnclaimed(handle, group, head);

@@ -15,12 +15,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** How old the numbers of the console can be. */
-class CachedTest {
+class QueryCacheTest {
   private final ExecutorService executor = Executors.newSingleThreadExecutor();
   private final AtomicLong now = new AtomicLong();
   private final AtomicInteger reads = new AtomicInteger();
   private volatile CountDownLatch database = new CountDownLatch(0);
-  private final Cached<Integer> cached = new Cached<>(this::read, executor, now::get);
+  private final QueryCache<Integer> cached = new QueryCache<>(this::read, executor, now::get);
 
   /** Takes a second, and as long as the database does not answer. */
   private int read() {

@@ -6,17 +6,14 @@ import dev.lanekeeper.worker.operate.KnownGroups;
 import java.io.PrintWriter;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** What a command that only reads says beside its data, on standard error. Stateless. */
-public final class Remarks {
-  private Remarks() {}
+/** Prints the notes of read-only commands to standard error. Stateless. */
+public final class ReportNotes {
+  private ReportNotes() {}
 
-  /**
-   * Names the database, and the consumer groups that it knows where the one that was asked for has
-   * no message groups.
-   */
+  /** Prints the database's name. If the consumer group has no data, also lists those that have. */
   public static void print(
-      CommandSpec running, DatabaseOptions options, Database open, String consumerGroup) {
-    PrintWriter err = running.commandLine().getErr();
+      CommandSpec command, DatabaseOptions options, Database open, String consumerGroup) {
+    PrintWriter err = command.commandLine().getErr();
     err.println("reading " + Database.nameOf(options.url()));
     new KnownGroups(open.reading()).remarkAbout(consumerGroup).ifPresent(err::println);
   }

@@ -8,15 +8,15 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** How the commands that are shown begin, by the command that runs. Stateless. */
-final class ShownCommands {
-  private ShownCommands() {}
+/** Derives the prefix of suggested commands from the current command. Stateless. */
+final class CommandPrefix {
+  private CommandPrefix() {}
 
-  /** The same program, settings file and database. */
-  static CommandHints hints(CommandSpec running, DatabaseOptions database) {
+  /** Returns hints with the current command's jar, settings file and database. */
+  static CommandHints hints(CommandSpec command, DatabaseOptions database) {
     return new CommandHints(
-        "java -jar " + ShellWord.of(jar(running)),
-        settings(running.findOption("--config"), isDatabaseGiven(running), database.flags()));
+        "java -jar " + ShellWord.of(jar(command)),
+        settings(command.findOption("--config"), isDatabaseGiven(command), database.flags()));
   }
 
   private static String settings(OptionSpec config, boolean isDatabaseGiven, String database) {
@@ -28,15 +28,15 @@ final class ShownCommands {
     return isDatabaseGiven ? named + " " + database : named;
   }
 
-  private static boolean isDatabaseGiven(CommandSpec running) {
+  private static boolean isDatabaseGiven(CommandSpec command) {
     return Stream.of("--db", "--db-user", "--schema")
-        .anyMatch(running.commandLine().getParseResult()::hasMatchedOption);
+        .anyMatch(command.commandLine().getParseResult()::hasMatchedOption);
   }
 
-  /** As it was named to {@code java -jar}. */
-  private static String jar(CommandSpec running) {
+  /** Returns the path that was passed to {@code java -jar}. */
+  private static String jar(CommandSpec command) {
     String classPath = System.getProperty("java.class.path", "");
     boolean isOneJar = classPath.endsWith(".jar") && !classPath.contains(File.pathSeparator);
-    return isOneJar ? classPath : running.root().name();
+    return isOneJar ? classPath : command.root().name();
   }
 }

@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param status {@code held}, {@code dead}, or {@code history} for a replaced original
  * @param isCorrected whether its payload was replaced and not processed since
  */
-public record Held(
+public record HeldSummary(
     long position,
     String status,
     String reason,
@@ -28,11 +28,11 @@ public record Held(
     boolean isCorrected) {
   private static final String HISTORY = "history";
 
-  static Held read(ResultSet row) throws SQLException {
+  static HeldSummary read(ResultSet row) throws SQLException {
     long sequence = row.getLong("sequence");
     Optional<Long> place = row.wasNull() ? Optional.empty() : Optional.of(sequence);
     String reason = row.getString("why");
-    return new Held(
+    return new HeldSummary(
         row.getLong("position"),
         reason.equals(Reason.REPLACED.label()) ? HISTORY : row.getString("status"),
         reason,
@@ -46,36 +46,36 @@ public record Held(
         false);
   }
 
-  /** The rows of a group, without errors that were those of a replaced payload. */
-  static List<Held> current(List<Held> rows) {
-    List<Held> history = rows.stream().filter(row -> row.status.equals(HISTORY)).toList();
+  /** Returns the rows of a group, without errors that belong to a replaced payload. */
+  static List<HeldSummary> current(List<HeldSummary> rows) {
+    List<HeldSummary> history = rows.stream().filter(row -> row.status.equals(HISTORY)).toList();
     return rows.stream()
         .map(row -> history.stream().anyMatch(row::isCorrectionOf) ? row.corrected() : row)
         .toList();
   }
 
-  /** Whether it waits to be processed. */
+  /** Returns whether the message is held, as opposed to dead or replaced. */
   boolean isWaiting() {
     return status.equals(HeldStatus.HELD.label());
   }
 
-  /** Whether only one of the two can be applied. */
-  boolean competesWith(Held other) {
+  /** Returns whether another message has the same dedup key or sequence. */
+  boolean competesWith(HeldSummary other) {
     return position != other.position
         && (dedupKey.equals(other.dedupKey)
             || (sequence.isPresent() && sequence.equals(other.sequence)));
   }
 
-  /** An attempt since would have been counted. */
-  private boolean isCorrectionOf(Held original) {
+  /** Returns whether this message replaced the original and has had no attempt since. */
+  private boolean isCorrectionOf(HeldSummary original) {
     return isWaiting()
         && messageId.equals(original.messageId)
         && dedupKey.equals(original.dedupKey)
         && attempts == original.attempts;
   }
 
-  private Held corrected() {
-    return new Held(
+  private HeldSummary corrected() {
+    return new HeldSummary(
         position,
         status,
         reason,
