@@ -23,20 +23,20 @@ import org.apache.rocketmq.client.apis.consumer.SimpleConsumer;
 import org.apache.rocketmq.client.apis.message.MessageView;
 import org.apache.rocketmq.client.java.impl.consumer.OrderedSimpleConsumer;
 
-/** Receives ledger messages, one at a time. For one thread. */
+/** Receives ledger messages, one at a time. Not thread-safe. */
 public final class LedgerConsumer implements AutoCloseable {
 
-  /** How long the broker holds an empty receive: the least that proxies allow. */
-  private static final Duration LONG_POLL = Duration.ofSeconds(5);
+  /** The long-polling time of a receive call, which is the minimum that proxies allow. */
+  private static final Duration POLL_TIMEOUT = Duration.ofSeconds(5);
 
-  /** Beyond the time in which a receive has to return, empty or not. */
-  private static final Duration MARGIN = Duration.ofSeconds(30);
+  /** The extra time after which an overdue receive call counts as hung. */
+  private static final Duration HANG_MARGIN = Duration.ofSeconds(30);
 
-  private static final Duration CLOSE_LIMIT = Duration.ofSeconds(5);
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
   private final SimpleConsumer consumer;
   private final Duration invisibleTime;
-  private final Duration limit;
+  private final Duration callTimeout;
   private final LongSupplier nanoTime;
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(
@@ -47,19 +47,22 @@ public final class LedgerConsumer implements AutoCloseable {
           });
 
   LedgerConsumer(
-      SimpleConsumer consumer, Duration invisibleTime, Duration limit, LongSupplier nanoTime) {
+      SimpleConsumer consumer,
+      Duration invisibleTime,
+      Duration callTimeout,
+      LongSupplier nanoTime) {
     this.consumer = consumer;
     this.invisibleTime = invisibleTime;
-    this.limit = limit;
+    this.callTimeout = callTimeout;
     this.nanoTime = nanoTime;
   }
 
   /**
-   * Connects.
+   * Connects to the proxy.
    *
-   * @param invisibleTime for how long the broker keeps a message for this process
+   * @param invisibleTime how long the broker reserves a message for this process
    * @param nanoTime a monotonic clock
-   * @throws ProgramException when that fails, with what to do
+   * @throws ProgramException if the client cannot start
    */
   public static LedgerConsumer start(
       BrokerOptions broker,
@@ -73,33 +76,38 @@ public final class LedgerConsumer implements AutoCloseable {
             .start(
                 () ->
                     OrderedSimpleConsumer.start(
-                        configuration, group, topic, FilterExpression.SUB_ALL, LONG_POLL));
+                        configuration, group, topic, FilterExpression.SUB_ALL, POLL_TIMEOUT));
     return new LedgerConsumer(
-        consumer, invisibleTime, LONG_POLL.plus(broker.requestTimeout()).plus(MARGIN), nanoTime);
+        consumer,
+        invisibleTime,
+        POLL_TIMEOUT.plus(broker.requestTimeout()).plus(HANG_MARGIN),
+        nanoTime);
   }
 
   /**
-   * Waits a while for a ledger message.
+   * Polls for one ledger message.
    *
-   * @throws ExecutionException when the broker cannot be asked
-   * @throws ProgramException when the client does not return at all: only a new one helps
+   * @throws ExecutionException if the receive call fails
+   * @throws ProgramException if the call hangs, which only a new client can fix
    */
   public Optional<LedgerDelivery> receive() throws ExecutionException, InterruptedException {
     try {
       List<MessageView> views =
-          consumer.receiveAsync(1, invisibleTime).get(limit.toMillis(), TimeUnit.MILLISECONDS);
+          consumer
+              .receiveAsync(1, invisibleTime)
+              .get(callTimeout.toMillis(), TimeUnit.MILLISECONDS);
       return views.stream()
           .findFirst()
-          .map(view -> new LedgerDelivery(consumer, view, lease(view), limit));
-    } catch (TimeoutException silent) {
+          .map(view -> new LedgerDelivery(consumer, view, lease(view), callTimeout));
+    } catch (TimeoutException timeout) {
       throw new ProgramException(
           ExitCode.UNAVAILABLE,
           String.format(
               Locale.ROOT,
               "a receive has not returned for %s; stopping, so that the supervisor starts this"
                   + " program again",
-              DurationText.of(limit)),
-          silent);
+              DurationText.of(callTimeout)),
+          timeout);
     }
   }
 
@@ -120,6 +128,6 @@ public final class LedgerConsumer implements AutoCloseable {
   @Override
   public void close() {
     timer.shutdownNow();
-    BoundedClose.close(consumer, CLOSE_LIMIT);
+    BoundedClose.close(consumer, CLOSE_TIMEOUT);
   }
 }
