@@ -10,8 +10,11 @@ import dev.lanekeeper.worker.database.Schema;
 import dev.lanekeeper.worker.doctor.InboxSize;
 import dev.lanekeeper.worker.process.Outcome;
 import dev.lanekeeper.worker.store.Dialect;
+import dev.lanekeeper.worker.store.Fate;
+import dev.lanekeeper.worker.store.Reason;
 import dev.lanekeeper.worker.testing.MySqlServer;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
+import dev.lanekeeper.worker.testing.StepsJar;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.List;
@@ -46,6 +49,7 @@ class MySqlIT {
       idsAreComparedByteForByte(fixture);
       messagesAreAppliedInOrder(fixture);
       failedStatementRollsBack(fixture);
+      procedureThatCommitsParksItsGroup(fixture);
       timesKeepTheirInstant(fixture);
       administratorsLearnOfSettings(fixture);
     }
@@ -78,6 +82,17 @@ class MySqlIT {
         });
     assertThat(fixture.processToTheEnd(sequenced("B", 1))).isInstanceOf(Outcome.Parked.class);
     assertThat(fixture.effects("lost")).isEmpty();
+  }
+
+  private static void procedureThatCommitsParksItsGroup(ProcessingFixture fixture) {
+    StepsJar.createTables(Engine.MARIADB, fixture.database().jdbi());
+    fixture.handlerDoes(
+        (message, handle) -> {
+          handle.execute("call commits()");
+          return Optional.empty();
+        });
+    assertThat(fixture.process(sequenced("C", 1)))
+        .isEqualTo(new Outcome.Parked(Fate.HELD, Reason.PARTLY_APPLIED));
   }
 
   private static void timesKeepTheirInstant(ProcessingFixture fixture) {

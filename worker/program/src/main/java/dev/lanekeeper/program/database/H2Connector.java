@@ -2,7 +2,6 @@ package dev.lanekeeper.program.database;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
-import com.zaxxer.hikari.SQLExceptionOverride;
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.settings.Passwords;
@@ -55,7 +54,9 @@ final class H2Connector implements Connector {
     pool.setJdbcUrl(H2Url.durable(settings.url()));
     settings.user().ifPresent(pool::setUsername);
     settings.password().get().ifPresent(pool::setPassword);
-    pool.setExceptionOverride(new ClosedConnectionEviction());
+    // A handler may have closed the unwrapped connection.
+    pool.setExceptionOverride(
+        new ConnectionEviction(failure -> failure.getErrorCode() == OBJECT_CLOSED));
     pool.setConnectionInitSql(
         String.format(
             Locale.ROOT,
@@ -135,16 +136,6 @@ final class H2Connector implements Connector {
       statement.execute("shutdown immediately");
     } catch (SQLException closed) {
       log.debug("the embedded database ends while it answers", closed);
-    }
-  }
-
-  /** Evicts a connection that a handler has closed. The pool does not know H2's code for this. */
-  private static final class ClosedConnectionEviction implements SQLExceptionOverride {
-    @java.lang.Override // The interface declares its own type named Override.
-    public Override adjudicate(SQLException failure) {
-      return failure.getErrorCode() == OBJECT_CLOSED
-          ? Override.MUST_EVICT
-          : Override.CONTINUE_EVICT;
     }
   }
 }

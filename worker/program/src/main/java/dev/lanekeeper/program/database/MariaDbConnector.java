@@ -2,10 +2,10 @@ package dev.lanekeeper.program.database;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
-import com.zaxxer.hikari.SQLExceptionOverride;
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.settings.Passwords;
+import java.net.URL;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Arrays;
@@ -52,7 +52,12 @@ final class MariaDbConnector implements Connector {
     pool.setJdbcUrl(settings.url()); // Informational; the data source makes the connections.
     pool.setDataSource(new MariaDbDataSource(settings));
     pool.setKeepaliveTime(KEEP_ALIVE.toMillis());
-    pool.setExceptionOverride(new ReplicaEviction());
+    // A server that became a replica keeps its connections.
+    pool.setExceptionOverride(
+        new ConnectionEviction(
+            failure ->
+                failure.getErrorCode() == OPTION_PREVENTS_STATEMENT
+                    || failure.getErrorCode() == READ_ONLY_MODE));
   }
 
   @Override
@@ -111,16 +116,5 @@ final class MariaDbConnector implements Connector {
   @Override
   public boolean commitsImplicitly(String sql) {
     return ImplicitCommit.isCausedBy(sql);
-  }
-
-  /** Evicts a connection whose server has become a replica, like {@link PostgresConnector}. */
-  private static final class ReplicaEviction implements SQLExceptionOverride {
-    @java.lang.Override // The interface has an Override of its own.
-    public Override adjudicate(SQLException failure) {
-      return failure.getErrorCode() == OPTION_PREVENTS_STATEMENT
-              || failure.getErrorCode() == READ_ONLY_MODE
-          ? Override.MUST_EVICT
-          : Override.CONTINUE_EVICT;
-    }
   }
 }

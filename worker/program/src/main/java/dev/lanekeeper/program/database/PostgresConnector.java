@@ -2,7 +2,6 @@ package dev.lanekeeper.program.database;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
-import com.zaxxer.hikari.SQLExceptionOverride;
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.settings.Passwords;
@@ -39,7 +38,10 @@ final class PostgresConnector implements Connector {
   public void configure(HikariConfig pool, DatabaseSettings settings) {
     pool.setJdbcUrl(settings.url()); // Informational; the data source makes the connections.
     pool.setDataSource(new PostgresDataSource(settings));
-    pool.setExceptionOverride(new StandbyEviction());
+    // A server that became a standby keeps its connections, while the address may already
+    // lead to the new primary.
+    pool.setExceptionOverride(
+        new ConnectionEviction(failure -> READ_ONLY_SQL_TRANSACTION.equals(failure.getSQLState())));
   }
 
   @Override
@@ -61,18 +63,5 @@ final class PostgresConnector implements Connector {
                 "the database of " + settings + " does not exist; create it: createdb NAME",
                 refusal))
         : Optional.empty();
-  }
-
-  /**
-   * Evicts a connection whose server has become a standby. The connection would stay open, although
-   * the address may already point to the new primary.
-   */
-  private static final class StandbyEviction implements SQLExceptionOverride {
-    @java.lang.Override // The interface has an Override of its own.
-    public Override adjudicate(SQLException failure) {
-      return READ_ONLY_SQL_TRANSACTION.equals(failure.getSQLState())
-          ? Override.MUST_EVICT
-          : Override.CONTINUE_EVICT;
-    }
   }
 }
