@@ -15,7 +15,7 @@ public record Listeners<L>(List<L> all) {
     return new Listeners<>(List.of(all));
   }
 
-  public void tell(Consumer<L> event) {
+  public void notifyListeners(Consumer<L> event) {
     all.forEach(event);
   }
 }

@@ -12,12 +12,12 @@ import dev.lanekeeper.worker.receive.ReceiveSettings;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.function.BooleanSupplier;
 
-/** Puts together what looks at the broker's backlog. */
+/** Creates the components that monitor the broker's backlog. */
 final class BacklogParts {
   private BacklogParts() {}
 
   /**
-   * What reads the backlog, and records it for a rewind.
+   * Creates the task that reads the backlog and records the offsets for a rewind.
    *
    * @param isOutage whether messages cannot move, or the database is not to be used
    */

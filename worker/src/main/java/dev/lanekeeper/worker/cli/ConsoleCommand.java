@@ -137,7 +137,7 @@ final class ConsoleCommand implements Callable<Integer> {
     return ExitCode.OK.code();
   }
 
-  /** Browsers send no part behind a # to a server, so the token is in no log of a proxy. */
+  /** Prints the sign-in link. Its token is in the fragment, which never reaches a proxy's log. */
   private void printSignIn(String url, Optional<Login> operators) {
     String token =
         login.isTokenNew()

@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * One end for several steps. Immutable and thread-safe.
+ * A time limit that several steps share. Immutable.
  *
- * @param at when it is, on the clock
+ * @param at the deadline, as a value of the clock
  * @param nanoTime a monotonic clock
  */
 record Deadline(long at, LongSupplier nanoTime) {
@@ -15,8 +15,8 @@ record Deadline(long at, LongSupplier nanoTime) {
     return new Deadline(nanoTime.getAsLong() + time.toNanos(), nanoTime);
   }
 
-  /** What is left, none at least, when so much is kept for the steps that follow. */
-  Duration leftBut(Duration kept) {
+  /** Returns the remaining time minus a reserve for later steps, but at least zero. */
+  Duration remainingMinus(Duration kept) {
     Duration left = Duration.ofNanos(at - nanoTime.getAsLong()).minus(kept);
     return left.isNegative() ? Duration.ZERO : left;
   }

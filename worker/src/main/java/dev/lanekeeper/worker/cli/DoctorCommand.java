@@ -30,7 +30,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Prints what a worker would find around it. */
+/** Checks the broker, the database and the settings, and prints the findings. */
 @Command(
     name = "doctor",
     description = {

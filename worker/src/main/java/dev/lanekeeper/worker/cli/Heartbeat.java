@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps this worker's row in the database up to date, and looks at those of others. A heartbeat
- * that the database has forgotten shows that it was restored from a backup. Run by one thread.
+ * Updates this worker's row in the database, and checks the rows of other workers for crashes. A
+ * missing heartbeat shows that the database was restored from a backup. Run by one thread.
  */
 final class Heartbeat implements Runnable {
   private static final Logger log = LoggerFactory.getLogger(Heartbeat.class);
@@ -66,12 +66,12 @@ final class Heartbeat implements Runnable {
     this.mayHaveCrashed = !cautiousStart.isZero();
   }
 
-  /** Whether a message that arrives may have crashed another worker, or an earlier one. */
+  /** Returns whether a message that arrives may have crashed another worker, or an earlier one. */
   boolean mayHaveCrashed() {
     return mayHaveCrashed;
   }
 
-  /** Reports if it is time, and at once when a pause begins, ends or is complete. */
+  /** Writes a heartbeat if one is due, or if a pause has begun, ended or completed. */
   @Override
   public void run() {
     WorkerState state = isPaused.getAsBoolean() ? WorkerState.PAUSED : WorkerState.RECEIVING;
@@ -83,7 +83,7 @@ final class Heartbeat implements Runnable {
     }
     try {
       report(state, runs);
-      lookForCrashes();
+      checkForCrashes();
       reportedState = state;
       reportedRunning = runs;
       lastAt = nanoTime.getAsLong();
@@ -112,7 +112,7 @@ final class Heartbeat implements Runnable {
     confirmed = 0;
   }
 
-  private void lookForCrashes() {
+  private void checkForCrashes() {
     if (!cautiousStart.isZero()) {
       mayHaveCrashed =
           jdbi.inTransaction(
@@ -122,7 +122,7 @@ final class Heartbeat implements Runnable {
     }
   }
 
-  /** The worker stops cleanly. */
+  /** Records that the worker has stopped cleanly. */
   void end() {
     jdbi.useTransaction(handle -> rows.stop(handle, worker.consumerGroup(), id));
   }

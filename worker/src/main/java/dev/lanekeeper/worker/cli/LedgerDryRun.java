@@ -17,15 +17,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Receipts of the messages that a ledger's records become, written by the producer-tool itself, so
- * that no second reading of ledgers can differ from the one that sends. In a temporary file that
- * goes when this is closed.
+ * The receipts of a ledger, from a dry run of the producer-tool, which ensures that the ledger is
+ * read exactly as it was sent. Closing deletes their temporary file.
  */
 final class LedgerDryRun implements AutoCloseable {
   private static final String JAR = "producer-tool.jar";
   private static final String PREFIX = "LANEKEEPER_";
 
-  /** What the producer-tool is told of how to read a ledger. All else is this program's own. */
+  /** The settings for reading a ledger, which are passed to the producer-tool. */
   private static final Set<String> READING =
       Set.of(
           "INPUT_FORMAT",
@@ -47,17 +46,17 @@ final class LedgerDryRun implements AutoCloseable {
           "TYPE_FIELD");
 
   private final Path receipts;
-  private LeftOutOrders leftOut = LeftOutOrders.NONE;
+  private SkippedOrders leftOut = SkippedOrders.NONE;
 
   private LedgerDryRun(Path receipts) {
     this.receipts = receipts;
   }
 
   /**
-   * Runs it to its end.
+   * Runs the producer-tool and waits for it.
    *
    * @param producerTool its jar; null to look beside this program's own
-   * @param err where it says what is wrong with the ledger
+   * @param err receives the producer-tool's errors
    * @throws ProgramException when it cannot be run, or refuses the ledger
    */
   static LedgerDryRun of(List<Path> ledger, @Nullable Path producerTool, PrintWriter err)
@@ -87,8 +86,8 @@ final class LedgerDryRun implements AutoCloseable {
     Path summary = Files.createTempFile("lanekeeper-dry-run", ".json");
     try {
       int code = exitCode(command, summary, err);
-      leftOut = LeftOutOrders.of(Files.readAllBytes(summary));
-      // With skip-order it ends so too where there is a rest, of which are the receipts.
+      leftOut = SkippedOrders.of(Files.readAllBytes(summary));
+      // With skip-order, this exit code can come with receipts for the remaining orders.
       if (code != ExitCode.OK.code() && (code != ExitCode.DATA.code() || leftOut.isEmpty())) {
         throw refused(code);
       }
@@ -112,8 +111,8 @@ final class LedgerDryRun implements AutoCloseable {
   }
 
   /**
-   * Whether a variable is a setting of this program, such as its {@code --config} file, which names
-   * settings that the producer-tool does not have, or its secrets, which that does not need.
+   * Returns whether a variable is only for the worker. The producer-tool would refuse the worker's
+   * {@code --config} file, and does not need its secrets.
    */
   static boolean isOwn(String variable) {
     return variable.startsWith(PREFIX) && !READING.contains(variable.substring(PREFIX.length()));
@@ -150,8 +149,8 @@ final class LedgerDryRun implements AutoCloseable {
     return receipts;
   }
 
-  /** What they are not about. */
-  LeftOutOrders leftOut() {
+  /** Returns the orders that the dry run skipped. */
+  SkippedOrders leftOut() {
     return leftOut;
   }
 

@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.cli;
 import dev.lanekeeper.program.Program;
 import dev.lanekeeper.worker.handler.ledger.LedgerHandler;
 
-/** Where {@code java -jar worker.jar} begins. */
+/** The entry point of {@code worker.jar}. */
 public final class Main {
   private Main() {}
 

@@ -47,10 +47,10 @@ final class OrderTask {
     return order;
   }
 
-  @SuppressWarnings("FutureReturnValueIgnored") // Upkeep reports failures.
+  @SuppressWarnings("FutureReturnValueIgnored") // The task reports failures.
   void start(CircuitBreaker settling, Consumer<Throwable> onFatal) {
     thread.scheduleWithFixedDelay(
-        new Upkeep("queue positions", List.of(replay), settling, onFatal),
+        new MaintenanceTask("queue positions", List.of(replay), settling, onFatal),
         0,
         UnorderedReplay.INTERVAL.toMillis(),
         TimeUnit.MILLISECONDS);

@@ -17,7 +17,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Prints what the ledger handler has made of the orders. */
+/** Prints the orders and balances of the ledger handler. */
 @Command(
     name = "orders",
     description = {

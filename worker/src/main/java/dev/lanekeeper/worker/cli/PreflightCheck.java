@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Lets a worker start, or not, by what the doctor found. Immutable. */
+/** Decides from the doctor's findings whether a worker may start. Immutable. */
 final class PreflightCheck {
   private static final Logger log = LoggerFactory.getLogger(PreflightCheck.class);
 
@@ -22,9 +22,9 @@ final class PreflightCheck {
   }
 
   /**
-   * Makes the checks, and logs each warning; what stands against a start is refused or logged.
+   * Runs the checks and logs their warnings. Errors are thrown or logged, depending on the mode.
    *
-   * @throws ProgramException when it is enforced, and something stands against a start
+   * @throws ProgramException if the checks are enforced and one fails
    */
   void pass(Supplier<Diagnosis> examination) {
     switch (mode) {

@@ -13,14 +13,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes old rows batch by batch, with a pause after each, and looks for new ones once a minute.
- * It is called again and again, and mostly has nothing to do: between two batches the thread is
- * free for the other upkeep. Called by one thread.
+ * Deletes old rows, one batch for each call, so that other maintenance can use the thread in
+ * between. Looks for more rows once a minute. Called by one thread.
  */
 final class PurgeTask implements Runnable {
   private static final Logger log = LoggerFactory.getLogger(PurgeTask.class);
 
-  /** Between two batches, so that the database has time for messages. */
+  /** The pause between two batches, which leaves the database time for messages. */
   static final Duration PAUSE = Duration.ofMillis(100);
 
   private static final Duration REST = Duration.ofMinutes(1);
@@ -28,7 +27,7 @@ final class PurgeTask implements Runnable {
   private final Purge purge;
   private final PurgeMetrics metrics;
   private final LongSupplier nanoTime;
-  private final Upkeep batch;
+  private final MaintenanceTask batch;
   private long nextAt;
   private long inboxRows;
   private long groups;
@@ -47,7 +46,7 @@ final class PurgeTask implements Runnable {
     this.purge = purge;
     this.metrics = metrics;
     this.nanoTime = nanoTime;
-    this.batch = new Upkeep("old rows", List.of(this::removeBatch), outage, onFatal);
+    this.batch = new MaintenanceTask("old rows", List.of(this::removeBatch), outage, onFatal);
     this.nextAt = nanoTime.getAsLong();
   }
 

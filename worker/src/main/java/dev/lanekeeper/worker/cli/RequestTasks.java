@@ -21,8 +21,8 @@ final class RequestTasks {
   private static final Duration REDRIVE_INTERVAL = Duration.ofSeconds(5);
 
   private final RequestRunner runner;
-  private final Upkeep polling;
-  private final Optional<Upkeep> redriving;
+  private final MaintenanceTask polling;
+  private final Optional<MaintenanceTask> redriving;
   private final ScheduledExecutorService timer = Threads.requests();
   private final AtomicInteger runningTasks = new AtomicInteger();
 
@@ -40,7 +40,8 @@ final class RequestTasks {
       Consumer<Throwable> onFatal) {
     this.runner = new RequestRunner(database, consumerGroup, isPaused);
     this.polling =
-        new Upkeep("requests", List.of(() -> runner.poll(actions, onFatal)), settling, onFatal);
+        new MaintenanceTask(
+            "requests", List.of(() -> runner.poll(actions, onFatal)), settling, onFatal);
     AutomaticRedrives redrives =
         new AutomaticRedrives(database.jdbi(), consumerGroup, runner, actions, redriveAfter);
     List<Runnable> steps =
@@ -48,7 +49,7 @@ final class RequestTasks {
     this.redriving =
         redriveAfter.isEmpty()
             ? Optional.empty()
-            : Optional.of(new Upkeep("parked groups", steps, settling, onFatal));
+            : Optional.of(new MaintenanceTask("parked groups", steps, settling, onFatal));
   }
 
   void start() {

@@ -42,7 +42,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Receives, processes and acknowledges until it is told to stop. */
+/** Runs a worker until it is stopped. */
 @Command(
     name = "run",
     description = {

@@ -8,18 +8,21 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** The threads of a worker, all daemons: when the main thread is through, the process ends. */
+/**
+ * Creates the executors of a worker. Their threads are daemons, so the process ends with its main
+ * thread.
+ */
 final class Threads {
   private Threads() {}
 
-  /** Runs handlers, so many at once. */
+  /** Creates the pool that runs handlers. */
   static ThreadPoolExecutor handlers(int number) {
     return new ThreadPoolExecutor(
         number,
         number,
         0,
         TimeUnit.SECONDS,
-        new LinkedBlockingQueue<>(), // Bounded by the messages in hand.
+        new LinkedBlockingQueue<>(), // Bounded by the number of received messages.
         named("handler"));
   }
 
@@ -30,12 +33,12 @@ final class Threads {
     return timer;
   }
 
-  /** Does what has to be done from time to time, and may wait for the database. */
-  static ScheduledExecutorService upkeep() {
+  /** Creates the executor for maintenance tasks, which may wait for the database. */
+  static ScheduledExecutorService maintenance() {
     return new ScheduledThreadPoolExecutor(1, named("upkeep"));
   }
 
-  /** Sees to outages and silent clients; may wait for either. */
+  /** Creates the executor for recovery, which may wait for the database or the broker. */
   static ScheduledExecutorService recovery() {
     return new ScheduledThreadPoolExecutor(1, named("recovery"));
   }

@@ -22,7 +22,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Proves that what was sent was applied once and in order, or says what was not. */
+/** Checks that all sent messages were applied once and in order, and lists the differences. */
 @Command(
     name = "verify",
     description = {
@@ -80,14 +80,14 @@ final class VerifyCommand implements Callable<Integer> {
     }
     requireFilesApart();
     if (receipts != null) {
-      return verify(receipts, LeftOutOrders.NONE);
+      return verify(receipts, SkippedOrders.NONE);
     }
     try (LedgerDryRun dryRun = LedgerDryRun.of(ledger, producerTool, spec.commandLine().getErr())) {
       return verify(dryRun.receipts(), dryRun.leftOut());
     }
   }
 
-  /** Before anything is written. */
+  /** Checks that no output file would overwrite an input file. */
   private void requireFilesApart() {
     if (details == null) {
       return;
@@ -104,7 +104,7 @@ final class VerifyCommand implements Callable<Integer> {
     }
   }
 
-  private int verify(Path sent, LeftOutOrders leftOut) throws Exception {
+  private int verify(Path sent, SkippedOrders leftOut) throws Exception {
     try (ReceiptsFile file = ReceiptsFile.open(sent);
         VerifyReport report = VerifyReport.open(details)) {
       Tally tally = session.read(spec, database -> compare(database, file, report));

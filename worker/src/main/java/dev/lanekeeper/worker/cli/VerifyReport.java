@@ -20,9 +20,12 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What 'verify' tells: a summary with the first findings, and a file with all. For one thread. */
+/**
+ * The output of {@code verify}: a summary with the first findings, and a file with all. Not
+ * thread-safe.
+ */
 final class VerifyReport implements AutoCloseable {
-  /** Findings of the summary. */
+  /** The maximum number of findings in the summary. */
   private static final int SHOWN = 20;
 
   private final @Nullable Path path;
@@ -36,9 +39,9 @@ final class VerifyReport implements AutoCloseable {
   }
 
   /**
-   * Begins.
+   * Opens a report.
    *
-   * @param details where every finding goes; null for nowhere
+   * @param details the file for all findings, or null
    */
   static VerifyReport open(@Nullable Path details) {
     try {
@@ -67,9 +70,9 @@ final class VerifyReport implements AutoCloseable {
   /**
    * Prints the summary.
    *
-   * @param leftOut what was not to be sent, and so was not compared
+   * @param leftOut the orders that were neither sent nor compared
    */
-  void print(Tally tally, LeftOutOrders leftOut, PrintWriter out, OutputFormat format) {
+  void print(Tally tally, SkippedOrders leftOut, PrintWriter out, OutputFormat format) {
     switch (format) {
       case TABLE -> {
         text(tally, out);

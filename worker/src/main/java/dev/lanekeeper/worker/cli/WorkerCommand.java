@@ -35,7 +35,10 @@ public final class WorkerCommand implements Callable<Integer> {
 
   private WorkerCommand() {}
 
-  /** The command line of a worker whose ledger handler is this one; see {@link Subcommands#of}. */
+  /**
+   * Returns the command line of a worker whose ledger handler is this one; see {@link
+   * Subcommands#of}.
+   */
   public static CommandLine line(MessageHandler ledger, String... arguments) {
     List<HandlerProvider> builtIn = List.of(new LedgerProvider(ledger));
     return new Subcommands()

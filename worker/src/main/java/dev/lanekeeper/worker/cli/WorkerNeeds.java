@@ -9,7 +9,7 @@ import dev.lanekeeper.worker.config.ReceiveOptions;
 import dev.lanekeeper.worker.config.RetentionOptions;
 import dev.lanekeeper.worker.doctor.Needs;
 
-/** Reads from the options what a worker needs around it. */
+/** Builds the context of the doctor's checks from a worker's options. */
 final class WorkerNeeds {
   private WorkerNeeds() {}
 

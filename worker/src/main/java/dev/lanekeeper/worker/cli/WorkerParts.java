@@ -38,11 +38,11 @@ import dev.lanekeeper.worker.order.OffsetExemption;
 import dev.lanekeeper.worker.process.CrashDetection;
 import dev.lanekeeper.worker.process.Processing;
 import dev.lanekeeper.worker.receive.CircuitBreaker;
-import dev.lanekeeper.worker.receive.FaultyReceive;
 import dev.lanekeeper.worker.receive.IdleTimer;
 import dev.lanekeeper.worker.receive.OrderFilter;
 import dev.lanekeeper.worker.receive.PauseWatch;
 import dev.lanekeeper.worker.receive.PushReceiver;
+import dev.lanekeeper.worker.receive.ReceiveFaultPoints;
 import dev.lanekeeper.worker.receive.ReceiveListener;
 import dev.lanekeeper.worker.receive.ReceiveSettings;
 import dev.lanekeeper.worker.receive.Receiver;
@@ -73,7 +73,7 @@ final class WorkerParts {
   final WorkerMetrics metrics;
   final Database database;
   final Processing processing;
-  final RegularTasks tasks;
+  final PeriodicTasks tasks;
   final RequestTasks requests;
   final Optional<PurgeTask> purge;
   final LaneScheduler lanes;
@@ -111,7 +111,7 @@ final class WorkerParts {
     Processing.Rules rules = process.rules(receive.group(), handler, consumerRules.sequences());
     ReceiveSettings settings = receive.settings(rules.messagesPerTransaction());
     String mode = receive.mode().name().toLowerCase(Locale.ROOT);
-    this.registry = Registry.create(database.dataSource(), ThisProcess.version(), mode);
+    this.registry = Registry.create(database.dataSource(), ProcessInfo.version(), mode);
     this.metrics = new WorkerMetrics(registry, Clock.systemUTC(), System::nanoTime);
     OutageLog outageLog = new OutageLog();
     this.settling =
@@ -165,9 +165,9 @@ final class WorkerParts {
             new WorkerRow.Identity(
                 receive.group(),
                 receive.topic(),
-                ThisProcess.host(),
+                ProcessInfo.host(),
                 ProcessHandle.current().pid(),
-                ThisProcess.version(),
+                ProcessInfo.version(),
                 mode,
                 handlers),
             pause::isPaused,
@@ -202,7 +202,7 @@ final class WorkerParts {
             settling,
             stopSignal::fail);
     this.tasks =
-        new RegularTasks(
+        new PeriodicTasks(
             database,
             receive.group(),
             processing,
@@ -229,7 +229,7 @@ final class WorkerParts {
             new ReceiveLog(System::nanoTime),
             idleTimer,
             metrics,
-            new FaultyReceive(faults));
+            new ReceiveFaultPoints(faults));
     Receiver.Parts receiverParts =
         new Receiver.Parts(
             client,
@@ -274,7 +274,7 @@ final class WorkerParts {
     this.description = receive.description(broker.endpoints());
   }
 
-  /** Whether the database is back, with all that the statements need. */
+  /** Throws unless the database is available and its schema is complete. */
   private void probe() {
     database.jdbi().useHandle(handle -> handle.execute("select 1"));
     new Schema(database).requireComplete();

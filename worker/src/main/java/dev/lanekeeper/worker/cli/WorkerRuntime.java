@@ -15,13 +15,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a worker until it is told to stop, and stops it in the order that loses nothing: readiness,
- * receiving, lanes, client, upkeep, database, port. The caller's database is closed here, so that
- * the port shows the worker to its end.
+ * Runs a worker, and stops its parts in a safe order: readiness, receiving, lanes, client,
+ * maintenance, database, HTTP port. It closes the caller's database itself, so that the port stays
+ * open until the end.
  */
 final class WorkerRuntime {
   private static final Logger log = LoggerFactory.getLogger(WorkerRuntime.class);
-  private static final Duration GLANCE = Duration.ofMillis(100);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
   private final WorkerParts parts;
   private final LifeOptions life;
@@ -36,7 +36,6 @@ final class WorkerRuntime {
     this.drainTime = drainTime;
   }
 
-  /** What the worker did. */
   Summary summary() {
     return parts.metrics.summary();
   }
@@ -72,15 +71,15 @@ final class WorkerRuntime {
     }
   }
 
-  /** The groups that wait longest: those at work here, and those that were held last. */
+  /** Returns the groups that have waited longest, in lanes or with held messages. */
   private HeadOfLine slowest() {
     return HeadOfLine.of(parts.lanes.slowest(HeadOfLine.SHOWN), parts.tasks.slowestHeld());
   }
 
   private void awaitEnd() throws InterruptedException {
     Optional<Duration> untilIdle = life.untilIdle();
-    while (!parts.stopSignal.await(GLANCE.toMillis(), TimeUnit.MILLISECONDS)) {
-      parts.lanes.lanes(); // Waits forever where the lanes are stuck, and no beat follows.
+    while (!parts.stopSignal.await(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
+      parts.lanes.lanes(); // Blocks if the lanes are deadlocked, so that /livez fails.
       parts.health.beat();
       if (untilIdle.isPresent()
           && parts.lanes.lanes() == 0
@@ -97,21 +96,22 @@ final class WorkerRuntime {
     }
   }
 
-  /** Each step may use what the others leave; the farewell is shared by those that come last. */
+  /** Stops the worker. Each step gets the remaining time, minus a reserve for later steps. */
   private ExitCode stop() throws InterruptedException {
     parts.health.stopping();
     Deadline deadline = Deadline.after(drainTime.total(), System::nanoTime);
-    Duration half = drainTime.farewell().dividedBy(2);
+    Duration half = drainTime.disconnectTimeout().dividedBy(2);
     parts.receiver.stopReceiving();
     parts.lanes.stop();
     parts.tasks.stopRedrives();
     boolean drained = parts.receiver.close(drainTime.work(), half);
-    drained = parts.lanes.awaitIdle(drained ? deadline.leftBut(half) : Duration.ZERO) && drained;
+    drained =
+        parts.lanes.awaitIdle(drained ? deadline.remainingMinus(half) : Duration.ZERO) && drained;
     log.info("disconnected from the broker; closing the database");
-    drained = parts.order.stop(deadline.leftBut(half.dividedBy(2)).dividedBy(2)) && drained;
-    parts.tasks.stop(deadline.leftBut(half.dividedBy(2)));
+    drained = parts.order.stop(deadline.remainingMinus(half.dividedBy(2)).dividedBy(2)) && drained;
+    parts.tasks.stop(deadline.remainingMinus(half.dividedBy(2)));
     parts.timer.shutdownNow();
-    new LastClose(parts.database).close(drained, deadline.leftBut(Duration.ZERO));
+    new DatabaseShutdown(parts.database).close(drained, deadline.remainingMinus(Duration.ZERO));
     if (parts.stopSignal.hasFailed()) {
       return ExitCode.SOFTWARE;
     }

@@ -3,30 +3,32 @@ package dev.lanekeeper.worker.config;
 import java.time.Duration;
 
 /**
- * How the time is divided that a worker has to stop. Immutable.
+ * The two parts of the time that a worker has to stop. Immutable.
  *
- * @param work for what is in work, and for the last receives to return
- * @param farewell for handing back what was cut off, for disconnecting and for the database
+ * @param work the time for running messages and open receive calls
+ * @param disconnectTimeout the time for returning interrupted messages, disconnecting and closing
+ *     the database
  */
-public record DrainTime(Duration work, Duration farewell) {
-  private static final Duration LONGEST_FAREWELL = Duration.ofSeconds(5);
+public record DrainTime(Duration work, Duration disconnectTimeout) {
+  private static final Duration MAX_DISCONNECT_TIMEOUT = Duration.ofSeconds(5);
 
-  /** A fifth, of which 5 s are enough, is kept for the farewell. */
+  /** Reserves a fifth of the total, but at most 5 s, for disconnecting. */
   static DrainTime of(Duration total) {
     Duration fifth = total.dividedBy(5);
-    Duration farewell = fifth.compareTo(LONGEST_FAREWELL) < 0 ? fifth : LONGEST_FAREWELL;
-    return new DrainTime(total.minus(farewell), farewell);
+    Duration disconnectTimeout =
+        fifth.compareTo(MAX_DISCONNECT_TIMEOUT) < 0 ? fifth : MAX_DISCONNECT_TIMEOUT;
+    return new DrainTime(total.minus(disconnectTimeout), disconnectTimeout);
   }
 
-  /** The least whole seconds that leave so much for work. */
+  /** Returns the smallest total in whole seconds that leaves this time for work. */
   static Duration least(Duration work) {
     Duration fourth = work.dividedBy(4);
-    Duration farewell = fourth.compareTo(LONGEST_FAREWELL) < 0 ? fourth : LONGEST_FAREWELL;
-    return Duration.ofSeconds(work.plus(farewell).plusMillis(999).toSeconds());
+    Duration disconnectTimeout =
+        fourth.compareTo(MAX_DISCONNECT_TIMEOUT) < 0 ? fourth : MAX_DISCONNECT_TIMEOUT;
+    return Duration.ofSeconds(work.plus(disconnectTimeout).plusMillis(999).toSeconds());
   }
 
-  /** All of it. */
   public Duration total() {
-    return work.plus(farewell);
+    return work.plus(disconnectTimeout);
   }
 }

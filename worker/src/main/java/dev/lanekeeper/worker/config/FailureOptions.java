@@ -104,7 +104,7 @@ final class FailureOptions {
   }
 
   /**
-   * Checks all of them.
+   * Validates the options.
    *
    * @throws ProgramException when one is out of its bounds
    */
@@ -116,7 +116,7 @@ final class FailureOptions {
   }
 
   /**
-   * The checked attempts and delays.
+   * Returns the validated attempts and delays.
    *
    * @throws ProgramException when one is out of its bounds
    */

@@ -10,7 +10,7 @@ import java.util.List;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Which handlers work; a picocli mixin. Filled by picocli, then only read. */
+/** The options that select handlers; a picocli mixin. */
 @InSection(Section.PROCESSING)
 public final class HandlerOptions {
   @Option(
@@ -32,7 +32,7 @@ public final class HandlerOptions {
 
   @Mixin private HttpOptions http = new HttpOptions();
 
-  /** Those that the worker brings along: the given ones, and the http handler. */
+  /** Returns the given built-in providers, and that of the HTTP handler. */
   public List<HandlerProvider> builtIn(List<HandlerProvider> others) {
     List<HandlerProvider> all = new ArrayList<>(others);
     all.add(http.provider());
@@ -40,7 +40,7 @@ public final class HandlerOptions {
   }
 
   /**
-   * Looks at what the http handler is told, when it is named.
+   * Validates the options of the HTTP handler, if it is selected.
    *
    * @throws dev.lanekeeper.program.ProgramException when something is missing or wrong
    */
@@ -50,7 +50,7 @@ public final class HandlerOptions {
     }
   }
 
-  /** The handlers to be used, at least one. */
+  /** Returns the handlers to be used, at least one. */
   public List<String> names() {
     return List.copyOf(names);
   }

@@ -20,7 +20,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** What the http handler is told; a picocli mixin. Filled by picocli, then only read. */
+/** The options of the HTTP handler; a picocli mixin. */
 @InSection(Section.HTTP_HANDLER)
 public final class HttpOptions {
   private static final int LARGEST_RESULT = 1_000_000;
@@ -78,13 +78,13 @@ public final class HttpOptions {
   @InSection(Section.RARE)
   private int resultLimit = 65_536;
 
-  /** The handler, which reads its settings only when it is chosen. */
+  /** Returns the handler, which reads its settings only when it is chosen. */
   HttpProvider provider() {
     return new HttpProvider(Set.copyOf(types), this::settings);
   }
 
   /**
-   * The checked settings.
+   * Returns the validated settings.
    *
    * @throws ProgramException when one is missing or wrong
    */

@@ -50,7 +50,7 @@ public final class LifeOptions {
   @InSection(Section.RARE)
   private @Nullable Boolean migrate;
 
-  /** Whether to migrate; empty when the database decides. */
+  /** Returns whether to migrate; empty for the default of the database. */
   public Optional<Boolean> migrate() {
     return Optional.ofNullable(migrate);
   }
@@ -64,7 +64,7 @@ public final class LifeOptions {
   }
 
   /**
-   * The checked time to stop.
+   * Returns the validated time to stop.
    *
    * @param lastReceive how long a receive may take that was under way
    * @throws ProgramException when it is too short for that

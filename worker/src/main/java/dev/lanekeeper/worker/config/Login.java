@@ -3,11 +3,10 @@ package dev.lanekeeper.worker.config;
 import java.util.Optional;
 
 /**
- * How operators prove who they are before they change something: by a token, or by the login of a
- * proxy. Immutable.
+ * The authentication of operators, by a token or by a proxy. Immutable.
  *
  * @param token empty if a proxy has the login
- * @param userHeader in which that proxy names the operator
+ * @param userHeader the header in which that proxy passes the operator's name
  */
 public record Login(Optional<String> token, Optional<String> userHeader) {
 

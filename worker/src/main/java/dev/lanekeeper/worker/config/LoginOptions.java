@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Who may change something in the console; a picocli mixin. Filled by picocli, then only read. */
+/** The options for signing in to the console; a picocli mixin. */
 @InSection(Section.MONITORING)
 public final class LoginOptions {
   private static final int TOKEN_BYTES = 24;
@@ -39,13 +39,13 @@ public final class LoginOptions {
           "The header in which a proxy with a login sends the user's name, such as X-Forwarded-User. It replaces the token for --allow-changes. The proxy must always set this header itself, and nobody else may reach the console, because the console trusts it.")
   private @Nullable String userHeader;
 
-  /** Whether the token may be printed. */
+  /** Returns whether the token may be printed. */
   public boolean isTokenNew() {
     return tokenFile == null;
   }
 
   /**
-   * How operators sign in; empty if the console only reads.
+   * Returns how operators sign in; empty if the console only reads.
    *
    * @throws ProgramException when the options do not fit together
    */

@@ -21,7 +21,7 @@ public final class PointInTime {
     this.written = written;
   }
 
-  /** Reads one. */
+  /** Parses the value of an option. */
   public static final class Converter implements ITypeConverter<PointInTime> {
     @Override
     public PointInTime convert(String text) {
@@ -39,14 +39,14 @@ public final class PointInTime {
     }
   }
 
-  /** This time; a time without a date is the next one. */
+  /** Returns the instant. A time without a date means its next occurrence. */
   public Instant after(ZonedDateTime now) {
     ZonedDateTime time = on(now);
     return (written instanceof LocalTime && time.isBefore(now) ? time.plusDays(1) : time)
         .toInstant();
   }
 
-  /** This time; a time without a date is the last one. */
+  /** Returns the instant. A time without a date means its previous occurrence. */
   public Instant before(ZonedDateTime now) {
     ZonedDateTime time = on(now);
     return (written instanceof LocalTime && time.isAfter(now) ? time.minusDays(1) : time)

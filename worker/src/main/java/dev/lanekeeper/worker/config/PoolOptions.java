@@ -12,13 +12,13 @@ import picocli.CommandLine.Option;
 /** How many database connections a worker has; a picocli mixin. Filled by picocli, then read. */
 @InSection(Section.DATABASE)
 public final class PoolOptions {
-  /** The migrations need two; nothing else takes a second one while it has one. */
+  /** Migrations need two connections at once. All other work needs one. */
   static final int MINIMUM = 2;
 
-  /** For upkeep, and for recovery, which asks for one when upkeep does not. */
-  private static final int NOT_FOR_HANDLERS = 1;
+  /** The connection that is reserved for maintenance and recovery. */
+  private static final int RESERVED_CONNECTIONS = 1;
 
-  /** Beyond one connection for each handler: held messages, upkeep, and one to spare. */
+  /** The default number of additional connections, for held messages and maintenance. */
   private static final int EXTRA = 3;
 
   @Option(
@@ -29,17 +29,15 @@ public final class PoolOptions {
   @InSection(Section.RARE)
   private @Nullable Integer size;
 
-  /**
-   * How many handlers may run at once, each with a connection, so that none waits for another's.
-   */
+  /** Returns how many handlers can run at once without waiting for a connection. */
   public static int handlers(Engine engine, int concurrency, int connections) {
     return Dialect.of(engine).hasOneTransactionAtATime()
         ? 1
-        : Math.min(concurrency, connections - NOT_FOR_HANDLERS);
+        : Math.min(concurrency, connections - RESERVED_CONNECTIONS);
   }
 
   /**
-   * The checked number of connections.
+   * Returns the validated number of connections.
    *
    * @throws ProgramException when it is below the minimum
    */

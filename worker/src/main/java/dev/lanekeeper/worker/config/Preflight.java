@@ -1,11 +1,11 @@
 package dev.lanekeeper.worker.config;
 
-/** What the checks before a start may do. */
+/** The modes of the checks before a start. */
 public enum Preflight {
   /** Refuse a start that would not be safe. */
   ENFORCE,
   /** Log what was found, and start. */
   WARN,
-  /** Nothing: they are not made. */
+  /** Skip the checks. */
   OFF
 }

@@ -94,7 +94,7 @@ public final class ProcessOptions {
   }
 
   /**
-   * The checked rules for a handler.
+   * Returns the validated rules for a handler.
    *
    * @throws ProgramException when one is out of its bounds
    */

@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
 @InSection(Section.CONSUMER_GROUP)
 public final class ReceiveOptions {
   private static final int MAX_BATCH = 32;
-  private static final int MOST_IN_HAND = 1024;
+  private static final int MAX_PUSH_THREADS = 1024;
 
   private static final Duration MIN_INVISIBLE = Duration.ofSeconds(10);
   private static final Duration MAX_INVISIBLE = Duration.ofHours(12);
@@ -108,15 +108,15 @@ public final class ReceiveOptions {
   @InSection(Section.RARE)
   private Duration watchdog = Duration.ofSeconds(45);
 
-  /** Where the backlog can be asked for; empty when it is not to be. */
+  /** Returns the NameServers from which the backlog is read, if any are configured. */
   public Optional<Endpoints> adminEndpoint() {
     return Optional.ofNullable(adminEndpoint);
   }
 
   /**
-   * How long a receive that is under way may take to return when the worker stops.
+   * Returns how long a receive that is under way may take to return when the worker stops.
    *
-   * @param requestTimeout what a push client gives its long polls beyond their time
+   * @param requestTimeout the time that a push client adds to its long polls
    */
   public Duration lastReceive(Duration requestTimeout) {
     return switch (mode) {
@@ -146,7 +146,7 @@ public final class ReceiveOptions {
     return group;
   }
 
-  /** What is received and how, for people. */
+  /** Describes the mode, topic and consumer group for the log. */
   public String description(Endpoints endpoints) {
     String name = mode.name().toLowerCase(Locale.ROOT);
     return name + " mode, topic " + topic + ", consumer group " + group + ", " + endpoints;
@@ -157,7 +157,7 @@ public final class ReceiveOptions {
   }
 
   /**
-   * The checked settings.
+   * Returns the validated settings.
    *
    * @throws ProgramException when one is out of its bounds
    */
@@ -166,16 +166,15 @@ public final class ReceiveOptions {
   }
 
   /**
-   * The same for transactions that messages share: so many more are in hand that a thread that is
-   * done finds those of its next transaction waiting.
+   * Returns the validated settings, with enough push threads to fill shared transactions.
    *
-   * @param messagesPerTransaction how many share one at most
+   * @param messagesPerTransaction the maximum number of messages in one transaction
    * @throws ProgramException when one is out of its bounds
    */
   public ReceiveSettings settings(int messagesPerTransaction) {
     int receiveLoops = loops == null ? concurrency : loops;
     int threads =
-        Math.max(concurrency, Math.min(concurrency * messagesPerTransaction, MOST_IN_HAND));
+        Math.max(concurrency, Math.min(concurrency * messagesPerTransaction, MAX_PUSH_THREADS));
     int leastWatchdog = mode == Mode.PUSH ? 25 : 10;
     Problems problems = new Problems();
     Names.requireTopicAndGroup(problems, "--topic", topic, "--group", group);

@@ -23,7 +23,7 @@ final class RedriveOptions {
   private List<Duration> redriveAfter = new ArrayList<>();
 
   /**
-   * The checked times, in their order; empty for never.
+   * Returns the validated times, in their order; empty for never.
    *
    * @throws ProgramException if one is too short
    */

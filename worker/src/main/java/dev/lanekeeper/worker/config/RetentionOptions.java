@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** How long what is settled stays recorded; a picocli mixin. Filled by picocli, then only read. */
+/** The options for deleting old rows; a picocli mixin. */
 @InSection(Section.DATABASE)
 public final class RetentionOptions {
   @Option(
@@ -50,7 +50,7 @@ public final class RetentionOptions {
   private Duration redeliveryHorizon = Duration.ofDays(4);
 
   /**
-   * The checked retention; empty when nothing is to be removed.
+   * Returns the validated retention; empty when nothing is to be removed.
    *
    * @throws ProgramException when it is shorter than a message can come again
    */
@@ -65,7 +65,7 @@ public final class RetentionOptions {
     return Optional.of(new Retention(inboxRetention, groupRetention));
   }
 
-  /** How late a message can come again; empty when nothing is removed that it could need. */
+  /** Returns how late a message can be redelivered; empty if no rows are deleted. */
   public Optional<Duration> horizon() {
     return retention().map(checked -> redeliveryHorizon);
   }

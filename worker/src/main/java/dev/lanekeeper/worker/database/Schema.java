@@ -22,9 +22,7 @@ import org.flywaydb.core.api.MigrationInfoService;
 import org.flywaydb.core.api.MigrationState;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
 
-/**
- * The tables, and the migrations under sql/ that make them, beside the tables of an application.
- */
+/** Migrates and checks Lanekeeper's tables, which can share a schema with an application. */
 public final class Schema {
   static final String HISTORY = "lanekeeper_schema_history";
 
@@ -49,7 +47,7 @@ public final class Schema {
             .table(HISTORY)
             .placeholders(database.reading().withHandle(dialect::placeholders))
             .validateMigrationNaming(true)
-            // Before the first migration: what is there already belongs to the application.
+            // Tables that exist before the first migration belong to the application.
             .baselineOnMigrate(true)
             .baselineVersion("0");
     database.schema().map(SchemaName::name).ifPresent(configuration::defaultSchema);
@@ -57,7 +55,7 @@ public final class Schema {
   }
 
   /**
-   * Applies what is missing, however long it takes.
+   * Applies the pending migrations, without a time limit.
    *
    * @return how many migrations were applied
    * @throws ProgramException when the application has a table of the same name, or the user may not
@@ -77,7 +75,7 @@ public final class Schema {
     }
   }
 
-  /** How many migrations are missing. */
+  /** Returns the number of pending migrations. */
   public int pending() {
     return state().pending().length;
   }
@@ -113,8 +111,8 @@ public final class Schema {
   }
 
   /**
-   * Whether exactly the migrations of this program were applied. Every command asks this, and
-   * Flyway would need as long for an answer as the rest of a short command.
+   * Returns whether exactly the migrations of this program were applied. Every command asks this,
+   * and Flyway would need as long for an answer as the rest of a short command.
    */
   private boolean isCurrent() {
     return read(SchemaHistory::migrations)
@@ -129,7 +127,7 @@ public final class Schema {
             + String.join(" or --schema ", elsewhere);
   }
 
-  /** Flyway by itself passes over migrations that are newer than all it knows. */
+  /** Throws if the schema has unknown later migrations, which Flyway would ignore. */
   private static void requireNotNewer(MigrationInfoService state) {
     newest(state)
         .ifPresent(
@@ -144,7 +142,7 @@ public final class Schema {
             });
   }
 
-  /** Whether a later version of the program has migrated it. */
+  /** Returns whether a later version of the program has migrated it. */
   public boolean isNewer() {
     return newest(state()).isPresent();
   }
@@ -155,7 +153,7 @@ public final class Schema {
         .reduce((older, newer) -> newer);
   }
 
-  /** Asks for it once: each time Flyway connects and reads all migrations. */
+  /** Reads Flyway's state. This is slow, because Flyway connects and reads all migrations. */
   private MigrationInfoService state() {
     try {
       return flyway(database.dataSource()).info();
@@ -164,7 +162,7 @@ public final class Schema {
     }
   }
 
-  /** What the migrations have made and is not there any more. */
+  /** Returns the tables, columns, keys and indexes of the migrations that do not exist. */
   public List<SchemaPart> missing() {
     return read(SchemaParts.ofMigrations(database.engine())::missingIn);
   }
@@ -197,7 +195,7 @@ public final class Schema {
   /**
    * Checks that every table, column and key is there.
    *
-   * @throws ProgramException when statements would fail, or find a message no more
+   * @throws ProgramException if one is missing
    */
   public void requireComplete() {
     List<SchemaPart> missing =
@@ -213,7 +211,7 @@ public final class Schema {
     return database.reading().withHandle(handle -> dialect.otherSchemas(handle, schema, HISTORY));
   }
 
-  /** Where the tables are, for people. */
+  /** Describes the location of the tables for log lines and errors. */
   public String place() {
     return database.reading().withHandle(dialect::place);
   }

@@ -18,11 +18,11 @@ import java.util.function.LongSupplier;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * One call outside the database, whose claim is committed: makes it, and writes down at once what
- * came of it where it failed. Thread-safe.
+ * Calls an external service under a committed claim, and records a failure immediately.
+ * Thread-safe.
  */
 final class EffectCall {
-  /** The claim outlives the longest call by what it takes to get to it, and to write it down. */
+  /** The additional time of a claim, for starting the call and recording its result. */
   static final Duration MARGIN = Duration.ofSeconds(5);
 
   private final Jdbi jdbi;
@@ -50,8 +50,8 @@ final class EffectCall {
    *
    * @param epoch the claim's number
    * @param claimedAt a moment before the claim began, by this process's clock
-   * @param mayHaveHappened whether an earlier call may have had the effect: this one's failure says
-   *     nothing about that
+   * @param mayHaveHappened whether an earlier call may have had the effect, which then stays
+   *     unknown if this call fails
    * @throws ClaimedEffectException when the longest call would outlive its claim: none was made
    * @throws Exception what the handler threw; whether it had an effect is recorded by then
    */
@@ -70,10 +70,10 @@ final class EffectCall {
       Optional<String> result =
           HandlerCode.timed(listeners, () -> handler.call(message, key.idempotencyKey()));
       faults.passed(Step.EFFECT_CALLED);
-      listeners.tell(listener -> listener.effect(message, EffectOutcome.HAPPENED));
+      listeners.notifyListeners(listener -> listener.effect(message, EffectOutcome.HAPPENED));
       return new EffectResult(message, EffectResult.Source.CALL, epoch, result.map(Results::kept));
     } catch (InterruptedException interrupted) {
-      // The flag stays down: what came of it is yet to be written, and H2 would close its file.
+      // The interrupt flag stays cleared, because H2 would close its file during the next write.
       Exception failure = new EnvironmentException("the call was interrupted", null, interrupted);
       recordFailure(message, epoch, failure, false);
       throw failure;
@@ -95,7 +95,7 @@ final class EffectCall {
   }
 
   private void recordFailure(Message message, long epoch, Exception failure, boolean didNotHappen) {
-    listeners.tell(
+    listeners.notifyListeners(
         listener ->
             listener.effect(
                 message, didNotHappen ? EffectOutcome.DID_NOT_HAPPEN : EffectOutcome.UNKNOWN));
@@ -111,12 +111,12 @@ final class EffectCall {
               transaction ->
                   didNotHappen
                       ? effects.failed(transaction.handle(), key, epoch)
-                      : effects.forsake(transaction.handle(), key, epoch).isPresent());
+                      : effects.markUnknown(transaction.handle(), key, epoch).isPresent());
       if (!written) {
-        listeners.tell(listener -> listener.effect(message, EffectOutcome.CLAIM_LOST));
+        listeners.notifyListeners(listener -> listener.effect(message, EffectOutcome.CLAIM_LOST));
       }
-    } catch (RuntimeException unwell) {
-      failure.addSuppressed(unwell); // Its claim ends, and it is unknown then.
+    } catch (RuntimeException unavailable) {
+      failure.addSuppressed(unavailable); // The effect becomes unknown when its claim expires.
     }
   }
 }

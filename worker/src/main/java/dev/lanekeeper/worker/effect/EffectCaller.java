@@ -105,7 +105,7 @@ public final class EffectCaller {
       case DONE -> new EffectResult(message, EffectResult.Source.RECORD, 0, found.result());
       case BUSY -> throw ClaimedEffectException.busy(found.claimLeft().orElseThrow());
       case EXPIRED -> {
-        listeners.tell(listener -> listener.effect(message, EffectOutcome.TAKEN_OVER));
+        listeners.notifyListeners(listener -> listener.effect(message, EffectOutcome.TAKEN_OVER));
         yield resolveUnknown(message, found.epoch(), ifStillNext);
       }
       case UNKNOWN -> resolveUnknown(message, found.epoch(), ifStillNext);
@@ -161,7 +161,7 @@ public final class EffectCaller {
     if (next.isEmpty()) {
       throw ClaimedEffectException.changed();
     }
-    listeners.tell(listener -> listener.effect(message, EffectOutcome.CALLED_AGAIN));
+    listeners.notifyListeners(listener -> listener.effect(message, EffectOutcome.CALLED_AGAIN));
     return effectCall.make(effectHandler(), message, next.getAsLong(), at, mayHaveHappened);
   }
 
@@ -175,7 +175,7 @@ public final class EffectCaller {
   public Optional<String> settle(Handle handle, Message message, EffectResult result)
       throws Exception {
     if (!result.record(handle)) {
-      listeners.tell(listener -> listener.effect(message, EffectOutcome.CLAIM_LOST));
+      listeners.notifyListeners(listener -> listener.effect(message, EffectOutcome.CLAIM_LOST));
       throw ClaimedEffectException.changed();
     }
     return effectHandler().settle(message, result.result(), handle);

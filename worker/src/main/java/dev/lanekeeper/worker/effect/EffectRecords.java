@@ -15,9 +15,8 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * What the records of effects outside the database say about messages that are not being called
- * for: whether others may be, what is left of them when they are given up, and that an effect
- * happened whose message somebody else settles. Thread-safe.
+ * Reads and writes the rows of effects outside a call: checks for active claims, finds unknown
+ * effects, and records results of messages that are not applied. Thread-safe.
  */
 public final class EffectRecords {
   private final Jdbi jdbi;
@@ -32,8 +31,7 @@ public final class EffectRecords {
   }
 
   /**
-   * A started attempt is no crash while its call may still run: code that counts attempts looks
-   * here first.
+   * Checks that no call is running, before an unfinished attempt is counted as a crash.
    *
    * @throws ClaimedEffectException if a process has a live claim
    */
@@ -46,8 +44,8 @@ public final class EffectRecords {
   }
 
   /**
-   * Why a message is given up. An effect that may have happened comes before the failure of the
-   * last attempt: that is what a person has to find out.
+   * Returns the reason for giving up a message. An unknown effect takes precedence over a failure,
+   * because an operator must resolve it first.
    */
   public Reason reason(Handle handle, IncomingMessage message, Reason reason) {
     boolean isFailure = reason == Reason.ATTEMPTS || reason == Reason.REJECTED;
@@ -67,8 +65,8 @@ public final class EffectRecords {
   }
 
   /**
-   * The same in a transaction that settles the message in another way. If the claim was lost,
-   * another process may have made the effect too, and the listener is told.
+   * Records an effect in a transaction that does not apply its message. Notifies the listeners if
+   * the claim was lost, because another process may have called too.
    */
   public void keep(Handle handle, Optional<EffectResult> result) {
     result.ifPresent(effect -> keep(handle, effect));
@@ -78,17 +76,17 @@ public final class EffectRecords {
     if (!effect.record(handle)) {
       handle.afterCommit(
           () ->
-              listeners.tell(
+              listeners.notifyListeners(
                   listener -> listener.effect(effect.message(), EffectOutcome.CLAIM_LOST)));
     }
   }
 
-  /** The same at once, when nobody works on the message any more. */
+  /** Records an effect after the last attempt. Adds an error as suppressed to the given failure. */
   public void keep(Optional<EffectResult> unrecorded, Throwable failure) {
     try {
       unrecorded.ifPresent(this::keep);
     } catch (RuntimeException unavailable) {
-      failure.addSuppressed(unavailable); // Its claim ends, and it is unknown then.
+      failure.addSuppressed(unavailable); // The effect becomes unknown when its claim expires.
     }
   }
 }

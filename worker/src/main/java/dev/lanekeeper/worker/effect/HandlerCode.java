@@ -31,13 +31,13 @@ public final class HandlerCode {
   /** Runs the code, and reports its duration to the listeners. */
   public static <T> T timed(Listeners<? extends EffectListener> listeners, Callable<T> code)
       throws Exception {
-    listeners.tell(EffectListener::handlerStarted);
+    listeners.notifyListeners(EffectListener::handlerStarted);
     long began = System.nanoTime();
     try {
       return code.call();
     } finally {
       Duration took = Duration.ofNanos(System.nanoTime() - began);
-      listeners.tell(listener -> listener.handlerEnded(took));
+      listeners.notifyListeners(listener -> listener.handlerEnded(took));
     }
   }
 }

@@ -17,19 +17,17 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Tells whether a failure says something about the message, or only that the environment is unwell
- * (worker/design.md, "Failures"). Stateless and thread-safe.
- *
- * <p>The classes of SQL states are those of the SQL standard; each {@link Dialect} knows the codes
- * of its database.
+ * Decides whether the message or the environment caused a failure (worker/design.md, "Failures").
+ * It knows the standard SQL states, and asks each {@link Dialect} for other codes. Stateless and
+ * thread-safe.
  */
 public final class FailureClassifier {
 
   /** What a failure means for the message. */
   public enum Kind {
-    /** Nothing: it is not counted as an attempt. */
+    /** The message is not the cause, so no attempt counts. */
     ENVIRONMENT,
-    /** It can never succeed. */
+    /** The message can never succeed. */
     REJECTED,
     /** One attempt is used up. */
     FAILED
@@ -38,7 +36,7 @@ public final class FailureClassifier {
   /** Connection, rollback (deadlock, serialization), resources, operator intervention, system. */
   private static final Set<String> ENVIRONMENT_CLASSES = Set.of("08", "40", "53", "57", "58");
 
-  /** Rollback: another transaction was in the way. */
+  /** The SQL state class of deadlocks and serialization failures. */
   private static final String ROLLBACK_CLASS = "40";
 
   /**
@@ -50,10 +48,8 @@ public final class FailureClassifier {
   private final List<Dialect> dialects = Dialect.all();
 
   /**
-   * Whether a failure says that no message can be settled at present. Contention for one group's
-   * row, or for the connections of a pool that could make them, does not, nor does a group that is
-   * full, nor a run that a time-out of its own cut off, nor a handler that is told by what it
-   * depends on when to come again.
+   * Returns whether the failure means that no message can be settled. Lock contention, an exhausted
+   * pool, a full group, a timeout and a retry delay that a service requested are no outages.
    */
   public boolean isOutage(Throwable failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
@@ -81,12 +77,12 @@ public final class FailureClassifier {
     return false;
   }
 
-  /** HikariCP gives the failure to make a connection, where there was one, as the cause. */
+  /** Returns whether all connections were in use. HikariCP adds a cause if connecting failed. */
   private static boolean isExhaustedPool(SQLException failure) {
     return failure instanceof SQLTransientConnectionException && failure.getCause() == null;
   }
 
-  /** Classifies what a run threw. */
+  /** Classifies the failure of an attempt. */
   public Kind classify(Throwable failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof RejectedMessageException) {
@@ -105,7 +101,7 @@ public final class FailureClassifier {
     return Kind.FAILED;
   }
 
-  /** The delay that the handler asked for. */
+  /** Returns the retry delay that the handler requested, if any. */
   public Optional<Duration> delayAskedFor(Throwable failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof TryAgainException again) {
@@ -161,7 +157,7 @@ public final class FailureClassifier {
             && ENVIRONMENT_CLASSES.contains(state.substring(0, 2)));
   }
 
-  /** The databases do not use the same codes for different failures. */
+  /** Asks all dialects, which is safe because their error codes do not conflict. */
   private Optional<EnvironmentFailure> environmentFailure(SQLException failure) {
     return dialects.stream()
         .flatMap(dialect -> dialect.environmentFailure(failure).stream())

@@ -7,9 +7,9 @@ import java.util.function.BooleanSupplier;
 /**
  * A message that the broker has delivered.
  *
- * @param isOurs whether the broker still keeps the message for us; asked before each pass, and
- *     again before its handler runs
- * @param trace what is done with it belongs to
+ * @param isOurs whether this worker still has the lease; checked before each attempt, and again
+ *     before the handler runs
+ * @param trace the trace of this delivery
  */
 public record Delivered(RawMessage raw, BooleanSupplier isOurs, DeliveryTrace trace) {
 

@@ -17,7 +17,7 @@ final class Lane {
   private boolean sleeping;
   private long until;
 
-  /** A task, and when it came, in nanoseconds of the monotonic clock. */
+  /** A task with its arrival time, in nanoseconds of the monotonic clock. */
   private record Arrived(LaneTask task, long at) {}
 
   void add(LaneTask task, long now) {
@@ -32,7 +32,7 @@ final class Lane {
     return waiting.getFirst().task();
   }
 
-  /** The first tasks, as far as they may share a transaction. */
+  /** Returns the leading tasks that may share a transaction. */
   Stream<LaneTask> shareable() {
     return waiting.stream().map(Arrived::task).takeWhile(task -> task.shareable().isPresent());
   }
@@ -63,16 +63,16 @@ final class Lane {
   }
 
   /**
-   * The current task waits for its next pass.
+   * Marks the lane as waiting for a retry.
    *
-   * @param until when that is, in nanoseconds of the monotonic clock
+   * @param until the time of the retry, in nanoseconds of the monotonic clock
    */
   void sleep(long until) {
     sleeping = true;
     this.until = until;
   }
 
-  /** Wakes a sleeping lane; false when it is awake already, and another thread handles it. */
+  /** Wakes the lane. Returns false if another thread has already woken it. */
   boolean wake() {
     boolean slept = sleeping;
     sleeping = false;

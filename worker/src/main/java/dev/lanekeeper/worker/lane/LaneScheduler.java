@@ -19,26 +19,24 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Passes messages through processing: at most one of a message group at a time, in the order in
- * which they were submitted, and as many groups at once as there are threads (worker/design.md, G2
- * and G4). A message that has to wait for its next attempt holds its lane, but no thread and no
- * transaction. One that is returned to the broker takes along what waits behind it, or messages
- * without a sequence would be applied out of order. Thread-safe.
+ * Runs the messages of each group one at a time in the order of submission, and different groups in
+ * parallel (worker/design.md, G2 and G4). A message that waits for a retry blocks its lane, but
+ * holds no thread or transaction. If a message returns to the broker, so do the later ones of its
+ * lane, which would otherwise overtake it. Thread-safe.
  */
 public final class LaneScheduler {
   private final String consumerGroup;
   private final Processing processing;
   private final CrashDetection crashDetection;
-  private final WorkerPool crew;
+  private final WorkerPool workerPool;
   private final ScheduledExecutorService timer;
   private final Lanes lanes;
 
   /**
-   * @param threads run the passes; their number is the number of handlers that run at once, in
-   *     these threads and those of callers together
+   * @param threads run the attempts; their number also limits attempts in the threads of callers
    * @param timer wakes lanes that wait for their next attempt
    * @param nanoTime a monotonic clock, in nanoseconds
-   * @param onFatal is given what no message may survive, such as memory running out
+   * @param onFatal receives errors that must stop the worker, such as an {@link OutOfMemoryError}
    */
   public LaneScheduler(
       String consumerGroup,
@@ -51,7 +49,7 @@ public final class LaneScheduler {
     this.consumerGroup = consumerGroup;
     this.processing = processing;
     this.crashDetection = crashDetection;
-    this.crew = new WorkerPool(threads, onFatal);
+    this.workerPool = new WorkerPool(threads, onFatal);
     this.timer = timer;
     this.lanes =
         new Lanes(processing.shared().messages(), key -> LaneTask.held(processing, key), nanoTime);
@@ -63,29 +61,27 @@ public final class LaneScheduler {
   }
 
   /**
-   * Submits messages that were delivered together, in their order. All are in their lanes before
-   * the first is passed.
+   * Submits a batch in its order. All messages are in their lanes before the first one starts.
    *
-   * @return the outcome of each: settled, or nothing when it, or one before it in its lane, was not
-   *     ours any more, or the worker stops or pauses
+   * @return the outcomes. {@link Outcome.Nothing} means that the worker stops or pauses, or that
+   *     the message or an earlier one of its lane lost its lease
    */
   public List<CompletableFuture<Outcome>> submit(List<Delivered> together) {
     List<LaneTask> tasks = together.stream().map(this::task).toList();
-    makePasses(lanes.add(tasks));
+    scheduleRuns(lanes.add(tasks));
     return tasks.stream().map(LaneTask::outcome).toList();
   }
 
   /**
-   * Submits a delivered message and waits for its outcome. The calling thread, which has nothing
-   * else to do, passes it itself if fewer passes run than may, and no other message is here that
-   * could share its transaction.
+   * Submits a delivered message and waits for its outcome. The calling thread runs the attempt
+   * itself if the concurrency allows it and no other message could share the transaction.
    */
   public Outcome settle(Delivered message) throws InterruptedException {
     LaneTask task = task(message);
     int ready = lanes.add(List.of(task));
     boolean alone = ready > 0 && (processing.shared().messages() == 1 || lanes.size() == 1);
-    if (!alone || !crew.runHere(() -> passOnly(task.key()))) {
-      makePasses(ready);
+    if (!alone || !workerPool.runHere(() -> runOwnLane(task.key()))) {
+      scheduleRuns(ready);
     }
     return await(task.outcome());
   }
@@ -109,36 +105,36 @@ public final class LaneScheduler {
   }
 
   /**
-   * Processes the held messages of a group that are in turn, unless the group has work here: then
-   * somebody will ask again.
+   * Starts to process the held messages of a group. Does nothing if the group already has a lane;
+   * the maintenance task then calls again later.
    */
   public void drain(GroupKey key) {
-    makePasses(lanes.addDrain(key));
+    scheduleRuns(lanes.addDrain(key));
   }
 
-  /** How many groups have work here. */
+  /** Returns the number of groups with work in this process. */
   public int lanes() {
     return lanes.size();
   }
 
-  /** How many passes run at this moment. */
+  /** Returns the number of running attempts. */
   public int busy() {
-    return crew.busy();
+    return workerPool.busy();
   }
 
-  /** The groups that have waited longest here, each for its head; the longest first. */
+  /** Returns the lanes whose first messages have waited longest, in descending order. */
   public List<LaneView> slowest(int limit) {
     return lanes.slowest(limit);
   }
 
-  /** Lets the passes that run end, and starts no other; waiting messages end as not settled. */
+  /** Lets running attempts finish and starts no new ones. Waiting messages end unsettled. */
   public void stop() {
-    makePasses(lanes.stop());
+    scheduleRuns(lanes.stop());
   }
 
-  /** The same as {@link #stop}, until {@link #resume}. */
+  /** Halts the lanes like {@link #stop}, until {@link #resume} is called. */
   public void pause() {
-    makePasses(lanes.pause());
+    scheduleRuns(lanes.pause());
   }
 
   public void resume() {
@@ -159,87 +155,87 @@ public final class LaneScheduler {
     return lanes.awaitNone(limit);
   }
 
-  private void makePasses(int number) {
+  private void scheduleRuns(int number) {
     for (int i = 0; i < number; i++) {
-      crew.run(this::passNext);
+      workerPool.run(this::runNext);
     }
   }
 
-  private void passAgain(GroupKey key) {
+  private void reschedule(GroupKey key) {
     lanes.makeReady(key);
-    makePasses(1);
+    scheduleRuns(1);
   }
 
-  @SuppressWarnings("ThreadPriorityCheck") // Only speed depends on it.
-  private void passNext() {
+  @SuppressWarnings("ThreadPriorityCheck") // The yield only affects throughput.
+  private void runNext() {
     if (processing.shared().messages() > 1) {
-      Thread.yield(); // On a busy machine, others submit messages first, which then share.
+      Thread.yield(); // Lets other threads submit messages that can share the transaction.
     }
     List<GroupKey> taken = lanes.take();
     List<LaneTask> tasks = lanes.next(taken);
     if (tasks.size() > 1) {
-      passTogether(taken, tasks);
+      runShared(taken, tasks);
     } else if (!taken.isEmpty()) {
-      pass(taken.get(0));
+      runSingle(taken.get(0));
     }
   }
 
-  /** Nobody waits for the end of a message that is not his. */
-  private void passOnly(GroupKey key) {
+  /** Runs only this lane, because the calling thread must not wait for other messages. */
+  private void runOwnLane(GroupKey key) {
     if (lanes.take(key)) {
-      pass(key);
+      runSingle(key);
     } else {
-      makePasses(1); // Whoever took it had been asked to pass another.
+      scheduleRuns(1); // The thread that took this lane was scheduled for another one.
     }
   }
 
   /**
-   * Either all are applied, or none; then the first runs in its own transaction, and so does each
-   * that failed.
+   * Runs the tasks in a shared transaction. If that fails, runs the first one by itself and
+   * schedules the other lanes again.
    */
-  private void passTogether(List<GroupKey> keys, List<LaneTask> tasks) {
+  private void runShared(List<GroupKey> keys, List<LaneTask> tasks) {
     List<SharedTransaction.Part> parts =
         tasks.stream().flatMap(task -> task.shareable().stream()).toList();
     boolean applied =
         !lanes.isHalted() && parts.size() == tasks.size() && processing.shared().apply(parts);
     if (applied) {
-      Set<GroupKey> goOn = new LinkedHashSet<>(keys);
+      Set<GroupKey> continuing = new LinkedHashSet<>(keys);
       for (LaneTask task : tasks) {
         if (!end(task, new Outcome.Applied(false))) {
-          goOn.remove(task.key());
+          continuing.remove(task.key());
         }
       }
-      goOn.forEach(this::passAgain);
+      continuing.forEach(this::reschedule);
     } else {
-      keys.subList(1, keys.size()).forEach(this::passAgain);
-      pass(keys.get(0));
+      keys.subList(1, keys.size()).forEach(this::reschedule);
+      runSingle(keys.get(0));
     }
   }
 
-  private void pass(GroupKey key) {
+  private void runSingle(GroupKey key) {
     LaneTask task = lanes.current(key);
     Outcome outcome = lanes.isHalted() ? task.handBack() : task.attempt();
     if (outcome instanceof Outcome.TryAgain again) {
       sleep(key, again.delay());
     } else if (end(task, outcome)) {
-      passAgain(key);
+      reschedule(key);
     }
   }
 
   private void sleep(GroupKey key, Duration delay) {
     if (lanes.sleep(key, delay)) {
       timer.schedule(
-          () -> makePasses(lanes.wake(key) ? 1 : 0), delay.toNanos(), TimeUnit.NANOSECONDS);
+          () -> scheduleRuns(lanes.wake(key) ? 1 : 0), delay.toNanos(), TimeUnit.NANOSECONDS);
     } else {
-      passAgain(key);
+      reschedule(key);
     }
   }
 
-  /** Ends a task; whether its lane has another one. */
+  /** Completes a task, and returns whether its lane has another one. */
   private boolean end(LaneTask task, Outcome outcome) {
     Lanes.End end = lanes.end(task, outcome);
     task.outcome().complete(outcome);
-    end.takenAlong().forEach(behind -> behind.outcome().complete(behind.handBack()));
-    return end.laneGoesOn();
+    end.cancelled().forEach(behind -> behind.outcome().complete(behind.handBack()));
+    return end.laneContinues();
   }
 }

@@ -31,7 +31,7 @@ final class LaneTask {
     this.delivered = delivered;
   }
 
-  /** A task for the next held message of a group, for which nobody waits. */
+  /** Creates a task for the next held message of a group. */
   static LaneTask held(Processing processing, GroupKey key) {
     return new LaneTask(processing, key, new ProcessingState(true), null);
   }
@@ -58,8 +58,8 @@ final class LaneTask {
   }
 
   /**
-   * What may share a transaction with tasks of other lanes; empty if the task runs in its own
-   * transaction. A traced message needs a span of its own.
+   * Returns the message if it may share a transaction. A traced message may not, because it needs
+   * its own span.
    */
   Optional<SharedTransaction.Part> shareable() {
     return delivered != null && state.mayShare() && state.isOurs() && !delivered.trace().isEnabled()
@@ -67,20 +67,17 @@ final class LaneTask {
         : Optional.empty();
   }
 
-  /**
-   * Whether the message comes from the broker. It is returned there when one before it in the lane
-   * does, or it would be applied first.
-   */
+  /** Returns whether the message comes from the broker rather than from the database. */
   boolean isDelivered() {
     return delivered != null;
   }
 
-  /** The number of the current or next attempt, as far as this process knows. */
+  /** Returns the number of the current or next attempt, as far as this process knows. */
   int number() {
     return state.used() + 1;
   }
 
-  /** Completed once no other attempt follows. */
+  /** Returns the future that completes after the last attempt. */
   CompletableFuture<Outcome> outcome() {
     return outcome;
   }

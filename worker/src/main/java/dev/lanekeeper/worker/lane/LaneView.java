@@ -5,12 +5,12 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * How a lane stood at one moment. Immutable.
+ * A snapshot of a lane. Immutable.
  *
- * @param waited for how long its head is here
- * @param attempt the head's attempt that runs or comes next, as far as this process knows
- * @param nextTry when that comes; empty while the head is in work, or about to be
- * @param behind how many wait behind the head here
+ * @param waited how long the first message has been in the lane
+ * @param attempt the current or next attempt of the first message
+ * @param nextTry the time until its retry; empty if it is running or ready
+ * @param behind the number of later messages in the lane
  */
 public record LaneView(
     GroupKey key, Duration waited, int attempt, Optional<Duration> nextTry, int behind) {}

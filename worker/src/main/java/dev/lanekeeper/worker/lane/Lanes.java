@@ -17,38 +17,39 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The lanes of this process, in which order they wait for a pass, and whether any may start. A lane
- * is there only while its group has work, and is with one thread at a time, from {@link #take}
- * until {@link #end}, {@link #sleep} or {@link #makeReady}. Who makes lanes ready makes sure that
- * as many passes are made. Thread-safe.
+ * The lanes of this process, and the queue of those that are ready. A lane exists only while its
+ * group has work. One thread owns it from {@link #take} until {@link #end}, {@link #sleep} or
+ * {@link #makeReady}. Callers must schedule one run for each lane that they make ready.
+ * Thread-safe.
  */
 final class Lanes {
   private final Function<GroupKey, LaneTask> drain;
   private final LongSupplier nanoTime;
   private final Map<GroupKey, Lane> lanes = new HashMap<>();
   private final Deque<GroupKey> ready = new ArrayDeque<>();
-  private final int together;
+  private final int maxShared;
   private boolean stopping;
   private boolean paused;
 
   /**
-   * @param together how many tasks may share a transaction, and how many lanes may be taken at once
+   * @param maxShared how many tasks may share a transaction, and how many lanes may be taken at
+   *     once
    * @param drain makes the task that processes a group's held messages
    * @param nanoTime a monotonic clock, in nanoseconds
    */
-  Lanes(int together, Function<GroupKey, LaneTask> drain, LongSupplier nanoTime) {
-    this.together = together;
+  Lanes(int maxShared, Function<GroupKey, LaneTask> drain, LongSupplier nanoTime) {
+    this.maxShared = maxShared;
     this.drain = drain;
     this.nanoTime = nanoTime;
   }
 
-  /** What the end of a task means for its lane. */
-  record End(boolean laneGoesOn, List<LaneTask> takenAlong) {}
+  /** The result of ending a task: whether the lane continues, and the tasks that end with it. */
+  record End(boolean laneContinues, List<LaneTask> cancelled) {}
 
   /**
    * Puts tasks into their lanes, all of them before the first lane can be taken.
    *
-   * @return how many lanes are ready by that
+   * @return the number of lanes that became ready
    */
   synchronized int add(List<LaneTask> tasks) {
     int opened = 0;
@@ -65,26 +66,30 @@ final class Lanes {
     return opened;
   }
 
-  /** Has the held messages of a group looked at, unless it has work here; how many are ready. */
+  /**
+   * Opens a lane for a group's held messages, unless it has one. Returns the number of new lanes.
+   */
   synchronized int addDrain(GroupKey key) {
     return isHalted() || lanes.containsKey(key) ? 0 : add(List.of(drain.apply(key)));
   }
 
-  /** Lets a lane that was taken wait for another pass. */
+  /** Puts a taken lane at the end of the ready queue. */
   synchronized void makeReady(GroupKey key) {
     ready.addLast(key);
   }
 
-  /** Takes the first lane, and others that may share its transaction; none when all are taken. */
+  /**
+   * Takes the first ready lane, if there is one, and the next ones that may share its transaction.
+   */
   synchronized List<GroupKey> take() {
     List<GroupKey> taken = new ArrayList<>();
     do {
       GroupKey next = ready.pollFirst();
       if (next == null) {
-        return taken; // A thread that took several has taken the one that this call was made for.
+        return taken; // Another thread took the lane for its shared transaction.
       }
       taken.add(next);
-    } while (taken.size() < together
+    } while (taken.size() < maxShared
         && isShareable(taken.get(0))
         && isShareable(ready.peekFirst()));
     return taken;
@@ -95,23 +100,22 @@ final class Lanes {
   }
 
   /**
-   * What is next in lanes that were taken: the first task of each, and what waits behind them as
-   * far as it may share their transaction.
+   * Returns the first task of each taken lane, then later tasks that may share their transaction.
    */
   synchronized List<LaneTask> next(List<GroupKey> taken) {
     return Stream.concat(
             taken.stream().map(key -> lane(key).current()),
             taken.stream().flatMap(key -> lane(key).shareable().skip(1)))
-        .limit(together)
+        .limit(maxShared)
         .toList();
   }
 
-  /** Takes this lane and no other; false when somebody else has. */
+  /** Takes this lane. Returns false if another thread has taken it. */
   synchronized boolean take(GroupKey key) {
     return ready.removeLastOccurrence(key);
   }
 
-  /** The task whose turn it is in a lane that was taken. */
+  /** Returns the first task of a taken lane. */
   synchronized LaneTask current(GroupKey key) {
     return lane(key).current();
   }
@@ -119,7 +123,7 @@ final class Lanes {
   /**
    * Lets a lane that was taken sleep, so that its message is tried again later.
    *
-   * @return false when nothing may wait any more
+   * @return false if the lanes are stopped or paused
    */
   synchronized boolean sleep(GroupKey key, Duration delay) {
     if (isHalted()) {
@@ -129,7 +133,7 @@ final class Lanes {
     return true;
   }
 
-  /** Makes a lane ready if it sleeps; whether it did. */
+  /** Makes a sleeping lane ready, and returns whether it was sleeping. */
   synchronized boolean wake(GroupKey key) {
     Lane lane = lanes.get(key);
     boolean slept = lane != null && lane.wake();
@@ -139,13 +143,13 @@ final class Lanes {
     return slept;
   }
 
-  /** Takes the current task off its lane, and those behind it that go back together with it. */
+  /** Removes the current task. If it returns to the broker, also removes the later deliveries. */
   synchronized End end(LaneTask task, Outcome outcome) {
     GroupKey key = task.key();
     Lane lane = lane(key);
     lane.removeCurrent();
     boolean goesBack = task.isDelivered() && outcome instanceof Outcome.Nothing;
-    List<LaneTask> takenAlong = goesBack ? lane.removeDelivered() : List.of();
+    List<LaneTask> cancelled = goesBack ? lane.removeDelivered() : List.of();
     if (outcome instanceof Outcome.Settled settled && settled.moreMayFollow()) {
       lane.addFirst(drain.apply(key), nanoTime.getAsLong());
     }
@@ -153,7 +157,7 @@ final class Lanes {
       lanes.remove(key);
       notifyAll();
     }
-    return new End(!lane.isEmpty(), takenAlong);
+    return new End(!lane.isEmpty(), cancelled);
   }
 
   private Lane lane(GroupKey key) {
@@ -164,13 +168,13 @@ final class Lanes {
     return lane;
   }
 
-  /** Nothing may start or sleep any more; how many lanes were woken and are ready. */
+  /** Halts all lanes, and returns the number of sleeping lanes that became ready. */
   synchronized int stop() {
     stopping = true;
     return wakeAll();
   }
 
-  /** The same as {@link #stop}, until {@link #resume}. */
+  /** Halts the lanes like {@link #stop}, until {@link #resume} is called. */
   synchronized int pause() {
     paused = true;
     return wakeAll();
@@ -198,7 +202,7 @@ final class Lanes {
     return lanes.size();
   }
 
-  /** The lanes whose heads have waited longest; the longest first. */
+  /** Returns the lanes whose first messages have waited longest, in descending order. */
   synchronized List<LaneView> slowest(int limit) {
     long now = nanoTime.getAsLong();
     return lanes.entrySet().stream()
@@ -208,7 +212,7 @@ final class Lanes {
         .toList();
   }
 
-  /** Waits until there is no lane; false when that took longer than the limit. */
+  /** Waits until no lane is left. Returns false after the time limit. */
   synchronized boolean awaitNone(Duration limit) throws InterruptedException {
     long deadline = nanoTime.getAsLong() + limit.toNanos();
     while (!lanes.isEmpty()) {

@@ -5,58 +5,61 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.function.Consumer;
 
 /**
- * Runs passes, at most so many at once: in threads of its own, and in those of callers that would
- * only wait else, which saves two switches of threads for each. Thread-safe.
+ * Runs a limited number of tasks at once. A caller that would otherwise wait may run its task
+ * itself, which saves two context switches. Thread-safe.
  */
 final class WorkerPool {
   private final ThreadPoolExecutor threads;
   private final Consumer<Throwable> onFatal;
   private final int size;
-  private final Semaphore places;
+  private final Semaphore permits;
 
   /**
-   * @param threads as many as passes may run at once; it has no other work
-   * @param onFatal is given what a pass throws; the caller is not, or he would answer the broker
-   *     for a message that is not settled
+   * @param threads a dedicated pool, whose size is the limit
+   * @param onFatal receives the exceptions of tasks. They do not reach the caller, which could
+   *     otherwise answer the broker for an unsettled message
    */
   WorkerPool(ThreadPoolExecutor threads, Consumer<Throwable> onFatal) {
     this.threads = threads;
     this.onFatal = onFatal;
     this.size = threads.getMaximumPoolSize();
-    this.places = new Semaphore(size);
+    this.permits = new Semaphore(size);
   }
 
-  /** Runs a pass as soon as there is a place. */
-  void run(Runnable pass) {
+  /** Runs a task in the pool as soon as a permit is free. */
+  void run(Runnable task) {
     threads.execute(
         () -> {
-          places.acquireUninterruptibly(); // A caller may have taken the place of this thread.
-          runInPlace(pass);
+          permits.acquireUninterruptibly(); // A calling thread may hold the permit.
+          runWithPermit(task);
         });
   }
 
-  /** Runs a pass in the calling thread, if there is a place that no other waits for; else false. */
-  boolean runHere(Runnable pass) {
-    boolean free = !places.hasQueuedThreads() && places.tryAcquire();
+  /**
+   * Runs a task in the calling thread. Returns false if no permit is free, or other threads wait
+   * for one.
+   */
+  boolean runHere(Runnable task) {
+    boolean free = !permits.hasQueuedThreads() && permits.tryAcquire();
     if (free) {
-      runInPlace(pass);
-      Thread.interrupted(); // A handler may have left it, and a pool forgets it between its tasks.
+      runWithPermit(task);
+      Thread.interrupted(); // Clears a handler's interrupt, as a thread pool would.
     }
     return free;
   }
 
-  private void runInPlace(Runnable pass) {
+  private void runWithPermit(Runnable task) {
     try {
-      pass.run();
+      task.run();
     } catch (Throwable failure) {
       onFatal.accept(failure);
     } finally {
-      places.release();
+      permits.release();
     }
   }
 
-  /** How many passes run at this moment. */
+  /** Returns the number of running tasks. */
   int busy() {
-    return size - places.availablePermits();
+    return size - permits.availablePermits();
   }
 }

@@ -201,7 +201,7 @@ public final class EventLog implements ProcessListener {
   }
 
   @Override
-  public void notGivenBack(Message message, Throwable cause) {
+  public void repeatedFailed(Message message, Throwable cause) {
     message(LogEvent.RESULT_NOT_GIVEN_BACK.line(), message)
         .log(
             "result not returned: topic={} message_group={} message_id={}: the message was"

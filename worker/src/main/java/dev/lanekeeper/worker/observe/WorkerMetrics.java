@@ -53,7 +53,7 @@ public final class WorkerMetrics implements ProcessListener, ReceiveListener {
   private final Counter early;
   private final Counter resent;
   private final Counter groupFull;
-  private final Counter notGivenBack;
+  private final Counter repeatedFailed;
   private final Counter attempts;
   private final Counter received;
   private final Counter receiveFailures;
@@ -95,7 +95,7 @@ public final class WorkerMetrics implements ProcessListener, ReceiveListener {
     this.resent = Metric.RESENT.counter(registry);
     this.early = Metric.EARLY_ARRIVALS.counter(registry);
     this.groupFull = Metric.GROUP_FULL.counter(registry);
-    this.notGivenBack = Metric.RESULTS_NOT_GIVEN_BACK.counter(registry);
+    this.repeatedFailed = Metric.RESULTS_NOT_GIVEN_BACK.counter(registry);
     this.attempts = Metric.ATTEMPTS.counter(registry);
     this.received = Metric.RECEIVED.counter(registry);
     this.receiveFailures = Metric.RECEIVE_FAILURES.counter(registry);
@@ -183,8 +183,8 @@ public final class WorkerMetrics implements ProcessListener, ReceiveListener {
   }
 
   @Override
-  public void notGivenBack(Message message, Throwable cause) {
-    notGivenBack.increment();
+  public void repeatedFailed(Message message, Throwable cause) {
+    repeatedFailed.increment();
   }
 
   @Override

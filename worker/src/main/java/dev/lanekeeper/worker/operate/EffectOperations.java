@@ -60,7 +60,7 @@ public final class EffectOperations {
             effect.owner(),
             effect.claimedUntil()));
     if (effect.state() == EffectState.IN_PROGRESS) {
-      Optional<Long> epoch = effects.forsake(handle, effect.key(), effect.epoch());
+      Optional<Long> epoch = effects.markUnknown(handle, effect.key(), effect.epoch());
       require(epoch.isPresent(), effect, "it was resolved in the meantime; look at it again");
       return epoch.orElseThrow();
     }

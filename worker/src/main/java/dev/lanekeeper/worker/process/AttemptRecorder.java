@@ -18,12 +18,12 @@ import org.jdbi.v3.core.Jdbi;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records the attempts: writes them before they start where a crash may have happened, counts them
- * when they fail, and takes them back when their failure says nothing about the message
- * (ops/adr/0003). Thread-safe.
+ * Records attempts in the database (ops/adr/0003). An attempt is recorded before it starts if a
+ * crash may have happened, counted when it fails, and released if the environment caused the
+ * failure. Thread-safe.
  */
 final class AttemptRecorder {
-  private static final Duration LOOK_AGAIN = Duration.ofMillis(50);
+  private static final Duration RECHECK_INTERVAL = Duration.ofMillis(50);
 
   private final GroupHistory history = new GroupHistory();
   private final Jdbi jdbi;
@@ -34,16 +34,14 @@ final class AttemptRecorder {
   private final String self;
 
   /**
-   * The one suspect that runs. A suspect has a recorded start that did not end: either it killed
-   * its process, or it was in work when another message did. One by one, whichever kills the
-   * process is the only suspect that is charged for it, so the others are charged once at most and
-   * are not parked for their neighbour. It serves the count of attempts only; no guarantee rests on
-   * it.
+   * The running message that is suspected of a crash, because its recorded attempt never ended.
+   * Suspects run one at a time, so that a second crash costs only the guilty message an attempt. No
+   * guarantee depends on this field.
    */
   private final AtomicReference<@Nullable ProcessingState> suspect = new AtomicReference<>();
 
   /**
-   * @param self names this process, and no other before or after it
+   * @param self the unique id of this process
    */
   AttemptRecorder(
       Jdbi jdbi,
@@ -63,20 +61,20 @@ final class AttemptRecorder {
   /**
    * Records the attempt that is about to start on a message that is next.
    *
-   * @param group its row, locked
-   * @return what is to be done instead; empty if the attempt may start once this is committed
+   * @param group the group's locked row
+   * @return an outcome if the attempt must not start; empty if it may start after the commit
    */
   Optional<Outcome> start(
       Handle handle, Candidate candidate, MessageGroup group, ProcessingState state) {
     AttemptCounter.Known known = candidate.attempts().read(handle);
     boolean mayHaveCrashed = known.started() > state.used();
-    if (known.triedBy().is(self) && mayHaveCrashed) {
-      // Nobody has used it: its commit was in doubt, or it could not be taken back yet.
+    if (known.attemptOwner().is(self) && mayHaveCrashed) {
+      // Reuse the recorded attempt: its commit was in doubt, or its release is still pending.
       pendingWrites.cancel(candidate.incoming().message().dedupKey());
       state.recorded(candidate, known.started());
       return Optional.empty();
     }
-    if (known.triedBy().isAnotherThan(self)) {
+    if (known.attemptOwner().isOtherLiveProcess(self)) {
       return Optional.of(Outcome.TryAgain.elsewhere());
     }
     if (mayHaveCrashed) {
@@ -86,7 +84,7 @@ final class AttemptRecorder {
     if (!candidate.getsOneAttempt()) {
       if (failures.isExhaustedAfter(before)) {
         state.begin(before);
-        effects.keep(handle, state.effect()); // Before the reason: it is known that it happened.
+        effects.keep(handle, state.effect()); // First, so the effect is not seen as unknown.
         Reason reason = effects.reason(handle, candidate.incoming(), Reason.ATTEMPTS);
         String error = state.lastError().orElseGet(() -> unended(known));
         return Optional.of(candidate.giveUp(handle, group, reason, before, error));
@@ -94,12 +92,12 @@ final class AttemptRecorder {
       if (mayHaveCrashed && !suspect.compareAndSet(null, state)) {
         return Optional.of(
             new Outcome.TryAgain(
-                LOOK_AGAIN,
+                RECHECK_INTERVAL,
                 new IllegalStateException(
                     "another message that may have killed a worker runs alone")));
       }
     }
-    if (mayHaveCrashed && known.triedBy().process().isPresent()) {
+    if (mayHaveCrashed && known.attemptOwner().process().isPresent()) {
       history.record(
           handle, candidate.incoming(), GroupEvent.FAILED, "", known.started(), unended(known));
     }
@@ -119,12 +117,12 @@ final class AttemptRecorder {
         + known.lastError().map(error -> "\nbefore that: " + error).orElse("");
   }
 
-  /** The pass over a message has ended: if it was a suspect, the next one may run. */
+  /** Lets the next suspect run, if this message was the current one. */
   void ended(ProcessingState state) {
     suspect.compareAndSet(state, null);
   }
 
-  /** Takes back an attempt that does not count, so that no restart counts it. */
+  /** Releases a recorded attempt that does not count. */
   void release(ProcessingState state, Exception failure) {
     try {
       state
@@ -133,7 +131,7 @@ final class AttemptRecorder {
               attempt -> MessageTransaction.run(jdbi, handle -> attempt.release(handle, self)));
       state.released();
     } catch (RuntimeException unavailable) {
-      failure.addSuppressed(unavailable); // The next pass uses the attempt that is recorded.
+      failure.addSuppressed(unavailable); // The retry reuses the recorded attempt.
     }
   }
 
@@ -148,13 +146,13 @@ final class AttemptRecorder {
             history.record(handle, candidate.incoming(), GroupEvent.FAILED, "", number, error);
           });
     } catch (RuntimeException unavailable) {
-      failure.addSuppressed(unavailable); // The state has it, and the next start records it.
+      failure.addSuppressed(unavailable); // The next start records the error from the state.
     }
   }
 
   /**
-   * Nobody works on the message any more for now. Its attempt was not used, and an effect that
-   * happened has to be recorded before somebody else settles the message.
+   * Schedules the writes for a message that leaves this process unsettled: the release of its
+   * unused attempt, and the record of an effect that has happened.
    */
   void handBack(ProcessingState state) {
     state

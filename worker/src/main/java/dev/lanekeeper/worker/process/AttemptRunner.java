@@ -19,9 +19,9 @@ import org.jdbi.v3.core.Jdbi;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes one attempt on a message, wherever it comes from. An effect outside the database comes
- * first, without a transaction. Then one transaction locks the group's row, decides, writes the
- * inbox row and runs the handler. Never throws for what a message or the database does.
+ * Makes one attempt on a delivered, held or dead-lettered message. An effect outside the database
+ * comes first, without a transaction. Then one transaction locks the group's row, decides, writes
+ * the inbox row and runs the handler. Failures of the message or the database become outcomes.
  * Thread-safe.
  */
 final class AttemptRunner {
@@ -65,24 +65,24 @@ final class AttemptRunner {
     this.faults = faults;
   }
 
-  /** Makes an attempt, and tells what became of the message once that is committed. */
+  /** Makes an attempt, and notifies the listeners if it settled the message. */
   Outcome run(Candidate message, ProcessingState state) {
     Outcome outcome =
         spans == null
             ? attempt(message, state)
             : spans.around(() -> attempt(message, state), message.incoming().raw(), state);
     if (outcome instanceof Outcome.TryAgain again && message.getsOneAttempt()) {
-      effects.keep(state.unrecordedEffect(), again.cause()); // Nobody else will.
+      effects.keep(state.unrecordedEffect(), again.cause()); // No retry will record the effect.
     }
     if (outcome instanceof Outcome.Settled settled) {
       faults.passed(message.settledStep());
       failures.settled();
-      listeners.tell(
+      listeners.notifyListeners(
           listener -> listener.settled(message.incoming().raw(), state.current(), settled));
       if (settled instanceof Outcome.Duplicate duplicate) {
         duplicate
             .result()
-            .ifPresent(result -> handler.giveBack(message.incoming().message(), result));
+            .ifPresent(result -> handler.notifyRepeated(message.incoming().message(), result));
       }
     }
     return outcome;
@@ -150,7 +150,7 @@ final class AttemptRunner {
   /**
    * Applies a message, or settles it in another way if it is not next.
    *
-   * @throws Exception what the handler or the database threw; nothing is committed then
+   * @throws Exception what the handler or the database threw
    */
   Outcome apply(Candidate message, ProcessingState state) throws Exception {
     Optional<Outcome> settled = HandlerCode.guarded(() -> handler.callOutside(message, state));
@@ -198,7 +198,7 @@ final class AttemptRunner {
       Handle handle, MessageGroup group, Candidate message, ProcessingState state) {
     Optional<Outcome> settled = message.settleUnlessNext(handle, group);
     if (settled.isPresent()) {
-      effects.keep(handle, state.effect()); // It happened, however the message is settled.
+      effects.keep(handle, state.effect()); // An effect is recorded whatever the fate is.
     }
     return settled;
   }

@@ -26,12 +26,12 @@ final class AttemptSpans {
     this.traces = traces;
   }
 
-  @SuppressWarnings("try") // What is current is asked for elsewhere.
+  @SuppressWarnings("try") // The scope is only needed to be closed.
   Outcome around(Supplier<Outcome> attempt, RawMessage raw, ProcessingState state) {
     Span span = traces.process(raw);
     try (Scope ignored = span.makeCurrent()) {
       Outcome outcome = attempt.get();
-      tell(span, outcome);
+      recordOutcome(span, outcome);
       return outcome;
     } catch (Throwable failure) {
       MessageSpans.recordFailure(span, failure);
@@ -41,7 +41,7 @@ final class AttemptSpans {
     }
   }
 
-  private static void tell(Span span, Outcome outcome) {
+  private static void recordOutcome(Span span, Outcome outcome) {
     if (outcome instanceof Outcome.Settled settled) {
       span.setAttribute(FATE, settled.fate().label());
     }

@@ -10,47 +10,46 @@ import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
 /**
- * A message that may be next in its group. It comes from the broker, from the held messages or from
- * the dead letters. {@link AttemptRunner} treats all alike; this is what differs. Methods with a
- * handle run in a transaction that has locked the group's row.
+ * A message that may be next in its group. Implementations contain what differs between delivered
+ * messages, held messages and dead letters. Methods with a handle run in a transaction that has
+ * locked the group's row.
  */
 interface Candidate {
 
   IncomingMessage incoming();
 
-  /** Why it can never be applied. */
+  /** Returns why the message cannot be decoded, if it cannot. */
   default Optional<UndecodableMessageException> problem() {
     return incoming().decoded().problem();
   }
 
-  /** Where its attempts are counted. */
   AttemptCounter attempts();
 
-  /** Whether a failure ends it, because an operator is waiting for the result. */
+  /** Returns whether the first failure is final, because an operator waits for the result. */
   default boolean getsOneAttempt() {
     return false;
   }
 
-  /** The step that is passed once it is settled. */
+  /** Returns the fault point that follows the commit. */
   default Step settledStep() {
     return Step.COMMITTED;
   }
 
   /**
-   * Settles a message that is not next, or leaves it alone.
+   * Settles or skips the message if it is not next in its group.
    *
    * @return empty if it is next: its handler may run in this transaction
    */
   Optional<Outcome> settleUnlessNext(Handle handle, MessageGroup group);
 
-  /** Writes that it is applied, and moves its group on. */
+  /** Records the message as applied, and advances its group. */
   Outcome apply(Handle handle, MessageGroup group, int attempt);
 
   /**
-   * Settles it without its effect.
+   * Settles the message without applying it.
    *
    * @param attempts how often its handler was started
-   * @param error what is wrong, for people
+   * @param error the error text for operators
    */
   Outcome giveUp(Handle handle, MessageGroup group, Reason reason, int attempts, String error);
 }

@@ -6,8 +6,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Tells which messages may have crashed a worker: those that come again, and all of them after a
- * worker disappeared (worker/design.md, "The path of a message"). Thread-safe.
+ * Decides which messages may have crashed a worker: redelivered ones, and all messages for some
+ * time after a worker has disappeared (ops/adr/0003). Thread-safe.
  */
 public final class CrashDetection {
   private final LongSupplier nanoTime;
@@ -23,9 +23,9 @@ public final class CrashDetection {
   }
 
   /**
-   * A run of a message that has just been delivered.
+   * Returns the initial state of a delivered message.
    *
-   * @param isOurs whether the broker still keeps the message for us
+   * @param isOurs whether this worker still has the message's lease
    */
   public ProcessingState begin(RawMessage raw, BooleanSupplier isOurs) {
     long delivered = nanoTime.getAsLong();

@@ -14,10 +14,7 @@ import dev.lanekeeper.worker.store.Reason;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
-/**
- * Makes the message a dead letter, and its group moves on without it: what RocketMQ does by itself,
- * made visible. Thread-safe.
- */
+/** Stores a message as a dead letter, and lets its group continue without it. Thread-safe. */
 final class DeadLetter implements FailurePolicy {
   private final Inbox inbox = new Inbox();
   private final HeldMessages heldMessages = new HeldMessages();
@@ -44,7 +41,7 @@ final class DeadLetter implements FailurePolicy {
     Outcome.GivenUp outcome = settle(handle, message, group, reason, attempts);
     handle.afterCommit(
         () ->
-            listeners.tell(
+            listeners.notifyListeners(
                 listener ->
                     listener.givenUp(message.raw(), outcome.fate(), reason, attempts, error)));
     return outcome;
@@ -56,12 +53,12 @@ final class DeadLetter implements FailurePolicy {
       case CONFLICT -> {
         boolean isOnRecord = inbox.find(handle, message).isPresent();
         if (isOnRecord) {
-          leave(handle, message, group); // The record of the message that was settled stays.
+          leave(handle, message, group); // Keep the inbox row of the earlier message.
           yield new Outcome.GivenUp(Fate.CONFLICT, reason, group.heldCount() > 0);
         }
         yield passed(handle, message, group, Fate.CONFLICT, reason, attempts);
       }
-      // It belongs to another group: this one does not move, and its dedup key stays free.
+      // The message belongs to another group, so this group and the dedup key stay unchanged.
       case MISROUTED -> {
         leave(handle, message, group);
         yield new Outcome.GivenUp(Fate.REJECTED, reason, group.heldCount() > 0);
@@ -91,7 +88,7 @@ final class DeadLetter implements FailurePolicy {
     history.record(handle, message, GroupEvent.CONFLICT, Reason.CONFLICT.label(), 0, difference);
     handle.afterCommit(
         () ->
-            listeners.tell(
+            listeners.notifyListeners(
                 listener ->
                     listener.givenUp(
                         message.raw(), Fate.CONFLICT, Reason.CONFLICT, 0, difference)));

@@ -19,8 +19,8 @@ import java.util.function.Consumer;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Applies dead letters after all, out of order, since their groups have moved on: an operator's
- * decision. Each gets one attempt. Thread-safe.
+ * Applies dead letters at an operator's request, with one attempt each. They are applied out of
+ * order, because their groups have continued. Thread-safe.
  */
 public final class DeadLetterReplay {
   private final Inbox inbox = new Inbox();
@@ -112,7 +112,7 @@ public final class DeadLetterReplay {
     public Outcome apply(Handle handle, MessageGroup group, int attempt) {
       heldMessages.remove(handle, key, row.position());
       if (onRecord(handle).isPresent()) {
-        inbox.applyAfterAll(handle, inboxBody.of(incoming), attempt);
+        inbox.replaceWithApplied(handle, inboxBody.of(incoming), attempt);
       } else {
         inbox.settle(handle, inboxBody.of(incoming), Fate.APPLIED, attempt);
       }

@@ -32,10 +32,10 @@ final class FailureHandler {
   }
 
   /**
-   * What is to be done after an attempt failed.
+   * The action that follows a failed attempt.
    *
-   * @param delay before the next attempt
-   * @param reason why the message is given up; without a meaning for other actions
+   * @param delay the time until the next attempt
+   * @param reason why the message is given up; only used with {@link Action#GIVE_UP}
    * @param cause the failure as it is recorded
    */
   record Decision(Action action, Duration delay, Reason reason, Throwable cause) {}
@@ -49,7 +49,7 @@ final class FailureHandler {
     GIVE_UP
   }
 
-  /** A message was settled: the environment is well enough for that. */
+  /** Counts a settled message, as evidence that the database works. */
   void settled() {
     settled.increment();
   }
@@ -64,12 +64,12 @@ final class FailureHandler {
     Throwable failure =
         state.hasReachedHandler() ? explained : UnusableTablesException.explain(explained);
     FailureClassifier.Kind kind = kind(state, failure);
-    listeners.tell(listener -> listener.failed(kind, failure));
+    listeners.notifyListeners(listener -> listener.failed(kind, failure));
     return switch (kind) {
       case ENVIRONMENT -> {
         int inARow = state.environmentFailed();
         if (inARow == 1 && failure instanceof UnusableTablesException) {
-          listeners.tell(listener -> listener.undecided(failure));
+          listeners.notifyListeners(listener -> listener.undecided(failure));
         }
         yield new Decision(Action.WAIT, delay(failure, inARow), Reason.ATTEMPTS, failure);
       }
@@ -90,7 +90,7 @@ final class FailureHandler {
   private FailureClassifier.Kind kind(ProcessingState state, Throwable failure) {
     FailureClassifier.Kind kind = classifier.classify(failure);
     if (kind == FailureClassifier.Kind.ENVIRONMENT && classifier.isCutOff(failure)) {
-      return state.cutOffs().isOwnFault(settled.sum()) ? FailureClassifier.Kind.FAILED : kind;
+      return state.timeoutStreak().isOwnFault(settled.sum()) ? FailureClassifier.Kind.FAILED : kind;
     }
     resetCutOffs(state, failure);
     return kind;
@@ -99,7 +99,7 @@ final class FailureHandler {
   /** Keeps the count after a lock timeout: on MySQL, an abandoned update still holds its locks. */
   private void resetCutOffs(ProcessingState state, Throwable failure) {
     if (!classifier.isCausedBy(EnvironmentFailure.CONTENTION, failure)) {
-      state.cutOffs().reset();
+      state.timeoutStreak().reset();
     }
   }
 
@@ -108,7 +108,7 @@ final class FailureHandler {
     RawMessage raw = message.incoming().raw();
     Throwable failure = connectionLosses.explain(raw, state, thrown);
     if (failure instanceof LostConnectionException) {
-      listeners.tell(listener -> listener.connectionLost(raw, failure));
+      listeners.notifyListeners(listener -> listener.connectionLost(raw, failure));
     }
     return failure;
   }
@@ -141,13 +141,13 @@ final class FailureHandler {
   /** Returns the retry after one of the worker's own statements failed. No attempt counts. */
   Outcome undecided(ProcessingState state, Throwable failure) {
     resetCutOffs(state, failure);
-    listeners.tell(
+    listeners.notifyListeners(
         listener ->
             listener.failed(
                 FailureClassifier.Kind.ENVIRONMENT, UnusableTablesException.explain(failure)));
     int inARow = state.environmentFailed();
     if (inARow == 1 && classifier.classify(failure) != FailureClassifier.Kind.ENVIRONMENT) {
-      listeners.tell(listener -> listener.undecided(failure));
+      listeners.notifyListeners(listener -> listener.undecided(failure));
     }
     return new Outcome.TryAgain(delay(failure, inARow), failure);
   }

@@ -6,16 +6,16 @@ import dev.lanekeeper.worker.store.Reason;
 import org.jdbi.v3.core.Handle;
 
 /**
- * What becomes of a message that cannot be applied. It runs in a transaction of its own, after the
- * handler's was rolled back, while the group's row is locked.
+ * Settles messages that cannot be applied. A policy runs after the handler's rollback, in a new
+ * transaction that has locked the group's row.
  */
 interface FailurePolicy {
 
   /**
-   * Settles a message that is next without its effect.
+   * Settles the next message of a group without applying it.
    *
    * @param attempts how often the handler was started
-   * @param error what is wrong, for people
+   * @param error the error text for operators
    */
   Outcome.Settled settle(
       Handle handle,
@@ -26,8 +26,8 @@ interface FailurePolicy {
       String error);
 
   /**
-   * Settles a message that contradicts a recorded one, and may not even be next. The record stays
-   * as it is.
+   * Settles a message that conflicts with a recorded one. The message need not be next, and the
+   * recorded one stays unchanged.
    */
   Outcome.Settled conflict(
       Handle handle, IncomingMessage message, MessageGroup group, String difference);

@@ -44,7 +44,7 @@ public final class GapTimeout {
     this.groups = groups;
   }
 
-  /** This worker is receiving; to be called every two seconds while a group waits. */
+  /** Records that this worker is receiving. Call it every two seconds while a group waits. */
   public void confirmReceiving() {
     jdbi.useHandle(handle -> periods.confirm(handle, rules.consumerGroup()));
   }

@@ -24,8 +24,8 @@ import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the handler: first its call outside the database, if the message has such an effect, then
- * what belongs into the transaction that settles the message. Thread-safe.
+ * Invokes the handler: its call outside the database, if the message has such an effect, and its
+ * work in the message's transaction. Thread-safe.
  */
 final class HandlerInvoker {
   private final Inbox inbox = new Inbox();
@@ -55,8 +55,8 @@ final class HandlerInvoker {
   }
 
   /**
-   * Makes the effect of a message outside the database, unless it has none, or this process has
-   * made it before. Its claim is committed, then the call is made without a transaction.
+   * Commits a claim, then calls the external service without a transaction. Does nothing if the
+   * message has no effect, or if an earlier attempt of this process has made the call.
    *
    * @return the outcome, if the message is not next
    * @throws Exception what the handler threw
@@ -94,7 +94,7 @@ final class HandlerInvoker {
         message.incoming().key(),
         (handle, group) -> {
           if (message.settleUnlessNext(handle, group).isPresent()) {
-            throw ClaimedEffectException.changed(); // Rolled back: the next attempt settles it.
+            throw ClaimedEffectException.changed(); // Rolls back; the next attempt settles it.
           }
           state.requireOurs();
           return claim.in(handle);
@@ -116,7 +116,7 @@ final class HandlerInvoker {
             try {
               handle(handle, attempt.message(), attempt.state());
             } catch (Exception failure) {
-              attempt.state().goAlone();
+              attempt.state().excludeFromSharing();
               throw failure;
             }
           }
@@ -144,7 +144,7 @@ final class HandlerInvoker {
     if (result.isPresent()) {
       inbox.storeResult(handle, message, storable(result.get()));
     }
-    // A message that waited for the claim of its effect has left a record, too.
+    // A message that waited for the claim of its effect also has an attempt row.
     if (state.recorded().isPresent() || effect.isPresent()) {
       new Attempts(message).forget(handle);
     }
@@ -152,7 +152,7 @@ final class HandlerInvoker {
 
   private Optional<String> apply(Handle handle, Message message) throws Exception {
     if (effects.hasEffect(message)) {
-      throw ClaimedEffectException.changed(); // It was not next when its effect was due.
+      throw ClaimedEffectException.changed(); // The message was not next at the time of the call.
     }
     requireOwnGroup(message);
     return HandlerCode.timed(listeners, () -> handler.handle(message, handle));
@@ -180,10 +180,10 @@ final class HandlerInvoker {
   }
 
   /**
-   * Gives the stored result of a duplicate back to the handler, outside any transaction. What the
-   * handler does with it changes nothing about the message.
+   * Passes the stored result of a duplicate to the handler, outside a transaction. A failure is
+   * only reported.
    */
-  void giveBack(Message message, String result) {
+  void notifyRepeated(Message message, String result) {
     try {
       HandlerCode.guarded(
           () -> {
@@ -191,7 +191,7 @@ final class HandlerInvoker {
             return true;
           });
     } catch (Exception failure) {
-      listeners.tell(listener -> listener.notGivenBack(message, failure));
+      listeners.notifyListeners(listener -> listener.repeatedFailed(message, failure));
     }
   }
 }

@@ -45,7 +45,7 @@ public final class HeldMessageProcessor {
   private final Rekeying rekeying;
 
   /**
-   * @param self names this process, and no other before or after it
+   * @param self the unique id of this process
    */
   HeldMessageProcessor(
       Jdbi jdbi,
@@ -81,15 +81,15 @@ public final class HeldMessageProcessor {
     }
   }
 
-  /** The groups that may move and have a held message that is next. */
+  /** Returns the open and waiting groups whose next message is held. */
   public List<GroupKey> groupsToDrain() {
     return jdbi.withHandle(handle -> groups.groupsToDrain(handle, consumerGroup));
   }
 
   /**
-   * Makes one attempt on the next held message of a group that may move.
+   * Makes one attempt on the next held message of an open or waiting group.
    *
-   * @param state of that message; a fresh one after a message was settled
+   * @param state the state of that message; use a new one after a message was settled
    */
   public Outcome drainNext(GroupKey key, ProcessingState state) {
     Optional<Held> next;
@@ -106,7 +106,7 @@ public final class HeldMessageProcessor {
   /**
    * Makes the one attempt on the next held message of a parked group.
    *
-   * @param author who redrives, for the record
+   * @param author the operator's name
    * @return settled; parked again, with the new reason; nothing if the group is not parked or not
    *     any more; try again if the environment fails
    */
@@ -146,7 +146,10 @@ public final class HeldMessageProcessor {
         : Optional.empty();
   }
 
-  /** Nothing is next: what is still held waits for its predecessors, like any early message. */
+  /**
+   * Ends the parking of a group without a next message. Remaining messages wait for their
+   * predecessors.
+   */
   private Outcome unpark(GroupKey key, String author) {
     return lockedGroups.inTransaction(
         key,
@@ -195,7 +198,7 @@ public final class HeldMessageProcessor {
       return purpose.step;
     }
 
-    /** Another process may have settled it, or started an attempt, since it was read. */
+    /** Also checks whether another process has settled or started the message since it was read. */
     @Override
     public Optional<Outcome> settleUnlessNext(Handle handle, MessageGroup group) {
       boolean isStillNext =
@@ -224,7 +227,7 @@ public final class HeldMessageProcessor {
       return applied;
     }
 
-    /** A redriven message stays where it is, with the new reason. */
+    /** Keeps a redriven message at its position, with the new reason. */
     @Override
     public Outcome giveUp(
         Handle handle, MessageGroup group, Reason reason, int attempts, String error) {

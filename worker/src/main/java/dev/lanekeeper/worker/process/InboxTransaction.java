@@ -62,7 +62,7 @@ final class InboxTransaction {
     this.faults = faults;
   }
 
-  /** Settles a delivered message that is not next; empty if it is, and nothing was written. */
+  /** Settles a delivered message that is not next. Returns empty if its handler may run. */
   Optional<Outcome> settleUnlessNext(Handle handle, IncomingMessage message, MessageGroup row) {
     // With any first sequence, a held message that arrived earlier decides the start.
     boolean mayStart =
@@ -154,7 +154,7 @@ final class InboxTransaction {
         .ifPresent(position -> heldMessages.remove(handle, message.key(), position));
   }
 
-  /** What was settled with the message's dedup key, or failing that with its sequence. */
+  /** Finds the inbox row with the message's dedup key, or otherwise with its sequence. */
   Optional<KnownMessage> settledBefore(
       Handle handle, IncomingMessage incoming, MessageGroup group) {
     Message message = incoming.message();
@@ -188,7 +188,8 @@ final class InboxTransaction {
         0,
         "");
     if (isAnotherCopy) {
-      handle.afterCommit(() -> listeners.tell(listener -> listener.resent(message.message())));
+      handle.afterCommit(
+          () -> listeners.notifyListeners(listener -> listener.resent(message.message())));
     }
     return new Outcome.Duplicate(known.flatMap(KnownMessage::result), moreHeld);
   }
@@ -212,7 +213,7 @@ final class InboxTransaction {
         group.reason().equals(Optional.of(Reason.GAP.label()))
             && message.message().sequence().orElse(-1) == group.lastSequence() + 1;
     if (group.heldCount() >= rules.maxHeld() && !closesGap) {
-      listeners.tell(listener -> listener.groupFull(key));
+      listeners.notifyListeners(listener -> listener.groupFull(key));
       throw new GroupFullException(key, group.heldCount());
     }
     if (group.heldCount() > 0 && !rules.sequences().isConsecutive()) {
@@ -237,7 +238,7 @@ final class InboxTransaction {
   }
 
   /**
-   * Writes that a message which is next is applied. Its handler may run in this transaction.
+   * Records the next message of a group as applied. Its handler must run in this transaction.
    *
    * @return the outcome, once the handler has run and the transaction is committed
    */
@@ -252,7 +253,7 @@ final class InboxTransaction {
     return new Outcome.Duplicate(known.result(), groups.pass(handle, message, group));
   }
 
-  /** Settles a message that is next without its effect. */
+  /** Settles the next message of a group without applying it. */
   Outcome giveUp(
       Handle handle,
       IncomingMessage message,

@@ -17,11 +17,11 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * Changes message groups in transactions that have locked their row (worker/design.md, G6), and
- * tells the listener once a change of state is committed. Thread-safe.
+ * Changes message groups under their row lock (worker/design.md, G6), and notifies the listeners
+ * after a change of state is committed. Thread-safe.
  */
 final class LockedGroups {
-  /** Who changes a group when no operator does. */
+  /** The author of changes that no operator made. */
   static final String WORKER = "worker";
 
   private final Jdbi jdbi;
@@ -37,12 +37,12 @@ final class LockedGroups {
     this.faults = faults;
   }
 
-  /** What is done with a group while its row is locked. */
+  /** Work that needs the lock on a group's row. */
   interface Work<T, E extends Exception> {
     T with(Handle handle, MessageGroup group) throws E;
   }
 
-  /** Locks and reads a group's row, once, and works with it in the same transaction. */
+  /** Runs the work in a new transaction that has locked the group's row. */
   <T, E extends Exception> T inTransaction(GroupKey key, Work<T, E> work) throws E {
     return MessageTransaction.call(
         jdbi, transaction -> work.with(transaction.handle(), lock(transaction.handle(), key)));
@@ -55,15 +55,14 @@ final class LockedGroups {
     return group;
   }
 
-  /** Moves the high-water mark. */
+  /** Sets the group's last settled sequence. */
   void advance(Handle handle, GroupKey key, long lastSequence) {
     groups.advance(handle, key, lastSequence);
   }
 
   /**
-   * Moves a group past a message that is settled, applied or not: advances the high-water mark, and
-   * opens the group, keeps it waiting, or ends it. A parked group stays parked while messages are
-   * held: its redrive goes on, or stops, with the next of them.
+   * Advances a group past a settled message, and updates its state. A parked group stays parked
+   * while it holds messages, so that its redrive can continue.
    *
    * @param group the group's row as it was before the message
    * @return whether held messages are left
@@ -76,7 +75,7 @@ final class LockedGroups {
         .ifPresent(
             sequence -> groups.advance(handle, key, Math.max(group.lastSequence(), sequence)));
     if (message.endsGroup()) {
-      // Nothing can follow the last message: what is held came too late, and is refused.
+      // Messages that are held after the last one of the sequence become dead letters.
       heldMessages
           .refuse(handle, key, message.heldPosition())
           .forEach(position -> inbox.settleDead(handle, key, position, Fate.REJECTED));
@@ -99,7 +98,7 @@ final class LockedGroups {
     return left > 0;
   }
 
-  /** Writes the state of a group and its number of held messages, where they change. */
+  /** Updates the state of a group and its number of held messages, if they have changed. */
   void change(
       Handle handle,
       GroupKey key,
@@ -111,7 +110,8 @@ final class LockedGroups {
       groups.change(handle, key, state, heldCount, reason, WORKER);
       handle.afterCommit(
           () ->
-              listeners.tell(listener -> listener.groupChanged(key, group.state(), state, reason)));
+              listeners.notifyListeners(
+                  listener -> listener.groupChanged(key, group.state(), state, reason)));
     } else if (heldCount != group.heldCount()) {
       groups.countHeld(handle, key, heldCount - group.heldCount());
     }

@@ -1,8 +1,8 @@
 package dev.lanekeeper.worker.process;
 
 /**
- * The broker may have given the message to somebody else while its pass waited, for a connection or
- * for the group's row: the transaction rolls back before the handler has run.
+ * The lease ended while the attempt waited for a connection or a lock, so another worker may have
+ * the message. The transaction rolls back before the handler runs.
  */
 final class LostLeaseException extends RuntimeException {
   private static final long serialVersionUID = 1L;

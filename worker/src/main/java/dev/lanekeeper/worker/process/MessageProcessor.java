@@ -16,8 +16,8 @@ import org.jdbi.v3.core.Handle;
 
 /**
  * Processes messages from the broker (worker/design.md, "The path of a message"). Thread-safe. The
- * caller makes sure that one group has one message in here at a time. If two processes break that,
- * the lock on the group's row keeps them apart.
+ * caller submits one message of a group at a time; between processes, the lock on the group's row
+ * ensures this.
  */
 public final class MessageProcessor {
   private final Decoder decoder;
@@ -39,12 +39,12 @@ public final class MessageProcessor {
     this.faults = faults;
   }
 
-  /** The message in its message group, which decides about its lane. */
+  /** Returns the message with its final message group, which selects its lane. */
   public RawMessage grouped(RawMessage raw) {
     return decoder.grouped(raw);
   }
 
-  /** Makes one attempt on a message; the outcome is nothing if it is not ours any more. */
+  /** Makes one attempt on a message. Returns {@link Outcome.Nothing} if its lease has ended. */
   public Outcome process(RawMessage raw, ProcessingState state) {
     return runner.run(decode(raw, state), state);
   }
@@ -57,10 +57,7 @@ public final class MessageProcessor {
     return new Delivered(decoded, state);
   }
 
-  /**
-   * Nobody works on a message any more for now: it is returned to the broker, or stays held,
-   * between two attempts or before the first.
-   */
+  /** Releases an unsettled message, which returns to the broker or stays held. */
   public void handBack(ProcessingState state) {
     attempts.handBack(state);
   }

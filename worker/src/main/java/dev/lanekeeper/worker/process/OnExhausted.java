@@ -1,9 +1,9 @@
 package dev.lanekeeper.worker.process;
 
-/** What is done with a message that used up its attempts or can never succeed. */
+/** The policy for a message that has used all its attempts or can never succeed. */
 public enum OnExhausted {
-  /** Its group stops with it, and keeps its order; an operator redrives it. */
+  /** The group is parked until an operator redrives it, which keeps the order. */
   PARK,
-  /** It becomes a dead letter, and its group moves on. */
+  /** The message becomes a dead letter, and its group continues. */
   SKIP
 }

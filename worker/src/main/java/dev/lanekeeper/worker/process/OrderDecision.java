@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Where a message stands in the order of its group, by what is recorded while the group's row is
- * locked. A pure decision. Immutable.
+ * The position of a message in the order of its group, computed from rows that were read under the
+ * group's lock. Immutable.
  *
  * @param known the recorded message that it repeats or contradicts
  * @param reason why it is early or late
@@ -36,11 +36,11 @@ record OrderDecision(Order order, Optional<KnownMessage> known, Optional<Reason>
   }
 
   /**
-   * Decides. What is known comes before the state of the group, or a redelivered message would be
-   * held a second time.
+   * Decides the order. Known messages are checked before the state of the group, because a
+   * redelivered message would otherwise be held twice.
    *
    * @param settled the inbox row with the message's dedup key, or failing that with its sequence
-   * @param held what is held, or dead, with its dedup key
+   * @param held the held messages and dead letters with its dedup key
    */
   static OrderDecision of(
       SequencePolicy sequences,

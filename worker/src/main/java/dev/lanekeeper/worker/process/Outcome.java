@@ -5,7 +5,7 @@ import dev.lanekeeper.worker.store.Reason;
 import java.time.Duration;
 import java.util.Optional;
 
-/** The result of one pass over a message. */
+/** The result of one attempt on a message. */
 public sealed interface Outcome {
 
   /**
@@ -14,13 +14,13 @@ public sealed interface Outcome {
   sealed interface Settled extends Outcome {
     Fate fate();
 
-    /** Whether held messages of the group may be in turn now. */
+    /** Returns whether a held message of the group may be next. */
     default boolean moreMayFollow() {
       return false;
     }
   }
 
-  /** Its effect is committed. */
+  /** The handler's changes are committed. */
   record Applied(boolean moreMayFollow) implements Settled {
     @Override
     public Fate fate() {
@@ -28,7 +28,7 @@ public sealed interface Outcome {
     }
   }
 
-  /** It was settled, or held, before. */
+  /** The message was already settled or held. */
   record Duplicate(Optional<String> result, boolean moreMayFollow) implements Settled {
     public Duplicate(Optional<String> result) {
       this(result, false);
@@ -43,7 +43,7 @@ public sealed interface Outcome {
   /** It is recorded as stale or ignored, and the handler did not run. */
   record Skipped(Fate fate, boolean moreMayFollow) implements Settled {}
 
-  /** It is held in the database, in order. */
+  /** The message is held in the database. */
   record Held(Reason reason) implements Settled {
     @Override
     public Fate fate() {
@@ -51,23 +51,23 @@ public sealed interface Outcome {
     }
   }
 
-  /** It is held as the head of its group, which is parked because of it. */
+  /** The message is held, and has caused its group to be parked. */
   record Parked(Fate fate, Reason reason) implements Settled {}
 
-  /** It is a dead letter. */
+  /** The message is a dead letter. */
   record GivenUp(Fate fate, Reason reason, boolean moreMayFollow) implements Settled {}
 
-  /** Nothing is settled: the same message is to be tried again, after the delay. */
+  /** The message is not settled, and must be retried after the delay. */
   record TryAgain(Duration delay, Throwable cause) implements Outcome {
-    private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
+    private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(1);
 
     /** Another process is about to run the message. */
     static TryAgain elsewhere() {
-      return new TryAgain(LOOK_AGAIN, new TriedElsewhereException());
+      return new TryAgain(RECHECK_INTERVAL, new TriedElsewhereException());
     }
   }
 
-  /** Another process recorded an attempt so lately that it may be about to make it. */
+  /** Another process has just recorded an attempt, and may be about to run it. */
   final class TriedElsewhereException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -76,6 +76,6 @@ public sealed interface Outcome {
     }
   }
 
-  /** There was nothing to do. */
+  /** No message was settled, and this process does not retry. */
   record Nothing() implements Outcome {}
 }

@@ -68,7 +68,7 @@ final class Park implements FailurePolicy {
     handle.afterCommit(
         () -> {
           faults.passed(Step.PARKED);
-          listeners.tell(
+          listeners.notifyListeners(
               listener -> listener.givenUp(message.raw(), fate(reason), reason, attempts, error));
         });
     return new Outcome.Parked(fate(reason), reason);

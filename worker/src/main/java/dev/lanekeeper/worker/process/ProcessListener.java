@@ -10,13 +10,13 @@ import dev.lanekeeper.worker.store.GroupState;
 import dev.lanekeeper.worker.store.Reason;
 import java.util.Optional;
 
-/** Is told what happens to messages, for metrics and logs. Implementations are thread-safe. */
+/** Observes the processing of messages, for metrics and logs. Implementations are thread-safe. */
 public interface ProcessListener extends EffectListener {
 
   /**
    * A message's fate is committed.
    *
-   * @param attempt of which it is the outcome, from 1; 0 if no handler was started
+   * @param attempt the number of the attempt, from 1; 0 if no handler was started
    */
   default void settled(RawMessage raw, int attempt, Outcome.Settled outcome) {}
 
@@ -32,8 +32,8 @@ public interface ProcessListener extends EffectListener {
   default void failed(FailureClassifier.Kind kind, Throwable cause) {}
 
   /**
-   * The database refused a decision for a reason that does not pass by itself. It is tried again,
-   * but somebody has to repair it. Told once for each message.
+   * One of the worker's own statements failed with a permanent error. The message is retried, but
+   * an operator must fix the cause. Called once for each message.
    */
   default void undecided(Throwable cause) {}
 
@@ -44,7 +44,7 @@ public interface ProcessListener extends EffectListener {
   default void groupChanged(
       GroupKey key, GroupState from, GroupState to, Optional<String> reason) {}
 
-  /** A group holds as many messages as it may: later ones stay with the broker. */
+  /** A group has reached its limit of held messages, so later ones stay in the broker. */
   default void groupFull(GroupKey key) {}
 
   /**
@@ -53,8 +53,8 @@ public interface ProcessListener extends EffectListener {
    */
   default void resent(Message message) {}
 
-  /** The handler failed with the stored result of a duplicate. */
-  default void notGivenBack(Message message, Throwable cause) {}
+  /** Returns the handler failed with the stored result of a duplicate. */
+  default void repeatedFailed(Message message, Throwable cause) {}
 
   /**
    * Several messages shared a transaction.

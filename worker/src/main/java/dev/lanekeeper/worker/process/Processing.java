@@ -19,7 +19,7 @@ import java.util.UUID;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * Puts together what processes messages.
+ * The components that process messages, and their wiring.
  *
  * @param processor for messages that the broker delivers
  * @param shared for several of them at once
@@ -37,9 +37,9 @@ public record Processing(
     PendingWrites pendingWrites) {
 
   /**
-   * The choices that shape processing.
+   * The settings of message processing.
    *
-   * @param maxHeld held messages of one group at most; beyond it they stay with the broker
+   * @param maxHeld the maximum number of held messages in one group
    * @param messagesPerTransaction how many messages share a transaction at most; 1 when none do
    * @param gapTimeout how long a group waits for a missing message before it is parked
    * @param inboxBody what is kept of the content of applied messages
@@ -55,7 +55,7 @@ public record Processing(
       Duration gapTimeout,
       InboxBody inboxBody) {}
 
-  /** Wires the parts by hand, with no fault points and no traces. */
+  /** Creates the components without fault points and traces. */
   public static Processing of(
       Jdbi jdbi,
       Dialect dialect,

@@ -11,8 +11,8 @@ import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What this process remembers of one message from one attempt to the next. Correctness never rests
- * on it. Not thread-safe: it belongs to the one thread that works on the message at the time.
+ * The state of one message between its attempts in this process. Not thread-safe: one thread works
+ * on a message at a time.
  */
 public final class ProcessingState {
   private final BooleanSupplier isOurs;
@@ -29,7 +29,7 @@ public final class ProcessingState {
   private int environmentFailures;
   private @Nullable RecordedAttempt recorded;
   private @Nullable EffectResult effect;
-  private @Nullable CutOffs cutOffs;
+  private @Nullable TimeoutStreak timeoutStreak;
   private @Nullable String lastError;
 
   /** An attempt that is recorded and was not used up. */
@@ -40,7 +40,7 @@ public final class ProcessingState {
   }
 
   /**
-   * For a message that nobody can take away.
+   * Creates the state of a stored message, which has no lease.
    *
    * @param cautious whether a process that died may have started the message before
    */
@@ -49,10 +49,10 @@ public final class ProcessingState {
   }
 
   /**
-   * For a delivered message.
+   * Creates the state of a delivered message.
    *
    * @param cautious whether a process that died may have started the message before
-   * @param isOurs whether the broker still keeps the message for us
+   * @param isOurs whether this worker still has the message's lease
    * @param sinceDelivery how long ago the message was delivered
    */
   public ProcessingState(
@@ -66,29 +66,29 @@ public final class ProcessingState {
     return sinceDelivery.get();
   }
 
-  /** Whether the broker still keeps the message for us. */
+  /** Returns whether this worker still has the message's lease. */
   public boolean isOurs() {
     return isOurs.getAsBoolean();
   }
 
-  /** Asked right before the handler starts, since the transaction may have waited for a lock. */
+  /** Throws if the lease has ended, which can happen while the transaction waits for a lock. */
   void requireOurs() {
     if (!isOurs()) {
       throw new LostLeaseException();
     }
   }
 
-  /** Whether no attempt was made, and no process that died can have made one. */
+  /** Returns whether the message may share a transaction, which only a first attempt may. */
   public boolean mayShare() {
     return !alone && !cautious && current == 0;
   }
 
-  /** From now on the message shares a transaction with no other. */
-  void goAlone() {
+  /** Excludes the message from shared transactions. */
+  void excludeFromSharing() {
     alone = true;
   }
 
-  /** The fast path has found that the message is not next, so another try would be in vain. */
+  /** Records that the fast path refused the message, so that later attempts skip it. */
   void refuse() {
     refused = true;
   }
@@ -115,7 +115,7 @@ public final class ProcessingState {
     return partlyApplied;
   }
 
-  /** Whether this is the state of that message; a new one becomes that of the first it sees. */
+  /** Returns whether this state belongs to the message. The first call binds it to its argument. */
   boolean isOf(IncomingMessage message) {
     if (dedupKey == null) {
       dedupKey = message.message().dedupKey();
@@ -124,14 +124,14 @@ public final class ProcessingState {
   }
 
   /**
-   * Whether the next attempt has to be recorded before the handler runs: a crash may have happened,
-   * or nobody will deliver the message again.
+   * Returns whether the next attempt must be recorded before the handler runs. This is necessary
+   * after a possible crash, and for held messages, which have no delivery count.
    */
   boolean needsRecord(IncomingMessage message) {
     return (cautious || message.isHeld()) && recorded == null;
   }
 
-  /** The attempt that is made, or was made last; 0 before the first. */
+  /** Returns the number of the current or last attempt; 0 before the first. */
   int current() {
     return current;
   }
@@ -141,12 +141,12 @@ public final class ProcessingState {
     reachedHandler = false;
   }
 
-  /** Nothing is left of the attempt that was begun. */
+  /** Discards an attempt whose shared transaction was rolled back. */
   void undo() {
     current = 0;
   }
 
-  /** From now on a failure may be the handler's. */
+  /** Records that the handler has started, so that it may be the cause of a failure. */
   void reachHandler() {
     reachedHandler = true;
   }
@@ -155,12 +155,12 @@ public final class ProcessingState {
     return reachedHandler;
   }
 
-  /** How many attempts this process knows to be used up. */
+  /** Returns the number of failed attempts that this process knows of. */
   public int used() {
     return used;
   }
 
-  /** An attempt failed: the next one has another number, and is recorded first. */
+  /** Counts a failed attempt. All later attempts are recorded before they start. */
   void use(int attempt, String error) {
     lastError = error;
     used = Math.max(used, attempt);
@@ -169,7 +169,7 @@ public final class ProcessingState {
     cautious = true;
   }
 
-  /** How the last attempt that this process knows of failed. */
+  /** Returns the error of the last failed attempt in this process. */
   Optional<String> lastError() {
     return Optional.ofNullable(lastError);
   }
@@ -186,32 +186,32 @@ public final class ProcessingState {
     recorded = null;
   }
 
-  /** The message's effect outside the database, once it has happened. */
+  /** Returns the message's effect outside the database, if it has happened. */
   Optional<EffectResult> effect() {
     return Optional.ofNullable(effect);
   }
 
-  /** The effect, if it has happened and is not on record. */
+  /** Returns the effect if it has happened but is not yet recorded in the database. */
   Optional<EffectResult> unrecordedEffect() {
     return effect().filter(happened -> !happened.isOnRecord());
   }
 
-  /** No later attempt makes the effect again. */
+  /** Keeps the result of the effect, so that later attempts do not call again. */
   void effectHappened(EffectResult result) {
     effect = result;
   }
 
-  /** Somebody else decides about the effect. */
+  /** Discards the result of the effect, because another process has taken over its claim. */
   void forgetEffect() {
     effect = null;
   }
 
-  /** How often in a row the database has cut this message's transactions off for their length. */
-  CutOffs cutOffs() {
-    if (cutOffs == null) {
-      cutOffs = new CutOffs();
+  /** Returns the counter of this message's consecutive timeouts. */
+  TimeoutStreak timeoutStreak() {
+    if (timeoutStreak == null) {
+      timeoutStreak = new TimeoutStreak();
     }
-    return cutOffs;
+    return timeoutStreak;
   }
 
   /** Counts a failure of the environment, and returns how many there were in a row. */

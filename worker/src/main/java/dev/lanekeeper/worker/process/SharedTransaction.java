@@ -69,28 +69,28 @@ public final class SharedTransaction {
     this.rules = rules;
   }
 
-  /** One message of those that share. */
+  /** A message of a shared transaction, with its state. */
   public record Part(RawMessage raw, ProcessingState run) {}
 
-  /** How many messages share a transaction at most; 1 when none do. */
+  /** Returns the maximum number of messages in one transaction. */
   public int messages() {
     return rules.messagesPerTransaction();
   }
 
   /**
-   * Applies all of them, or none; then at least one of them runs in its own transaction next.
+   * Applies all messages or none. After a failure, at least one is excluded from sharing.
    *
-   * @param parts none of them tried before; those of one group in their order
+   * @param parts messages without earlier attempts; those of one group in their order
    * @return whether all are applied, and that is committed
    */
   public boolean apply(List<Part> parts) {
     boolean applied = isCommitted(parts);
-    listeners.tell(listener -> listener.shared(applied));
+    listeners.notifyListeners(listener -> listener.shared(applied));
     if (applied) {
       for (Part part : parts) {
         faults.passed(Step.COMMITTED);
         failures.settled();
-        listeners.tell(
+        listeners.notifyListeners(
             listener ->
                 listener.settled(part.raw(), part.run().current(), new Outcome.Applied(false)));
       }
@@ -112,7 +112,7 @@ public final class SharedTransaction {
     parts.forEach(part -> part.run().undo());
     boolean isCauseUnknown = parts.stream().allMatch(part -> part.run().mayShare());
     if (isCauseUnknown) {
-      parts.forEach(part -> part.run().goAlone());
+      parts.forEach(part -> part.run().excludeFromSharing());
     }
     return false;
   }
@@ -128,7 +128,8 @@ public final class SharedTransaction {
     for (Part part : parts) {
       int rank = counts.merge(part.raw().messageGroup(), 1, Integer::sum);
       attemptOf(part)
-          .ifPresentOrElse(attempt -> ranked.add(new Ranked(attempt, rank)), part.run()::goAlone);
+          .ifPresentOrElse(
+              attempt -> ranked.add(new Ranked(attempt, rank)), part.run()::excludeFromSharing);
     }
     return ranked.stream()
         .sorted(
@@ -169,7 +170,7 @@ public final class SharedTransaction {
     for (Attempt attempt : attempts) {
       if (refused.contains(attempt.message())) {
         attempt.state().refuse();
-        attempt.state().goAlone();
+        attempt.state().excludeFromSharing();
       }
     }
     transaction.setRollbackOnly();

@@ -1,4 +1,4 @@
-/** One message to one outcome: attempts, handler, transaction, policy. */
+/** Processes a message to its outcome: attempts, the handler and the failure policies. */
 @NullMarked
 package dev.lanekeeper.worker.process;
 

@@ -2,11 +2,11 @@ package dev.lanekeeper.worker.receive;
 
 import java.util.Locale;
 
-/** What became of an acknowledge. */
+/** The result of acknowledging a message. */
 public enum Acknowledgement {
-  /** The broker took it. */
+  /** The broker accepted the acknowledgement. */
   ACCEPTED,
-  /** The broker did not take it, or could not be reached while the lease lasted. */
+  /** The broker refused it, or was unreachable until the lease ended. */
   REFUSED,
   /** The message was settled after its lease had ended: it comes again, as a duplicate. */
   LATE;

@@ -18,9 +18,8 @@ import org.apache.rocketmq.client.java.impl.ClientImpl;
 import org.apache.rocketmq.client.java.message.MessageViewImpl;
 
 /**
- * Acknowledges messages of one receive in one request. RocketMQ's protocol has that, but not the
- * interface of its client, whose requests of one message each cost more than all else that the
- * broker does for them. Thread-safe.
+ * Acknowledges the messages of one receive call in one request. The protocol supports this, but the
+ * client's API does not. Single requests are the broker's largest cost for a message. Thread-safe.
  */
 final class BatchAcknowledge {
   private final ClientImpl client;
@@ -31,7 +30,7 @@ final class BatchAcknowledge {
     this.consumerGroup = resource(consumerGroup);
   }
 
-  /** With the connection of a consumer; empty if it has none. */
+  /** Returns an instance that uses the consumer's connection, if the consumer exposes one. */
   static Optional<BatchAcknowledge> with(SimpleConsumer consumer) {
     return consumer instanceof ClientImpl client
         ? Optional.of(new BatchAcknowledge(client, consumer.getConsumerGroup()))

@@ -4,39 +4,38 @@ import java.time.Duration;
 import java.util.OptionalInt;
 
 /**
- * How many messages a receive loop asks for. Where nobody has said it: one at first, twice as many
- * after a full batch that was settled within a second, half as many after one that took longer. So
- * quick messages share a receive, and while they are slow or fail, little is in hand that another
- * worker could have, or whose acknowledges have to wait (ops/adr/0011). Not thread-safe.
+ * The number of messages that a receive loop requests. Unless it is fixed, it starts at one,
+ * doubles after a full batch that was settled within a second, and halves after a slower batch. A
+ * worker with slow handlers thus leaves messages to other workers (ops/adr/0011). Not thread-safe.
  */
 final class BatchSize {
-  private static final int MOST = 16;
-  private static final Duration SOON = Duration.ofSeconds(1);
+  private static final int MAX_SIZE = 16;
+  private static final Duration SLOW_BATCH_TIME = Duration.ofSeconds(1);
 
-  private final int least;
-  private final int most;
+  private final int minSize;
+  private final int maxSize;
   private int size;
 
   /**
-   * @param fixed the number that was asked for, from 1 to 32; empty when it may change
+   * @param fixed the configured size, from 1 to 32; empty for an adaptive size
    */
   BatchSize(OptionalInt fixed) {
-    this.least = fixed.orElse(1);
-    this.most = fixed.orElse(MOST);
-    this.size = least;
+    this.minSize = fixed.orElse(1);
+    this.maxSize = fixed.orElse(MAX_SIZE);
+    this.size = minSize;
   }
 
-  /** How many messages to ask for now. */
+  /** Returns the size of the next request. */
   int next() {
     return size;
   }
 
-  /** So many came, and were settled after so long. */
-  void settled(int messages, Duration took) {
-    if (took.compareTo(SOON) > 0) {
-      size = Math.max(least, size / 2);
+  /** Adapts the batch size to the size and duration of the last batch. */
+  void settled(int messages, Duration duration) {
+    if (duration.compareTo(SLOW_BATCH_TIME) > 0) {
+      size = Math.max(minSize, size / 2);
     } else if (messages >= size) {
-      size = Math.min(most, size * 2);
+      size = Math.min(maxSize, size * 2);
     }
   }
 }

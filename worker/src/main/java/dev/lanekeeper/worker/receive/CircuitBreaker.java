@@ -5,21 +5,20 @@ import java.time.temporal.ChronoUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Whether one side of the worker has stopped working for reasons that lie around it: well, failing,
- * or open. It opens when failures go on for the threshold without one success in between, so that a
- * failure that passes is none; one success ends it. Measured on a monotonic clock. Thread-safe.
+ * Detects an outage of one side of the worker. The breaker opens when failures continue for the
+ * threshold without a success, and one success closes it. Thread-safe.
  */
 public final class CircuitBreaker {
 
-  /** The two sides, which fail on their own. */
+  /** The two sides of a worker, which fail independently. */
   public enum Side {
-    /** Nothing comes from the broker. */
+    /** Receiving from the broker. */
     RECEIVING,
-    /** Nothing can be settled: the database, or what a handler depends on, is away. */
+    /** Settling messages, which needs the database and the services that handlers call. */
     SETTLING
   }
 
-  /** Is told when an outage opens and ends, once each. */
+  /** Observes the start and the end of each outage. */
   public interface Listener {
     void began(Side side, Duration failing, Throwable cause);
 
@@ -39,7 +38,7 @@ public final class CircuitBreaker {
   private long since;
 
   /**
-   * @param threshold for how long everything has to fail
+   * @param threshold how long failures must continue before the breaker opens
    * @param nanoTime a monotonic clock, in nanoseconds
    */
   public CircuitBreaker(Side side, Duration threshold, LongSupplier nanoTime, Listener listener) {
@@ -51,16 +50,16 @@ public final class CircuitBreaker {
   }
 
   /**
-   * Somebody who tries by himself, at times at which nothing else is tried. His failures open the
-   * outage when they go on for the threshold. His success ends his own streak alone: it says
-   * nothing of what a handler depends on. Used by one thread.
+   * Reports the results of a periodic task, which also runs when no messages arrive. Its failures
+   * can open the breaker. Its successes cannot close it, because they prove nothing about the
+   * services that handlers call. Used by one thread.
    */
-  public final class Witness {
+  public final class TaskReporter {
     private final FailureStreak own = new FailureStreak(nanoTime);
 
-    private Witness() {}
+    private TaskReporter() {}
 
-    /** What he tried failed, and not because of a message. */
+    /** Records a failure of the environment. */
     public void failed(Throwable cause) {
       if (report(own.failed(false), cause)) {
         own.end();
@@ -72,9 +71,9 @@ public final class CircuitBreaker {
     }
   }
 
-  /** Whoever tries at other times than messages come. */
-  public Witness witness() {
-    return new Witness();
+  /** Creates a reporter for one periodic task. */
+  public TaskReporter taskReporter() {
+    return new TaskReporter();
   }
 
   public Side side() {
@@ -89,7 +88,7 @@ public final class CircuitBreaker {
     return failures;
   }
 
-  /** Something failed, and not because of a message. */
+  /** Records a failure of the environment. */
   public synchronized void failed(Throwable cause) {
     failing = true;
     report(streak.failed(open), cause);
@@ -107,7 +106,7 @@ public final class CircuitBreaker {
     return open;
   }
 
-  /** Something worked. */
+  /** Records a success. */
   public void worked() {
     if (failing) {
       end();
@@ -115,8 +114,8 @@ public final class CircuitBreaker {
   }
 
   /**
-   * Keeps it open, whatever works, until it is let go: while receiving is paused, a message in hand
-   * that settles does not make the worker ready.
+   * Keeps the breaker open until it is released. A message that settles while receiving is paused
+   * must not make the worker ready.
    *
    * @return false when it is not open any more
    */
@@ -126,17 +125,17 @@ public final class CircuitBreaker {
     return open;
   }
 
-  /** Whether something worked since it was held, or since this was asked for. */
-  synchronized boolean takeSign() {
-    boolean sign = workedWhileHeld;
+  /** Returns and clears the flag for a success while the breaker was held open. */
+  synchronized boolean takePendingSuccess() {
+    boolean succeeded = workedWhileHeld;
     workedWhileHeld = false;
-    return sign;
+    return succeeded;
   }
 
-  /** What works from now on ends it, and so does what worked since the last sign was taken. */
-  synchronized void letGo() {
+  /** Lets the next success close the breaker. Closes it now if a success is pending. */
+  synchronized void release() {
     held = false;
-    if (takeSign()) {
+    if (takePendingSuccess()) {
       end();
     }
   }
@@ -155,13 +154,13 @@ public final class CircuitBreaker {
     streak.end();
   }
 
-  /** A time in which one thing after the other fails. Not thread-safe. */
+  /** A period of consecutive failures. Not thread-safe. */
   private static final class FailureStreak {
-    /** Failures further apart than this, where nothing was tried in between, are not one streak. */
-    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
+    /** A longer interval between two failures starts a new streak. */
+    private static final Duration MAX_INTERVAL = Duration.ofMinutes(1);
 
     private final LongSupplier nanoTime;
-    private boolean lasts;
+    private boolean active;
     private long since;
     private long lastFailure;
 
@@ -170,28 +169,28 @@ public final class CircuitBreaker {
     }
 
     /**
-     * Something failed; returns for how long everything has.
+     * Records a failure, and returns the duration of the streak.
      *
-     * @param whateverThePause whether it is the same streak however long ago the last failure was
+     * @param ignoreInterval whether to continue the streak however old its last failure is
      */
-    Duration failed(boolean whateverThePause) {
+    Duration failed(boolean ignoreInterval) {
       long now = nanoTime.getAsLong();
-      boolean same = lasts && (whateverThePause || now - lastFailure <= LONGEST_PAUSE.toNanos());
+      boolean same = active && (ignoreInterval || now - lastFailure <= MAX_INTERVAL.toNanos());
       lastFailure = now;
       if (!same) {
-        lasts = true;
+        active = true;
         since = now;
       }
       return length();
     }
 
-    /** Something worked. */
+    /** Records a success. */
     void end() {
-      lasts = false;
+      active = false;
     }
 
     Duration length() {
-      return lasts ? Duration.ofNanos(nanoTime.getAsLong() - since) : Duration.ZERO;
+      return active ? Duration.ofNanos(nanoTime.getAsLong() - since) : Duration.ZERO;
     }
   }
 }

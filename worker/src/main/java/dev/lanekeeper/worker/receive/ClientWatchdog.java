@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * For how long receives were asked for and none has returned, empty or not. Time in which nobody
- * asks, because handlers are busy or receiving is paused, is no silence. Thread-safe.
+ * Measures how long receive calls have been open without one of them returning. Time without an
+ * open call does not count, as when handlers are busy or receiving is paused. Thread-safe.
  */
 final class ClientWatchdog {
   private final LongSupplier nanoTime;
@@ -23,7 +23,7 @@ final class ClientWatchdog {
     }
   }
 
-  /** A receive returned, empty or not, or those under way count no more. */
+  /** Resets the time, because a receive call returned or the open calls were abandoned. */
   synchronized void receiveEnded() {
     asked = false;
   }

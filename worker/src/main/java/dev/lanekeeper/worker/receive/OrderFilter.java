@@ -97,7 +97,7 @@ public final class OrderFilter implements DeliveryFilter {
       }
     }
     if (!awaitAll(returned)) {
-      listeners.tell(listener -> listener.queueMayBeLocked(invisibleTime));
+      listeners.notifyListeners(listener -> listener.queueMayBeLocked(invisibleTime));
     }
     return admitted;
   }
@@ -111,8 +111,8 @@ public final class OrderFilter implements DeliveryFilter {
   private CompletableFuture<Void> postpone(MessageView message, DeliveryCalls calls) {
     Duration delay =
         Duration.ofSeconds(Math.min(message.getDeliveryAttempt(), MAX_POSTPONE_SECONDS));
-    listeners.tell(ReceiveListener::handedBack);
-    listeners.tell(listener -> listener.queueMayBeLocked(delay));
+    listeners.notifyListeners(ReceiveListener::handedBack);
+    listeners.notifyListeners(listener -> listener.queueMayBeLocked(delay));
     return calls.changeInvisibleTime(message, delay);
   }
 
@@ -131,7 +131,7 @@ public final class OrderFilter implements DeliveryFilter {
     acknowledge(batch, calls);
     if (hadOrderedDelivery) {
       // The broker ignores the acknowledgements of an ordered batch that this one has passed.
-      listeners.tell(listener -> listener.queueMayBeLocked(invisibleTime));
+      listeners.notifyListeners(listener -> listener.queueMayBeLocked(invisibleTime));
     }
   }
 
@@ -142,7 +142,7 @@ public final class OrderFilter implements DeliveryFilter {
         invisibleTime,
         nanoTime,
         timer,
-        accepted -> listeners.tell(listener -> listener.extended(accepted)));
+        accepted -> listeners.notifyListeners(listener -> listener.extended(accepted)));
   }
 
   private void acknowledge(List<MessageView> batch, DeliveryCalls calls)
@@ -152,7 +152,7 @@ public final class OrderFilter implements DeliveryFilter {
       accepted = awaitAll(batch.stream().map(calls::acknowledging).toList());
     }
     Acknowledgement result = accepted ? Acknowledgement.ACCEPTED : Acknowledgement.REFUSED;
-    batch.forEach(message -> listeners.tell(listener -> listener.acknowledged(result)));
+    batch.forEach(message -> listeners.notifyListeners(listener -> listener.acknowledged(result)));
   }
 
   private static boolean awaitAll(List<? extends CompletableFuture<?>> calls)

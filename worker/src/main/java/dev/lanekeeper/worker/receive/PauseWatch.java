@@ -7,14 +7,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks the database whether an operator has paused the consumer group. While the database does not
- * answer, its last answer holds: it may be down because of the pause. Run often, by one thread; all
- * others may ask it.
+ * Polls the database for a pause of the consumer group. If the database is unavailable, the last
+ * result stays valid, because the pause may be for its maintenance. One thread runs it; any thread
+ * may read it.
  */
 public final class PauseWatch implements Runnable {
   private static final Logger log = LoggerFactory.getLogger(PauseWatch.class);
 
-  /** Is told when a pause begins and ends, once each. */
+  /** Observes the start and the end of each pause. */
   public interface Listener {
     void paused(ConsumerPause pause);
 

@@ -49,11 +49,11 @@ public final class PushReceiver implements Receiver {
             return thread;
           });
   private final ClientWatchdog watchdog;
-  private final Closings closings = new Closings();
+  private final BackgroundCloser closer = new BackgroundCloser();
   private boolean stopping;
   private @Nullable Client current;
 
-  /** One client in the life of the receiver. */
+  /** One PushConsumer and its listener. Resuming after a pause creates a new one. */
   private final class Client implements OrderedPushConsumer.Listener {
     private final AtomicInteger pendingCalls = new AtomicInteger();
     private volatile boolean closing;
@@ -62,7 +62,7 @@ public final class PushReceiver implements Receiver {
     @Override
     public ConsumeResult consume(MessageView view) {
       if (closing) {
-        parts.listeners().tell(listener -> listener.handedBack());
+        parts.listeners().notifyListeners(listener -> listener.handedBack());
         return ConsumeResult.FAILURE;
       }
       return PushReceiver.this.consume(view);
@@ -72,7 +72,7 @@ public final class PushReceiver implements Receiver {
     public void receiveStarted() {
       if (!closing) {
         watchdog.receiveStarted();
-        parts.listeners().tell(ReceiveListener::receiveStarted);
+        parts.listeners().notifyListeners(ReceiveListener::receiveStarted);
       }
     }
 
@@ -81,7 +81,7 @@ public final class PushReceiver implements Receiver {
         List<MessageView> batch, DeliveryCalls calls) {
       if (!closing) {
         watchdog.receiveEnded();
-        parts.listeners().tell(listener -> listener.received(batch.size()));
+        parts.listeners().notifyListeners(listener -> listener.received(batch.size()));
       }
       if (batch.isEmpty()) {
         return CompletableFuture.completedFuture(batch);
@@ -95,7 +95,7 @@ public final class PushReceiver implements Receiver {
     @Override
     public void receiveFailed(Throwable cause) {
       if (!closing) {
-        parts.listeners().tell(listener -> listener.receiveFailed(cause));
+        parts.listeners().notifyListeners(listener -> listener.receiveFailed(cause));
       }
     }
 
@@ -112,7 +112,7 @@ public final class PushReceiver implements Receiver {
       call.whenComplete(
           (result, failure) -> {
             Duration lock = failure == null ? Duration.ZERO : INVISIBLE_TIME;
-            parts.listeners().tell(listener -> listener.queueMayBeLocked(lock));
+            parts.listeners().notifyListeners(listener -> listener.queueMayBeLocked(lock));
             pendingCalls.decrementAndGet();
           });
     }
@@ -162,7 +162,7 @@ public final class PushReceiver implements Receiver {
     }
   }
 
-  /** Takes a client into use, unless the worker stops. */
+  /** Makes this the current client, or closes it if the worker is stopping. */
   private synchronized void use(Client built) {
     watchdog.receiveEnded();
     if (stopping) {
@@ -176,19 +176,21 @@ public final class PushReceiver implements Receiver {
 
     try {
       if (settle(Views.raw(view))) {
-        parts.listeners().tell(listener -> listener.acknowledged(Acknowledgement.ACCEPTED));
+        parts
+            .listeners()
+            .notifyListeners(listener -> listener.acknowledged(Acknowledgement.ACCEPTED));
         return ConsumeResult.SUCCESS;
       }
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
     }
-    parts.listeners().tell(listener -> listener.handedBack());
+    parts.listeners().notifyListeners(listener -> listener.handedBack());
     return ConsumeResult.FAILURE;
   }
 
   /**
-   * Whether the client may acknowledge the message. In its trace receive and settle are moments:
-   * the client has received it before, and acknowledges it later.
+   * Processes a message, and returns whether it may be acknowledged. Its receive and settle spans
+   * have no duration, because the client makes these calls.
    */
   private boolean settle(RawMessage message) throws InterruptedException {
     DeliveryTrace trace = parts.traces().received(message, parts.traces().now());
@@ -217,7 +219,7 @@ public final class PushReceiver implements Receiver {
   private void close(Client replaced) {
     replaced.closing = true;
     if (replaced.consumer != null) {
-      closings.add(replaced.consumer);
+      closer.add(replaced.consumer);
     }
   }
 
@@ -241,7 +243,7 @@ public final class PushReceiver implements Receiver {
   }
 
   @Override
-  public boolean close(Duration work, Duration farewell) {
+  public boolean close(Duration work, Duration disconnectTimeout) {
     PushConsumer last;
     synchronized (this) {
       last = current == null ? null : current.consumer;
@@ -249,7 +251,7 @@ public final class PushReceiver implements Receiver {
     long began = parts.nanoTime().getAsLong();
     boolean inTime = last == null || BoundedClose.close(last, work);
     Duration spent = Duration.ofNanos(parts.nanoTime().getAsLong() - began);
-    boolean closed = closings.await(work.plus(farewell).minus(spent));
+    boolean closed = closer.await(work.plus(disconnectTimeout).minus(spent));
     filterThreads.shutdownNow();
     return closed && inTime;
   }

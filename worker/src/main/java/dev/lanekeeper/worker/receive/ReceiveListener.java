@@ -2,7 +2,7 @@ package dev.lanekeeper.worker.receive;
 
 import java.time.Duration;
 
-/** Is told what passes between the worker and the broker. Implementations are thread-safe. */
+/** Observes the worker's calls to the broker. Implementations are thread-safe. */
 public interface ReceiveListener {
   /** Called before each receive call. */
   default void receiveStarted() {}
@@ -10,7 +10,7 @@ public interface ReceiveListener {
   /** Called when a queue may deliver nothing for this long, although it has messages. */
   default void queueMayBeLocked(Duration duration) {}
 
-  /** A receive came back, with so many messages; none is a sign of life too. */
+  /** A receive call returned this number of messages, which may be zero. */
   default void received(int messages) {}
 
   /** A message was acknowledged, or could not be. */
@@ -19,7 +19,7 @@ public interface ReceiveListener {
   /** A lease was extended; {@code accepted} is false when the broker did not do it. */
   default void extended(boolean accepted) {}
 
-  /** A lease ran out while its message was in hand: somebody else may have the message. */
+  /** The lease of an unsettled message ended, so another worker may have received it. */
   default void leaseLost() {}
 
   /** A message went back to the broker unsettled. */

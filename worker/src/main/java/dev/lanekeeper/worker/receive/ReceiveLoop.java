@@ -26,15 +26,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Receives, has processed and acknowledges, over and over, in one thread. Messages of a batch may
- * settle in any order; each is acknowledged when it and all before it are settled, since the broker
- * commits by offset, and a later one can carry the offset past an earlier one when the broker has
- * lost its order lock (worker/design.md, "The two receivers"). The answers of a batch are waited
- * for together.
+ * Receives a batch, submits it to the lanes and acknowledges it, repeatedly in one thread. Messages
+ * may settle in any order, but are acknowledged in the order of receipt. If the broker has lost its
+ * order lock, a later acknowledgement would move the offset past an unsettled message
+ * (worker/design.md, "The two receivers").
  */
 final class ReceiveLoop implements Runnable {
 
-  /** What a loop is made with. */
+  /** The dependencies and settings of a loop. */
   record Parts(
       SimpleCalls calls,
       LaneScheduler lanes,
@@ -78,7 +77,7 @@ final class ReceiveLoop implements Runnable {
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
     } catch (Throwable failure) {
-      // A loop that ends in silence would keep its messages, and with them their queues.
+      // Stop the worker, because the messages of a dead loop would block their queues.
       onFatal.accept(failure);
       throw failure;
     }
@@ -86,20 +85,20 @@ final class ReceiveLoop implements Runnable {
 
   private List<SimpleDelivery> receive() throws InterruptedException {
     parts.watchdog().receiveStarted();
-    parts.listeners().tell(ReceiveListener::receiveStarted);
+    parts.listeners().notifyListeners(ReceiveListener::receiveStarted);
     Instant asked = parts.traces().now();
     List<MessageView> views;
     try {
       views = parts.calls().receive(batch.next(), parts.invisibleTime());
     } catch (ClientException | RuntimeException failure) {
       failuresInARow++;
-      parts.listeners().tell(listener -> listener.receiveFailed(failure));
+      parts.listeners().notifyListeners(listener -> listener.receiveFailed(failure));
       parts.receiving().sleep(Duration.ofMillis(PAUSES.apply(failuresInARow)));
       return List.of();
     }
     failuresInARow = 0;
     parts.watchdog().receiveEnded();
-    parts.listeners().tell(listener -> listener.received(views.size()));
+    parts.listeners().notifyListeners(listener -> listener.received(views.size()));
     return parts.calls().admit(views).stream().map(view -> delivery(view, asked)).toList();
   }
 
@@ -111,7 +110,7 @@ final class ReceiveLoop implements Runnable {
             parts.invisibleTime(),
             parts.nanoTime(),
             parts.timer(),
-            accepted -> parts.listeners().tell(listener -> listener.extended(accepted)));
+            accepted -> parts.listeners().notifyListeners(listener -> listener.extended(accepted)));
     RawMessage message = Views.raw(view);
     return new SimpleDelivery(
         parts.calls(),
@@ -153,7 +152,7 @@ final class ReceiveLoop implements Runnable {
     }
   }
 
-  /** How many messages in a row are settled by now. */
+  /** Returns the number of leading messages that are settled. */
   private static int settled(List<CompletableFuture<Outcome>> outcomes) {
     int settled = 0;
     while (settled < outcomes.size()
@@ -164,8 +163,8 @@ final class ReceiveLoop implements Runnable {
   }
 
   /**
-   * Returns when the outcome is there. An acknowledge that fails meanwhile is tried again at once,
-   * or its lease would end while others of the batch are in work.
+   * Waits for an outcome. Meanwhile retries failed acknowledgements, whose leases would otherwise
+   * end.
    */
   private static void awaitOutcome(
       CompletableFuture<Outcome> outcome, List<SimpleDelivery> acknowledged)
@@ -176,7 +175,7 @@ final class ReceiveLoop implements Runnable {
     }
   }
 
-  /** Takes each off the list as soon as its answer is there, and is counted. */
+  /** Waits for each acknowledgement, and removes it from the pending list. */
   private static void awaitAnswers(List<SimpleDelivery> some, List<SimpleDelivery> acknowledged)
       throws InterruptedException {
     for (SimpleDelivery delivery : some) {
@@ -194,7 +193,10 @@ final class ReceiveLoop implements Runnable {
     }
   }
 
-  /** Else they would come again, to other workers only when their leases end. */
+  /**
+   * Returns interrupted messages to the broker, so that other workers need not wait for their
+   * leases.
+   */
   private void cutOff(List<SimpleDelivery> left, List<CompletableFuture<Void>> handedBack) {
     cutOff = !left.isEmpty() || !handedBack.stream().allMatch(CompletableFuture::isDone);
     CompletableFuture<?>[] goingBack =
@@ -210,7 +212,7 @@ final class ReceiveLoop implements Runnable {
     }
   }
 
-  /** Whether messages were in hand when the thread was interrupted. */
+  /** Returns whether the loop had unfinished messages when it was interrupted. */
   boolean wasCutOff() {
     return cutOff;
   }

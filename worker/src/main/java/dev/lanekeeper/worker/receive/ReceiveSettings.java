@@ -5,18 +5,17 @@ import java.util.OptionalInt;
 import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 
 /**
- * What shapes receiving. Immutable.
+ * The settings of a receiver. Immutable.
  *
  * @param topic a FIFO or NORMAL topic
  * @param consumerGroup the consumer group, which has to be orderly
  * @param filter the tags that the broker delivers
- * @param loops receive loops of simple mode; more than the topic has queues only wait
- * @param batch messages for one receive of simple mode, 1 to 32; empty for as many as are settled
- *     soon
- * @param invisibleTime for how long the broker keeps a received message for us, 10 s to 12 h
- * @param watchdog after how long without a receive that returned push mode does not receive any
- *     more
- * @param threads consumption threads of push mode: messages in hand at most
+ * @param loops the number of receive loops in simple mode
+ * @param batch the batch size in simple mode, from 1 to 32; empty for an adaptive size
+ * @param invisibleTime the duration of a lease, from 10 s to 12 h
+ * @param watchdog the time without a completed receive call after which push mode counts as
+ *     disconnected
+ * @param threads the consumption threads of push mode, each of which handles one message
  */
 public record ReceiveSettings(
     String topic,

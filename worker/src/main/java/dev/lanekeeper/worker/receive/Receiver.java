@@ -15,7 +15,7 @@ import org.apache.rocketmq.client.apis.ClientConfiguration;
 public interface Receiver {
 
   /**
-   * What a receiver is made with.
+   * The dependencies and settings of a receiver.
    *
    * @param nanoTime a monotonic clock, in nanoseconds
    */
@@ -32,7 +32,7 @@ public interface Receiver {
   /**
    * Connects and begins to receive.
    *
-   * @throws dev.lanekeeper.program.ProgramException when that is not possible, with what to do
+   * @throws dev.lanekeeper.program.ProgramException if the consumer cannot start
    */
   void start();
 
@@ -41,25 +41,25 @@ public interface Receiver {
    */
   boolean isReceiving();
 
-  /** Takes no messages off the broker until it is resumed. Returns at once. */
+  /** Stops receiving until {@link #resume} is called. Does not block. */
   void pause();
 
   /**
-   * Takes messages off the broker again.
+   * Starts receiving again after a pause.
    *
    * @throws dev.lanekeeper.program.ProgramException when the broker cannot be reached
    */
   void resume();
 
-  /** Takes no more messages off the broker. Returns at once. */
+  /** Stops receiving permanently. Does not block. */
   void stopReceiving();
 
   /**
-   * Waits until every message in hand is acknowledged or handed back, then disconnects.
+   * Waits until all received messages are acknowledged or returned, then disconnects.
    *
-   * @param work how long messages in hand may take; what is in work longer is cut off
-   * @param farewell how long handing back what was cut off, and disconnecting, may take after that
-   * @return false when something was cut off
+   * @param work the time for finishing messages, after which they are interrupted
+   * @param disconnectTimeout the further time for returning interrupted messages and disconnecting
+   * @return false if a message was interrupted
    */
-  boolean close(Duration work, Duration farewell);
+  boolean close(Duration work, Duration disconnectTimeout);
 }

@@ -11,20 +11,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sees a worker through an outage of settling. While it is open, receiving is paused and the
- * messages in hand go back to the broker; the database is asked, with growing pauses, whether it is
- * back, and at once when a message that was still in work settles. When it answers, messages are
- * let through on trial: the first that settles ends the outage, as does a trial in which there is
- * nothing to settle, or in which nothing fails for longer than anything can take to; one that fails
- * pauses again, and the outage stays one. Run often, by one thread, which holds no connection
- * between two runs. A pause by an operator ends in the same way.
+ * Pauses a worker during an outage of settling, and resumes it afterwards. A pause by an operator
+ * ends in the same way. One thread runs it frequently.
+ *
+ * <p>During the outage, messages return to the broker, and the database is probed with growing
+ * delays. When the probe succeeds, a trial begins. The outage ends if a message settles, if none
+ * arrives, or if none fails within the maximum trial time. A failure during the trial pauses the
+ * worker again, within the same outage.
  */
 public final class Recovery implements Runnable {
   private static final Logger log = LoggerFactory.getLogger(Recovery.class);
   private static final Duration QUIET_TRIAL = Duration.ofSeconds(5);
 
-  /** Longer than the timeouts of the database by default. */
-  private static final Duration LONGEST_TRIAL = Duration.ofMinutes(2);
+  /** Exceeds the default timeouts of the database. */
+  private static final Duration MAX_TRIAL_TIME = Duration.ofMinutes(2);
 
   private static final IntervalFunction PAUSES =
       IntervalFunction.ofExponentialRandomBackoff(
@@ -54,7 +54,7 @@ public final class Recovery implements Runnable {
 
   /**
    * @param isPaused whether an operator has paused the consumer group
-   * @param probe throws while the database is away
+   * @param probe throws while the database is unavailable
    * @param nanoTime a monotonic clock, in nanoseconds
    */
   public Recovery(
@@ -77,14 +77,14 @@ public final class Recovery implements Runnable {
   @Override
   public void run() {
     try {
-      look();
+      advance();
     } catch (Throwable failure) {
       onFatal.accept(failure);
       throw failure;
     }
   }
 
-  private void look() {
+  private void advance() {
     if (isPaused.getAsBoolean()) {
       if (stage != Stage.PAUSED) {
         lanes.pause();
@@ -101,17 +101,17 @@ public final class Recovery implements Runnable {
         }
       }
       case OPEN, PAUSED -> {
-        if (settling.takeSign() || nanoTime.getAsLong() - nextProbe >= 0) {
+        if (settling.takePendingSuccess() || nanoTime.getAsLong() - nextProbe >= 0) {
           probe();
         }
       }
-      case HALF_OPEN -> judgeTrial();
+      case HALF_OPEN -> evaluateTrial();
     }
   }
 
   private void pause() {
     if (!settling.hold()) {
-      flow(); // It has just ended.
+      close(); // The outage has just ended.
       return;
     }
     lanes.pause();
@@ -128,8 +128,8 @@ public final class Recovery implements Runnable {
   private void probe() {
     try {
       probe.run();
-    } catch (RuntimeException away) {
-      log.debug("the database does not answer yet", away);
+    } catch (RuntimeException unavailable) {
+      log.debug("the database does not answer yet", unavailable);
       waitForNextProbe();
       return;
     }
@@ -139,7 +139,7 @@ public final class Recovery implements Runnable {
     lanes.resume();
     try {
       receiver.resume();
-      settling.letGo();
+      settling.release();
       stage = Stage.HALF_OPEN;
     } catch (ProgramException unreachable) {
       log.debug("receiving cannot be resumed yet", unreachable);
@@ -148,23 +148,23 @@ public final class Recovery implements Runnable {
     }
   }
 
-  private void judgeTrial() {
+  private void evaluateTrial() {
     long now = nanoTime.getAsLong();
     if (lanes.busy() > 0) {
       quietSince = now;
     }
     if (!settling.isOpen()) {
-      flow();
+      close();
     } else if (settling.failures() != failuresBefore) {
       pause();
     } else if (now - quietSince > QUIET_TRIAL.toNanos()
-        || now - trialBegan > LONGEST_TRIAL.toNanos()) {
+        || now - trialBegan > MAX_TRIAL_TIME.toNanos()) {
       settling.worked();
-      flow();
+      close();
     }
   }
 
-  private void flow() {
+  private void close() {
     stage = Stage.CLOSED;
     pauses = 0;
   }

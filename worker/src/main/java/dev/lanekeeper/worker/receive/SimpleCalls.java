@@ -11,9 +11,8 @@ import org.apache.rocketmq.client.apis.consumer.SimpleConsumer;
 import org.apache.rocketmq.client.apis.message.MessageView;
 
 /**
- * The calls of a SimpleConsumer, none of which waits forever. The client's own limits do not hold
- * when it is closed while a call is under way: what would end the call runs in threads that are
- * gone by then. So each is given a little longer than the client gives it. Thread-safe.
+ * Calls a SimpleConsumer with time limits slightly above the client's own. Those do not work if the
+ * client is closed during a call, because their threads have ended. Thread-safe.
  */
 final class SimpleCalls implements DeliveryCalls {
   private static final Duration BACK_AT_ONCE = Duration.ofMillis(10);
@@ -90,7 +89,7 @@ final class SimpleCalls implements DeliveryCalls {
     }
   }
 
-  /** Waits for the end of a call that is no receive. */
+  /** Waits for a call other than a receive, within {@link #limit}. */
   void await(CompletableFuture<Void> call) throws ClientException, InterruptedException {
     ClientCalls.await(call, limit);
   }
@@ -100,7 +99,7 @@ final class SimpleCalls implements DeliveryCalls {
     return changeInvisibleTime(view, BACK_AT_ONCE);
   }
 
-  /** How long a call may take that is no receive. */
+  /** Returns the time limit for calls other than a receive. */
   Duration limit() {
     return limit;
   }

@@ -22,10 +22,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One message of a SimpleConsumer, and what can be done with it: acknowledge it, or hand it back.
- * An acknowledge that the broker does not take is tried again while the lease lasts, and then left:
- * the message comes again and is answered from the inbox. Used by the one thread of its receive
- * loop; what becomes of a hand-back is told by whichever thread brings the answer.
+ * A message of a SimpleConsumer, which can be acknowledged or returned. A failed acknowledgement is
+ * retried while the lease lasts. After that, the broker delivers the message again as a duplicate.
+ * Used by the thread of its receive loop; the result of a return is reported from the client's
+ * thread.
  */
 final class SimpleDelivery {
   private static final Logger log = LoggerFactory.getLogger(SimpleDelivery.class);
@@ -45,7 +45,7 @@ final class SimpleDelivery {
   private @Nullable CompletableFuture<Void> answer;
 
   /**
-   * @param message what the view says
+   * @param message the content of the view
    */
   SimpleDelivery(
       SimpleCalls calls,
@@ -64,7 +64,7 @@ final class SimpleDelivery {
     this.trace = trace;
   }
 
-  /** The message for its lane. */
+  /** Returns the message in the form that lanes accept. */
   Delivered delivered() {
     return new Delivered(message, lease::isOurs, trace);
   }
@@ -74,8 +74,8 @@ final class SimpleDelivery {
   }
 
   /**
-   * Tells the broker that messages of one receive are settled. The answers are waited for in {@link
-   * #awaitAcknowledged()}, so that those of several messages are under way at once.
+   * Starts to acknowledge messages of one batch. {@link #awaitAcknowledged()} waits for each
+   * response.
    */
   static void acknowledge(List<SimpleDelivery> settled) throws InterruptedException {
     for (SimpleDelivery delivery : settled) {
@@ -101,12 +101,12 @@ final class SimpleDelivery {
     }
   }
 
-  /** Whether {@link #awaitAcknowledged()} has something to go on. */
+  /** Returns whether the acknowledgement has a response, or was not sent. */
   boolean isAnswered() {
     return answer == null || answer.isDone();
   }
 
-  /** Waits for the first answer to an acknowledge of these, or for something else that is due. */
+  /** Waits until one of the acknowledgements or the other future completes. */
   static void awaitFirst(CompletableFuture<?> other, List<SimpleDelivery> acknowledged)
       throws InterruptedException {
     Stream<CompletableFuture<?>> answers =
@@ -118,11 +118,11 @@ final class SimpleDelivery {
               Stream.concat(Stream.of(other), answers).toArray(CompletableFuture<?>[]::new))
           .get();
     } catch (ExecutionException failed) {
-      log.debug("an acknowledge failed", failed); // Who awaits it finds that, too.
+      log.debug("an acknowledge failed", failed); // awaitAcknowledged handles the failure.
     }
   }
 
-  /** Waits for the answer to {@link #acknowledge}; asks again where there is none. */
+  /** Waits for the response to {@link #acknowledge}, and retries after a failure. */
   void awaitAcknowledged() throws InterruptedException {
     Acknowledgement taken;
     try {
@@ -132,22 +132,22 @@ final class SimpleDelivery {
       throw stopped;
     }
     DeliveryTrace.settled(settling, taken.label());
-    listeners.tell(listener -> listener.acknowledged(taken));
+    listeners.notifyListeners(listener -> listener.acknowledged(taken));
   }
 
-  /** Tells what is known of an acknowledge when nobody will wait for its answer any more. */
+  /** Reports the current state of the acknowledgement without waiting for it. */
   void leave() {
     CompletableFuture<Void> asked = answer;
     boolean accepted = asked != null && asked.isDone() && !asked.isCompletedExceptionally();
     Acknowledgement known = accepted ? Acknowledgement.ACCEPTED : Acknowledgement.REFUSED;
     DeliveryTrace.settled(settling, known.label());
-    listeners.tell(listener -> listener.acknowledged(known));
+    listeners.notifyListeners(listener -> listener.acknowledged(known));
   }
 
   private Acknowledgement acknowledged() throws InterruptedException {
     CompletableFuture<Void> asked = answer;
     if (asked == null) {
-      listeners.tell(listener -> listener.leaseLost());
+      listeners.notifyListeners(listener -> listener.leaseLost());
       return Acknowledgement.LATE;
     }
     for (int attempt = 1; true; attempt++) {
@@ -166,8 +166,7 @@ final class SimpleDelivery {
   }
 
   /**
-   * Gives the message back unsettled, to be delivered again at once. Returns at once, so that those
-   * of a batch are under way together.
+   * Returns the unsettled message to the broker for immediate redelivery. Does not block.
    *
    * @return completes, never with a failure, when the broker has answered or its time is over
    */
@@ -200,26 +199,26 @@ final class SimpleDelivery {
   private void handedBack(Span settling, String answer) {
     DeliveryTrace.settled(settling, answer);
     if (answer.equals(Acknowledgement.LATE.label())) {
-      listeners.tell(listener -> listener.leaseLost());
+      listeners.notifyListeners(listener -> listener.leaseLost());
     } else {
-      listeners.tell(listener -> listener.handedBack());
+      listeners.notifyListeners(listener -> listener.handedBack());
     }
   }
 
-  /** The same call, with a failure when it has not ended within the time that a call has. */
+  /** Returns a copy of the future that fails after the time limit for calls. */
   private <T extends @Nullable Object> CompletableFuture<T> inTime(CompletableFuture<T> call) {
     return call.copy().orTimeout(calls.limit().toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  /** Gives the message back although it may be in work; returns at once. */
+  /** Returns the message to the broker although its handler may be running. Does not block. */
   CompletableFuture<Void> cutOff() {
     if (!lease.isOurs()) {
-      listeners.tell(listener -> listener.leaseLost());
+      listeners.notifyListeners(listener -> listener.leaseLost());
       return CompletableFuture.completedFuture(null);
     }
     lease.end();
     DeliveryTrace.settled(trace.settling(), HANDED_BACK);
-    listeners.tell(listener -> listener.handedBack());
+    listeners.notifyListeners(listener -> listener.handedBack());
     return calls.handingBack(view);
   }
 

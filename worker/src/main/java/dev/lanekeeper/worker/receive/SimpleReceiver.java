@@ -105,12 +105,12 @@ public final class SimpleReceiver implements Receiver {
   }
 
   @Override
-  public boolean close(Duration work, Duration farewell) {
-    long end = parts.nanoTime().getAsLong() + work.plus(farewell).toNanos();
+  public boolean close(Duration work, Duration disconnectTimeout) {
+    long end = parts.nanoTime().getAsLong() + work.plus(disconnectTimeout).toNanos();
     boolean ended = awaitLoops(work);
     if (!ended) {
       threads.shutdownNow();
-      ended = awaitLoops(farewell.dividedBy(2));
+      ended = awaitLoops(disconnectTimeout.dividedBy(2));
     }
     if (consumer != null) {
       Duration left = Duration.ofNanos(end - parts.nanoTime().getAsLong());

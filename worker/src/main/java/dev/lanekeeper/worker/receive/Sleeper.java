@@ -2,10 +2,9 @@ package dev.lanekeeper.worker.receive;
 
 import java.time.Duration;
 
-/** Waits; a seam for tests. */
+/** Blocks the calling thread. Tests replace it to avoid waiting. */
 @FunctionalInterface
 interface Sleeper {
 
-  /** Waits for so long, unless it is interrupted. */
   void sleep(Duration duration) throws InterruptedException;
 }

@@ -36,7 +36,10 @@ final class Views {
         .orElse(QueueGroup.UNKNOWN);
   }
 
-  /** A SimpleConsumer delivers bodies that do not match their checksum, and does not say so. */
+  /**
+   * Returns the properties, with a mark if the body is damaged. A SimpleConsumer delivers such
+   * bodies without an error.
+   */
   private static Map<String, String> properties(MessageView view) {
     Map<String, String> properties = new HashMap<>(view.getProperties());
     if (view instanceof MessageViewImpl impl && impl.isCorrupted()) {

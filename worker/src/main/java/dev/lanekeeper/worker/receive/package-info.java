@@ -1,4 +1,4 @@
-/** RocketMQ in: receives, keeps leases, acknowledges. */
+/** Receives messages from RocketMQ, extends their leases and acknowledges them. */
 @NullMarked
 package dev.lanekeeper.worker.receive;
 

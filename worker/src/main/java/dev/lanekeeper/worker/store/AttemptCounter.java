@@ -10,13 +10,13 @@ import org.jdbi.v3.core.Handle;
 public interface AttemptCounter {
 
   /**
-   * What is recorded.
+   * The recorded attempts of a message.
    *
    * @param started how many attempts were started
    * @param lastError how the last one that ended failed
-   * @param triedBy who started the last one, unless it has ended
+   * @param attemptOwner the process that started the last attempt, unless that attempt has ended
    */
-  record Known(int started, Optional<String> lastError, TriedBy triedBy) {}
+  record Known(int started, Optional<String> lastError, AttemptOwner attemptOwner) {}
 
   Known read(Handle handle);
 
@@ -24,13 +24,13 @@ public interface AttemptCounter {
    * Records that an attempt is about to start.
    *
    * @param number from 1
-   * @param lastError how the attempt before failed, in case that is not on record
-   * @param process who makes it
+   * @param lastError the error of the previous attempt, which may not be recorded yet
+   * @param process the id of the calling process
    */
   void start(Handle handle, int number, Optional<String> lastError, String process);
 
   void fail(Handle handle, int number, String error, String process);
 
-  /** Takes an attempt back that does not count, unless another process has started one since. */
+  /** Releases an attempt that does not count, unless another process has started one since. */
   void release(Handle handle, int number, String process);
 }

@@ -9,9 +9,8 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.SqlStatement;
 
 /**
- * The durable count of runs of the handler for a message that is not settled yet. A row appears
- * only once a message failed or may have been started by somebody who died; the happy path writes
- * nothing (worker/design.md, "The path of a message"). Immutable.
+ * Counts the attempts of an unsettled message from the broker. A row exists only after a failure or
+ * a possible crash (ops/adr/0003). Immutable.
  */
 public record Attempts(Message message) implements AttemptCounter {
   private static final String READ =
@@ -22,7 +21,7 @@ public record Attempts(Message message) implements AttemptCounter {
         from attempt
        where consumer_group = :consumer_group and source = :source and event_id = :event_id
       """,
-          TriedBy.recently("last_started_at"));
+          AttemptOwner.recently("last_started_at"));
 
   private static final String UPDATE =
       """
@@ -75,9 +74,9 @@ public record Attempts(Message message) implements AttemptCounter {
                 new Known(
                     row.getInt("started"),
                     Optional.ofNullable(row.getString("last_error")),
-                    TriedBy.read(row)))
+                    AttemptOwner.read(row)))
         .findOne()
-        .orElse(new Known(0, Optional.empty(), TriedBy.NOBODY));
+        .orElse(new Known(0, Optional.empty(), AttemptOwner.NONE));
   }
 
   @Override
@@ -103,7 +102,7 @@ public record Attempts(Message message) implements AttemptCounter {
     bind(handle.createUpdate(FORGET)).execute();
   }
 
-  /** A message that another process has settled meanwhile needs no count. */
+  /** Updates or inserts the row, unless another process has settled the message. */
   private void write(Handle handle, int number, Optional<String> error, Optional<String> process) {
     for (String sql : List.of(UPDATE, INSERT)) {
       int rows =

@@ -4,26 +4,26 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What the record of an effect says to a process that wants to call. Immutable.
+ * The result of trying to claim an effect. Immutable.
  *
- * @param epoch the number under which the caller writes what came of it; 0 if it must not call
+ * @param epoch the fencing number with which the caller records its result; 0 if it must not call
  * @param result of an effect that is done
  * @param claimLeft how long another process may still be calling
  */
 public record ClaimResult(
     Status status, long epoch, Optional<String> result, Optional<Duration> claimLeft) {
 
-  /** What is to be done. */
+  /** The next step for the caller. */
   public enum Status {
-    /** The effect is ours: commit, then call. */
+    /** The caller has the claim. It commits, then calls. */
     CLAIMED,
-    /** It happened before: its stored result counts. */
+    /** The effect has already happened, and its result is stored. */
     DONE,
     /** Another process has claimed it and may be calling. */
     BUSY,
-    /** It may have happened or not: a policy decides. */
+    /** It is unknown whether the effect happened, so the policy decides. */
     UNKNOWN,
-    /** As {@link #UNKNOWN}, found just now: its claim ended, and nobody wrote a result. */
+    /** Like {@link #UNKNOWN}, but this call found the expired claim first. */
     EXPIRED
   }
 

@@ -10,11 +10,11 @@ import java.util.OptionalLong;
 import org.jdbi.v3.core.statement.SqlStatement;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Binds values to statements, each under the name of its column, and reads what may be null. */
+/** Binds parameters that are named like their columns, and reads nullable columns. */
 public final class Columns {
   private Columns() {}
 
-  /** A number that may be null. The driver tells that only right after it was read. */
+  /** Reads a nullable number. */
   public static OptionalLong optionalLong(ResultSet row, String column) throws SQLException {
     long number = row.getLong(column);
     return row.wasNull() ? OptionalLong.empty() : OptionalLong.of(number);
@@ -42,7 +42,7 @@ public final class Columns {
         .bind("attempt_id", incoming.attemptId());
   }
 
-  /** All that the inbox keeps of a message. */
+  /** Binds the columns of an inbox row. */
   static <S extends SqlStatement<S>> S bind(S statement, IncomingMessage incoming, int attempts) {
     Message message = incoming.message();
     RawMessage raw = incoming.raw();
@@ -61,7 +61,7 @@ public final class Columns {
         .bind("body", incoming.keepsBody() ? raw.body() : null);
   }
 
-  /** All that is kept of a held message, but for its place. */
+  /** Binds the columns of a held message, except its group and position. */
   static <S extends SqlStatement<S>> S bind(S statement, HeldMessage message) {
     RawMessage raw = message.raw();
     return statement

@@ -12,9 +12,8 @@ import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What differs between the databases that hold the tables; there is one implementation for each.
- * All other statements are the same everywhere. How to connect is the program's {@code Connector}.
- * Stateless and thread-safe.
+ * The statements and error codes that differ between databases, with one implementation for each.
+ * Connections are made by the program's {@code Connector}. Stateless and thread-safe.
  */
 public interface Dialect {
 
@@ -26,7 +25,7 @@ public interface Dialect {
     };
   }
 
-  /** The dialect of the database that a handle is connected to. */
+  /** Returns the dialect of the handle's database. */
   static Dialect of(Handle handle) {
     try {
       return of(Engine.ofUrl(handle.getConnection().getMetaData().getURL()).orElseThrow());
@@ -39,12 +38,12 @@ public interface Dialect {
     return Arrays.stream(Engine.values()).map(Dialect::of).toList();
   }
 
-  /** The fastest way to record a message that is new and next in its group. */
+  /** Returns the fastest way to record a message that is new and next in its group. */
   FastPath fastPath(SequencePolicy sequences);
 
   /**
-   * The time of a statement. {@code current_timestamp} is that of the beginning of the transaction,
-   * which may have waited for locks since.
+   * Returns the database's current time. {@code current_timestamp} can be the start of the
+   * transaction, which may have waited for locks since.
    */
   Instant now(Handle handle);
 
@@ -56,98 +55,96 @@ public interface Dialect {
     return OptionalLong.empty();
   }
 
-  /** Whether transactions wait for one another, whatever they write. */
+  /** Returns whether transactions wait for one another, whatever they write. */
   default boolean hasOneTransactionAtATime() {
     return false;
   }
 
   /**
-   * What a failure says about the database, by codes of its own; those of the SQL standard are left
-   * to the caller. Empty when it says nothing, or is unknown.
+   * Classifies a failure by this database's own error codes. The caller handles the standard SQL
+   * states.
    */
   Optional<EnvironmentFailure> environmentFailure(SQLException failure);
 
   /**
-   * How many bytes the inbox takes, with its indexes, by the database's own statistics; empty where
-   * it has none. Never counts rows.
+   * Returns the size of the inbox and its indexes from the database's statistics, if it has any.
+   * Never counts rows.
    */
   default OptionalLong inboxBytes(Handle handle) {
     return OptionalLong.empty();
   }
 
-  /** Where the tables are, for people. */
+  /** Describes the location of the tables for log lines and errors. */
   String place(Handle handle);
 
   /**
-   * The schema in which tables are created; empty when there is none.
+   * Returns the schema in which tables are created, if there is one.
    *
-   * @param asked the one that was asked for, or null for the user's own
+   * @param asked the configured schema, or null for the user's default
    */
   Optional<String> schema(Handle handle, @Nullable String asked);
 
-  /** The statement that lets the user create tables there; empty where the user may. */
+  /** Returns the statement that allows the user to create tables, if that right is missing. */
   default Optional<String> missingGrant(Handle handle, @Nullable String asked) {
     return Optional.empty();
   }
 
-  /** Whether the user lacks a right for the statement. */
+  /** Returns whether the user lacks a right for the statement. */
   default boolean isNotAllowed(SQLException failure) {
     return false;
   }
 
-  /** The statements that let the user work with the tables of somebody else. */
+  /** Returns the statements that give the user access to tables of another owner. */
   default Optional<String> grants(Handle handle, @Nullable String asked) {
     return Optional.empty();
   }
 
   /**
-   * A query for what already has one of the {@code names} in a {@code schema}, such as {@code table
-   * "inbox"}; nothing where the table {@code history} shows that they are Lanekeeper's own.
+   * Returns a query for objects in {@code schema} that have one of the {@code names}, such as
+   * {@code table "inbox"}. It finds none if the table {@code history} exists, because they are then
+   * Lanekeeper's own.
    */
   String taken();
 
-  /** What the migrations leave open, by the name that they use. */
+  /** Returns the values of the placeholders in migrations. */
   default Map<String, String> placeholders(Handle handle) {
     return Map.of();
   }
 
-  /** Other schemas that have a table of this name, as they are written in SQL. */
+  /** Returns the other schemas that contain the history table, as SQL identifiers. */
   default List<String> otherSchemas(Handle handle, @Nullable String asked, String history) {
     return List.of();
   }
 
-  /**
-   * Asks the server which of its sessions this is; empty for a database that no pooler can stand
-   * before.
-   */
+  /** Returns a query for the server's session id; empty if the database cannot have a pooler. */
   default Optional<String> sessionQuery() {
     return Optional.empty();
   }
 
-  /** What is wrong with a session in a transaction, so that a worker must not use it. */
+  /** Returns the session settings with which a worker must not run. Needs an open transaction. */
   default List<Problem> sessionProblems(Handle handle) {
     return List.of();
   }
 
-  /** What a commit guarantees. */
+  /** Describes what a commit guarantees. */
   String durability();
 
-  /** Settings of the server with which it guarantees less. */
+  /** Returns the server settings that weaken the durability of commits. */
   default List<Problem> durabilityProblems(Handle handle) {
     return List.of();
   }
 
-  /** Whether the server has too few connections left for a pool that grows to its full size. */
+  /** Returns a problem if the server has too few free connections for the full pool. */
   default List<Problem> connectionProblems(Handle handle, int poolSize) {
     return List.of();
   }
 
   /**
-   * Something about a database that an administrator should know.
+   * A finding about the database, for its administrator.
    *
    * @param what what was found
-   * @param why why it matters
-   * @param remedy the command or the option that mends it
+   * @param reason why it matters
+   * @param remedy the command or option that fixes it
    */
   record Problem(String what, String reason, String remedy) {
     static List<Problem> ofConnections(long free, int poolSize, String remedy) {

@@ -6,11 +6,11 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What is recorded about an effect outside the database. Immutable.
+ * The row of an effect outside the database. Immutable.
  *
  * @param epoch the number of its last claim, or of the decision that it is unknown
- * @param owner who claimed it last, for people
- * @param claimLeft how long a claim that is alive still keeps others away, by the database's clock
+ * @param owner the name of the process that claimed it last
+ * @param claimLeft the remaining time of an active claim, by the database's clock
  * @param result what the call returned, when it is done
  */
 public record Effect(
@@ -20,7 +20,7 @@ public record Effect(
     Optional<Duration> claimLeft,
     Optional<String> result) {
 
-  /** Whether nobody can say whether it happened, or nobody has yet. */
+  /** Returns whether the effect is in progress or has an unknown result. */
   public boolean isOpen() {
     return state == EffectState.UNKNOWN || state == EffectState.IN_PROGRESS;
   }

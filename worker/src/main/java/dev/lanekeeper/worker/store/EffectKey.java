@@ -11,10 +11,10 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 
-/** The effect of one message outside the database. Immutable. */
+/** Identifies the effect of one message outside the database. Immutable. */
 public record EffectKey(String consumerGroup, DedupKey dedupKey) {
 
-  /** Its name in each row and each key, where others could stand beside it. */
+  /** The name of the effect in rows and keys. The format allows several names for one message. */
   static final String NAME = "call";
 
   public static EffectKey of(Message message) {
@@ -22,9 +22,9 @@ public record EffectKey(String consumerGroup, DedupKey dedupKey) {
   }
 
   /**
-   * What tells the called service that it is the same effect again: the same over every attempt,
-   * process and redelivery, and no other effect's. 64 hexadecimal digits of SHA-256 over the parts,
-   * each behind its length, since joined they would be ambiguous.
+   * Returns the key by which the called service recognizes a repeated call. It is the same for
+   * every attempt, process and redelivery: the SHA-256 of the parts in hexadecimal. Each part has a
+   * length prefix, because joined parts would be ambiguous.
    */
   public IdempotencyKey idempotencyKey() {
     try {

@@ -2,15 +2,15 @@ package dev.lanekeeper.worker.store;
 
 import java.util.Arrays;
 
-/** What is known of an effect. */
+/** The state of an effect outside the database. */
 public enum EffectState {
-  /** Somebody has claimed it, and may have called. */
+  /** A process has claimed the effect, and may have made the call. */
   IN_PROGRESS("in_progress"),
   /** It happened, and its result is stored. */
   DONE("done"),
   /** It is known not to have happened. */
   FAILED("failed"),
-  /** Whoever called is gone, or heard no answer: it may have happened or not. */
+  /** The caller died or got no response, so the effect may have happened. */
   UNKNOWN("unknown");
 
   private final String label;
@@ -19,7 +19,7 @@ public enum EffectState {
     this.label = label;
   }
 
-  /** How it is stored and shown. */
+  /** Returns the value in the database and in output. */
   public String label() {
     return label;
   }

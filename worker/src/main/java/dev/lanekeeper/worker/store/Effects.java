@@ -10,13 +10,11 @@ import org.jdbi.v3.core.statement.SqlStatement;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The record of effects that cannot join a transaction, in two phases: a claim that is committed
- * before the call, and what came of it, which is written in the transaction that settles the
- * message. Stateless and thread-safe.
+ * The table of effects that cannot join a transaction. A claim is committed before the call, and
+ * the result is written in the transaction that settles the message. Stateless and thread-safe.
  *
- * <p>Each claim has an epoch, and every later write names it, so of two who believe that an effect
- * is theirs only the last one's word counts. A claim always ends, by the database's clock; that
- * decides only when others may look, never whose word counts.
+ * <p>Each claim has an epoch, which every later write must match, so only the latest claimant can
+ * record a result. The expiry of a claim only decides when another process may take over.
  */
 public final class Effects {
 
@@ -61,14 +59,14 @@ public final class Effects {
       """;
 
   /**
-   * Reads what is recorded; empty when nobody has ever claimed it. Under the lock on its message's
-   * group this stays so, except for what the one who has claimed it writes.
+   * Finds the row of an effect. While the caller holds the group's lock, only the claimant can
+   * change it.
    */
   public Optional<Effect> find(Handle handle, EffectKey key) {
     return query(handle, FIND, key);
   }
 
-  /** Whether it is recorded as done under this epoch, and so by its owner. */
+  /** Returns whether it is recorded as done under this epoch, and so by its owner. */
   public boolean isDone(Handle handle, EffectKey key, long epoch) {
     return find(handle, key)
         .filter(effect -> effect.state() == EffectState.DONE && effect.epoch() == epoch)
@@ -76,10 +74,10 @@ public final class Effects {
   }
 
   /**
-   * Claims the effect, or says why not. The caller commits before it calls anybody.
+   * Tries to claim the effect. The caller commits before it calls the service.
    *
-   * @param owner names the process, for people
-   * @param claim how long others keep away; longer than the call may take
+   * @param owner the name of this process
+   * @param claim the duration of the claim, which must exceed that of the call
    */
   public ClaimResult begin(Handle handle, Message message, String owner, Duration claim) {
     EffectKey key = EffectKey.of(message);
@@ -98,16 +96,17 @@ public final class Effects {
               .claimLeft()
               .map(ClaimResult::busy)
               .orElseGet(
-                  () -> ClaimResult.expired(forsake(handle, key, effect.epoch()).orElseThrow()));
+                  () ->
+                      ClaimResult.expired(markUnknown(handle, key, effect.epoch()).orElseThrow()));
     };
   }
 
   /**
-   * Claims an effect again that may have happened: the policy says that calling again, with the
-   * same idempotency key, does no harm. The caller commits before it calls.
+   * Claims an unknown effect for another call with the same idempotency key. The caller commits
+   * before it calls.
    *
    * @param epoch of the unknown effect that was decided upon
-   * @return the epoch of the new claim; empty when somebody else has decided meanwhile
+   * @return the epoch of the new claim; empty if another process has resolved the effect
    */
   public OptionalLong callAgain(
       Handle handle, EffectKey key, long epoch, String owner, Duration claim) {
@@ -118,8 +117,8 @@ public final class Effects {
   }
 
   /**
-   * The effect happened. Belongs into the transaction that settles the message: where it returns
-   * false, that must not commit.
+   * Records that the effect happened, in the transaction that settles the message. That transaction
+   * must not commit if this returns false.
    *
    * @return false when the claim was lost
    */
@@ -129,10 +128,9 @@ public final class Effects {
   }
 
   /**
-   * Somebody who was asked, or an operator, knows that an unknown effect happened. Belongs into the
-   * transaction that settles the message.
+   * Records that an unknown effect happened, as the handler or an operator has found out.
    *
-   * @return false when somebody else has decided meanwhile
+   * @return false if another process has resolved the effect
    */
   public boolean happened(Handle handle, EffectKey key, long epoch, Optional<String> result) {
     return change(
@@ -140,18 +138,17 @@ public final class Effects {
   }
 
   /**
-   * Somebody who was asked, or an operator, knows that an unknown effect did not happen: the next
-   * attempt calls.
+   * Records that an unknown effect did not happen, so that the next attempt calls again.
    *
-   * @return false when somebody else has decided meanwhile
+   * @return false if another process has resolved the effect
    */
   public boolean didNotHappen(Handle handle, EffectKey key, long epoch) {
     return change(handle, key, EffectState.UNKNOWN, epoch, EffectState.FAILED, epoch, null);
   }
 
   /**
-   * The effect is known not to have happened, such as a connection that was refused: the next
-   * attempt calls.
+   * Records that the call had no effect, as after a refused connection. The next attempt calls
+   * again.
    *
    * @return false when the claim was lost
    */
@@ -160,12 +157,12 @@ public final class Effects {
   }
 
   /**
-   * Nobody will say any more whether the effect happened, such as after a timeout.
+   * Records that the result of the call is unknown, as after a timeout.
    *
-   * @return the epoch under which it is to be decided; empty when the claim was lost
+   * @return the epoch for its resolution; empty if the claim was lost
    */
-  public Optional<Long> forsake(Handle handle, EffectKey key, long epoch) {
-    long next = epoch + 1; // Whoever had claimed it cannot write any more.
+  public Optional<Long> markUnknown(Handle handle, EffectKey key, long epoch) {
+    long next = epoch + 1; // The new epoch blocks writes of the previous claimant.
     return change(handle, key, EffectState.IN_PROGRESS, epoch, EffectState.UNKNOWN, next, null)
         ? Optional.of(next)
         : Optional.empty();

@@ -2,7 +2,7 @@ package dev.lanekeeper.worker.store;
 
 import java.util.Locale;
 
-/** What became of a message (worker/design.md, "Terms"). */
+/** The result of a message (worker/design.md, "Terms"). */
 public enum Fate {
   APPLIED,
   DUPLICATE,
@@ -17,7 +17,7 @@ public enum Fate {
 
   private final String label = name().toLowerCase(Locale.ROOT).replace('_', '-');
 
-  /** The word in the database, in logs and in metrics. */
+  /** Returns the word in the database, in logs and in metrics. */
   public String label() {
     return label;
   }

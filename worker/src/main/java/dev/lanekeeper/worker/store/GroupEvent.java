@@ -2,7 +2,7 @@ package dev.lanekeeper.worker.store;
 
 import java.util.Locale;
 
-/** What can happen to a message group beside messages that are applied at the first attempt. */
+/** The kinds of events in a group's history. A message that is applied at once causes none. */
 public enum GroupEvent {
   /** An attempt failed, and another one follows. */
   FAILED(true),
@@ -12,25 +12,25 @@ public enum GroupEvent {
   HELD(true),
   /** A message came whose dedup key or sequence is known with other content. */
   CONFLICT(false),
-  /** The group stopped for an operator. */
+  /** The group was parked. */
   PARKED(false),
-  /** The group went on without a message. */
+  /** The group continued without a message. */
   DEAD_LETTERED(false);
 
   private final String label = name().toLowerCase(Locale.ROOT).replace('_', '-');
-  private final boolean comesInFloods;
+  private final boolean isAggregated;
 
-  GroupEvent(boolean comesInFloods) {
-    this.comesInFloods = comesInFloods;
+  GroupEvent(boolean isAggregated) {
+    this.isAggregated = isAggregated;
   }
 
-  /** The word in the database and on the command line. */
+  /** Returns the word in the database and on the command line. */
   public String label() {
     return label;
   }
 
-  /** Whether equal events that follow one another are counted in one row. */
-  boolean comesInFloods() {
-    return comesInFloods;
+  /** Returns whether equal events that follow one another are counted in one row. */
+  boolean isAggregated() {
+    return isAggregated;
   }
 }

@@ -5,12 +5,12 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.Update;
 
 /**
- * Records what happens to message groups and no other table keeps, in the transaction of the change
- * itself. The happy path writes nothing. A flood of equal events takes one row an hour, and a group
- * keeps its last {@value #MOST} rows. Stateless and thread-safe.
+ * Records unusual events of message groups, in the transaction that causes them. Equal events
+ * within an hour share a row, and a group keeps its last {@value #MAX_ROWS} rows. Stateless and
+ * thread-safe.
  */
 public final class GroupHistory {
-  static final int MOST = 500;
+  static final int MAX_ROWS = 500;
 
   private static final String OF_GROUP =
       """
@@ -60,9 +60,9 @@ public final class GroupHistory {
   /**
    * Records what happened to a message.
    *
-   * @param why one word for it, or nothing
+   * @param why a short reason; may be empty
    * @param attempts how often the handler was started
-   * @param error what went wrong, or nothing
+   * @param error the error text; may be empty
    */
   public void record(
       Handle handle,
@@ -72,7 +72,7 @@ public final class GroupHistory {
       int attempts,
       String error) {
     boolean counted =
-        event.comesInFloods()
+        event.isAggregated()
             && bind(handle.createUpdate(COUNT), message, event, why, attempts, error).execute() > 0;
     if (!counted) {
       bind(handle.createUpdate(INSERT), message, event, why, attempts, error).execute();
@@ -95,7 +95,7 @@ public final class GroupHistory {
   }
 
   private static void forgetOldest(Handle handle, GroupKey key) {
-    Columns.bindGroup(handle.createUpdate(FORGET_OLDEST), key).bind("most", MOST).execute();
+    Columns.bindGroup(handle.createUpdate(FORGET_OLDEST), key).bind("most", MAX_ROWS).execute();
   }
 
   private static Update bind(

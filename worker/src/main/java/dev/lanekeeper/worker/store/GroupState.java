@@ -2,7 +2,7 @@ package dev.lanekeeper.worker.store;
 
 import java.util.Locale;
 
-/** What happens to a message that arrives for a group (worker/design.md, "Group states"). */
+/** The state of a message group (worker/design.md, "Group states"). */
 public enum GroupState {
   /** Messages are processed. */
   OPEN,
@@ -17,7 +17,7 @@ public enum GroupState {
 
   private final String label = name().toLowerCase(Locale.ROOT);
 
-  /** The word in the database, in logs and in metrics. */
+  /** Returns the word in the database, in logs and in metrics. */
   public String label() {
     return label;
   }

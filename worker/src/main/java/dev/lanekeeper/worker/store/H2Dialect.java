@@ -11,9 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** The embedded H2, in its PostgreSQL mode; one transaction writes at a time (ops/adr/0008). */
 final class H2Dialect implements Dialect {
 
-  /**
-   * There is no function for it in the PostgreSQL mode, but H2 tells since when a statement runs.
-   */
+  /** H2 has no clock function in PostgreSQL mode, so this reads the start of the statement. */
   private static final String NOW =
       """
       select executing_statement_start
@@ -21,7 +19,7 @@ final class H2Dialect implements Dialect {
        where session_id = session_id()
       """;
 
-  /** Of the whole file: to find that of one table, H2 would read all of it. */
+  /** The size of the whole file, because H2 would read a table completely to measure it. */
   private static final String FILE_SIZE =
       """
       select cast(setting_value as bigint)

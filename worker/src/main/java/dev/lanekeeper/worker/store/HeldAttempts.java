@@ -49,7 +49,7 @@ public record HeldAttempts(GroupKey key, HeldRow row) implements AttemptCounter 
 
   @Override
   public Known read(Handle handle) {
-    return new Known(row.message().attempts(), row.message().lastError(), row.triedBy());
+    return new Known(row.message().attempts(), row.message().lastError(), row.attemptOwner());
   }
 
   @Override

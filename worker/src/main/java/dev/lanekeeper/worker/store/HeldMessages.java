@@ -15,7 +15,7 @@ import org.jdbi.v3.core.Handle;
  */
 public final class HeldMessages {
 
-  /** One row of a group. */
+  /** The condition that selects one row of a group. */
   static final String AT_POSITION =
       """
        where consumer_group = :consumer_group and topic = :topic
@@ -48,7 +48,7 @@ public final class HeldMessages {
        where consumer_group = :consumer_group and topic = :topic and name = :message_group
       """;
 
-  /** A message that was misrouted to another group does not stand in the way of its resend. */
+  /** Searches one group only, so that a misrouted copy does not block the correct resend. */
   private static final String FIND =
       """
       select *
@@ -60,8 +60,8 @@ public final class HeldMessages {
       """;
 
   /**
-   * The first held message that may be processed now. A message without a sequence comes before all
-   * that have one: it was held while nothing else could move either.
+   * Selects the next held message. Messages without a sequence come first, because they were held
+   * while the whole group was blocked.
    */
   private static final String NEXT =
       String.format(
@@ -76,7 +76,7 @@ public final class HeldMessages {
        order by sequence nulls first, position
        fetch first 1 row only
       """,
-          TriedBy.recently("started_at"));
+          AttemptOwner.recently("started_at"));
 
   private static final String COUNT_DEAD =
       "select count(*) from held_message\n" + AT_POSITION + "   and status = 'dead'\n";
@@ -161,7 +161,7 @@ public final class HeldMessages {
     add(handle, incoming.key(), status, message, incoming.sinceDelivery());
   }
 
-  /** Finds what is kept under a dedup key: more than one message where contents conflict. */
+  /** Finds the held messages and dead letters with a dedup key. Conflicts give more than one. */
   public List<HeldMessage> find(Handle handle, GroupKey key, DedupKey dedupKey) {
     return Columns.bindGroup(handle.createQuery(FIND), key)
         .bind("source", dedupKey.source())
@@ -170,7 +170,7 @@ public final class HeldMessages {
         .list();
   }
 
-  /** The first held message of a group that is in turn. */
+  /** Returns the first held message of a group that does not wait for a predecessor. */
   public Optional<HeldRow> next(Handle handle, GroupKey key, long lastSequence) {
     return Columns.bindGroup(handle.createQuery(NEXT), key)
         .bind("next_sequence", lastSequence + 1)
@@ -179,7 +179,7 @@ public final class HeldMessages {
   }
 
   /**
-   * Makes dead letters of all that is held, but for one.
+   * Turns the held messages of a group into dead letters, except the one at this position.
    *
    * @return their positions
    */

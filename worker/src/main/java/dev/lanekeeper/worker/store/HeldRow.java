@@ -20,30 +20,32 @@ import tools.jackson.databind.json.JsonMapper;
  * @param position unique in the group and never used again, growing in the order in which messages
  *     were taken
  * @param receivedAt when the broker delivered it
- * @param triedBy who has begun to run it
+ * @param attemptOwner the process that has started an attempt
  */
-public record HeldRow(long position, HeldMessage message, Instant receivedAt, TriedBy triedBy) {
+public record HeldRow(
+    long position, HeldMessage message, Instant receivedAt, AttemptOwner attemptOwner) {
   private static final TypeReference<Map<String, String>> PROPERTIES = new TypeReference<>() {};
 
   /**
-   * Whether this is the message that was read before: with the same content, and with no attempt
-   * that another process has started since.
+   * Returns whether this is the message that was read before: with the same content, and with no
+   * attempt that another process has started since.
    */
   public boolean isStill(HeldRow before, String self) {
     return position == before.position
         && message.dedupKey().equals(before.message.dedupKey())
         && message.fingerprint().equals(before.message.fingerprint())
-        && (message.attempts() == before.message.attempts() || triedBy.is(self));
+        && (message.attempts() == before.message.attempts() || attemptOwner.is(self));
   }
 
-  /** A row that may be tried now, with who does. */
+  /** Reads a row with the process that has started an attempt on it. */
   static HeldRow inTurn(ResultSet row) throws SQLException {
-    return new HeldRow(row.getLong("position"), message(row), receivedAt(row), TriedBy.read(row));
+    return new HeldRow(
+        row.getLong("position"), message(row), receivedAt(row), AttemptOwner.read(row));
   }
 
-  /** A row for those who do not try it. */
+  /** Reads a row without the columns of its current attempt. */
   public static HeldRow placed(ResultSet row) throws SQLException {
-    return new HeldRow(row.getLong("position"), message(row), receivedAt(row), TriedBy.NOBODY);
+    return new HeldRow(row.getLong("position"), message(row), receivedAt(row), AttemptOwner.NONE);
   }
 
   /** Rows of earlier versions have only the time from which they were held. */

@@ -2,18 +2,18 @@ package dev.lanekeeper.worker.store;
 
 import java.util.Locale;
 
-/** Whether a held message still waits for its turn. */
+/** The status of a row in {@code held_message}. */
 public enum HeldStatus {
-  /** It will be processed, in order, once its group moves. */
+  /** The message is processed in order when its group continues. */
   HELD,
-  /** Its group moved on without it; only an operator brings it back. */
+  /** The group continued without the message, which an operator can replay. */
   DEAD,
   /** A dead letter that an operator has closed. It is deleted after --inbox-retention. */
   DISCARDED;
 
   private final String label = name().toLowerCase(Locale.ROOT);
 
-  /** The word in the database. */
+  /** Returns the word in the database. */
   public String label() {
     return label;
   }

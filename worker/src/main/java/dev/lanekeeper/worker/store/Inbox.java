@@ -129,8 +129,8 @@ public final class Inbox {
   }
 
   /**
-   * Records that a group went on without a sequence, so that the message is refused, and not taken
-   * for a repeat, if it comes after all.
+   * Records that a group continued without a sequence number. If that message arrives later, it is
+   * refused instead of being treated as a duplicate.
    */
   public void skipGap(Handle handle, GroupKey key, long sequence) {
     Columns.bindGroup(handle.createUpdate(SKIP_GAP), key)
@@ -149,17 +149,17 @@ public final class Inbox {
   }
 
   /**
-   * Replaces the row of a message that was given up by that of one that is applied. It is a new
-   * row, since rows show the order in which messages were applied.
+   * Replaces the row of a dead letter with an applied one. It inserts a new row, because the order
+   * of rows shows the order of application.
    */
-  public void applyAfterAll(Handle handle, IncomingMessage incoming, int attempts) {
+  public void replaceWithApplied(Handle handle, IncomingMessage incoming, int attempts) {
     Message message = incoming.message();
     Columns.bindKey(handle.createUpdate(FORGET), message.consumerGroup(), message.dedupKey())
         .execute();
     settle(handle, incoming, Fate.APPLIED, attempts);
   }
 
-  /** Stores what the handler returned, to be given back when the message comes again. */
+  /** Stores the handler's result, which the handler receives when a duplicate arrives. */
   public void storeResult(Handle handle, Message message, String result) {
     Columns.bindKey(handle.createUpdate(STORE_RESULT), message.consumerGroup(), message.dedupKey())
         .bind("result", result)

@@ -2,12 +2,12 @@ package dev.lanekeeper.worker.store;
 
 /** What the inbox keeps of the content of an applied message. */
 public enum InboxBody {
-  /** All of it. */
+  /** The whole body. */
   KEEP,
-  /** Its fingerprint only, which still tells repeats from conflicts. */
+  /** Only the fingerprint, which still distinguishes duplicates from conflicts. */
   HASH;
 
-  /** The message as the inbox keeps it once it is applied. */
+  /** Returns the message in the form in which the inbox stores it. */
   public IncomingMessage of(IncomingMessage message) {
     return switch (this) {
       case KEEP -> message;

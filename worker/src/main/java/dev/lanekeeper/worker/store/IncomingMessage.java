@@ -48,7 +48,7 @@ public record IncomingMessage(
         ThreadLocalRandom.current().nextLong());
   }
 
-  /** The same message, of whose content the inbox has the fingerprint only. */
+  /** Returns a copy whose inbox row contains only the fingerprint of the body. */
   IncomingMessage withoutBody() {
     return new IncomingMessage(decoded, sinceDelivery, heldPosition, receivedAt, false, attemptId);
   }
@@ -74,27 +74,27 @@ public record IncomingMessage(
     return GroupKey.of(message());
   }
 
-  /** Whether it comes from the held messages, and not from the broker. */
+  /** Returns whether it comes from the held messages, and not from the broker. */
   public boolean isHeld() {
     return heldPosition.isPresent();
   }
 
-  /** By how many its settling lowers the number of held messages. */
+  /** Returns 1 if the group's count of held messages includes this message, otherwise 0. */
   public int heldBefore() {
     return heldPosition.isPresent() ? 1 : 0;
   }
 
-  /** Whether nothing can follow it in its group. */
+  /** Returns whether this is the last message of its group. */
   public boolean endsGroup() {
     return message().lastInSequence() || raw().isUngrouped();
   }
 
-  /** The state of a group that had no reason to stop, after the message was applied. */
+  /** Returns the state of an open group after this message is applied. */
   GroupState stateAfter() {
     return endsGroup() ? GroupState.ENDED : GroupState.OPEN;
   }
 
-  /** The message as it is kept when it cannot be applied. */
+  /** Returns the message in the form in which it is held. */
   HeldMessage hold(Reason reason, int attempts, Optional<String> error) {
     return new HeldMessage(
         reason,

@@ -26,7 +26,7 @@ public record KnownMessage(
     Fate fate,
     Optional<String> result) {
 
-  /** The source under which a sequence stands that an operator went on without. */
+  /** The source of inbox rows for sequence numbers that an operator has skipped. */
   static final String SKIPPED_GAP = "lanekeeper:skipped-gap";
 
   /** A row of the inbox. */
@@ -56,18 +56,19 @@ public record KnownMessage(
         Optional.empty());
   }
 
-  /** Whether it stands for a message that never came, and that an operator went on without. */
+  /** Returns whether this row marks a sequence number that an operator has skipped. */
   public boolean isSkippedGap() {
     return dedupKey.source().equals(SKIPPED_GAP);
   }
 
-  /** Whether the arriving message is this one again. */
+  /** Returns whether the incoming message has the same dedup key and content. */
   public boolean isSame(IncomingMessage incoming) {
     return hasKeyOf(incoming) && hasContentOf(incoming);
   }
 
   /**
-   * Whether the producer built the arriving message again: a resend, or a key that is used twice.
+   * Returns whether the producer built the arriving message again: a resend, or a key that is used
+   * twice.
    */
   public boolean isAnotherCopy(IncomingMessage incoming) {
     return !messageId.equals(incoming.raw().messageId());

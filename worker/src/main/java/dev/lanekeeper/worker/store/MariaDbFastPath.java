@@ -14,14 +14,13 @@ import org.jdbi.v3.core.statement.Batch;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends both statements for a group that exists at once: MariaDB's driver reads the answers to a
- * batch afterwards. A batch of different statements takes no parameters, so it has the values as
- * literals, and all texts of messages in hexadecimal digits. MySQL's own driver waits for each
- * answer.
+ * Sends both statements for an existing group in one batch, which MariaDB's driver pipelines.
+ * MySQL's driver waits for each response. Such a batch takes no parameters, so values are literals,
+ * and texts from messages are encoded in hexadecimal.
  */
 final class MariaDbFastPath implements FastPath {
   /** A larger body is sent as a parameter, which takes half the room. */
-  private static final int LARGEST_LITERAL = 16 * 1024;
+  private static final int MAX_LITERAL_BYTES = 16 * 1024;
 
   private static final String INSERT_INBOX =
       """
@@ -49,7 +48,7 @@ final class MariaDbFastPath implements FastPath {
 
   @Override
   public boolean enter(Handle handle, IncomingMessage incoming, int attempt) {
-    if (incoming.keepsBody() && incoming.raw().body().length > LARGEST_LITERAL) {
+    if (incoming.keepsBody() && incoming.raw().body().length > MAX_LITERAL_BYTES) {
       return plain.enter(handle, incoming, attempt);
     }
     Batch batch = handle.createBatch().add(advance).add(INSERT_INBOX);
@@ -59,7 +58,7 @@ final class MariaDbFastPath implements FastPath {
         && (advanced.get() || opens(handle, incoming, attempt));
   }
 
-  /** The group may be new; its first message has an inbox row already. */
+  /** Creates the group if this message may start one. Its inbox row is already written. */
   private boolean opens(Handle handle, IncomingMessage incoming, int attempt) {
     return sequences.opens(incoming.message())
         && PlainFastPath.areNew(() -> PlainFastPath.createGroup(handle, incoming, attempt));

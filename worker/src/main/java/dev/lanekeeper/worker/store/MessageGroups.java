@@ -9,9 +9,8 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.Query;
 
 /**
- * The rows of message groups. The row lock is the one arbiter between everybody who works on a
- * group (worker/design.md, G6): code that changes a group first locks its row, and holds the lock
- * to the end of the transaction. Stateless and thread-safe.
+ * The table of message groups. Code that changes a group first locks its row until the end of the
+ * transaction (worker/design.md, G6). Stateless and thread-safe.
  */
 public final class MessageGroups {
 
@@ -67,7 +66,7 @@ public final class MessageGroups {
        where consumer_group = :consumer_group and topic = :topic and name = :message_group
       """;
 
-  /** The rows of a group that was forgotten and began again may have positions of their own. */
+  /** Also considers existing rows, which a group can have if it was purged and started again. */
   private static final String TAKE_POSITION =
       """
       update message_group
@@ -115,7 +114,7 @@ public final class MessageGroups {
       having min(held.held_at) < :since
       """;
 
-  /** Locks a group's row until the transaction ends, after creating it where it is new. */
+  /** Locks a group's row until the transaction ends. Creates the row if it is missing. */
   public MessageGroup lock(Handle handle, GroupKey key) {
     Optional<MessageGroup> locked = query(handle, LOCK, key);
     if (locked.isPresent()) {
@@ -125,7 +124,7 @@ public final class MessageGroups {
     return query(handle, LOCK, key).orElseThrow();
   }
 
-  /** Reads a group's row without a lock: a hint, true at some moment in the past. */
+  /** Reads a group's row without a lock, so the result may be outdated. */
   public Optional<MessageGroup> read(Handle handle, GroupKey key) {
     return query(handle, READ, key);
   }
@@ -139,14 +138,14 @@ public final class MessageGroups {
     return lock(handle, key);
   }
 
-  /** Moves the high-water mark. */
+  /** Sets the group's last settled sequence. */
   public void advance(Handle handle, GroupKey key, long lastSequence) {
     Columns.bindGroup(handle.createUpdate(ADVANCE), key)
         .bind("last_sequence", lastSequence)
         .execute();
   }
 
-  /** Counts held messages that came (positive) or went (negative). */
+  /** Adds a positive or negative number to the count of held messages. */
   public void countHeld(Handle handle, GroupKey key, int more) {
     Columns.bindGroup(handle.createUpdate(COUNT_HELD), key).bind("more", more).execute();
   }
@@ -156,7 +155,7 @@ public final class MessageGroups {
     Columns.bindGroup(handle.createUpdate(TAKE_POSITION), key).execute();
   }
 
-  /** Puts a group into a state, with the reason and the one who did it. */
+  /** Sets the state of a group, with its reason and author. */
   public void change(
       Handle handle,
       GroupKey key,
@@ -172,12 +171,12 @@ public final class MessageGroups {
         .execute();
   }
 
-  /** The groups that may move and have a held message in turn. */
+  /** Returns the open and waiting groups whose next message is held. */
   public List<GroupKey> groupsToDrain(Handle handle, String consumerGroup) {
     return groups(handle.createQuery(GROUPS_TO_DRAIN), consumerGroup);
   }
 
-  /** The groups whose gap is open for longer, by the database's clock. */
+  /** Returns the groups that have waited longer than this time, by the database's clock. */
   public List<GroupKey> waitingLongerThan(Handle handle, String consumerGroup, Duration time) {
     Instant now =
         handle.createQuery(NOW).map((row, context) -> row.getTimestamp(1).toInstant()).one();

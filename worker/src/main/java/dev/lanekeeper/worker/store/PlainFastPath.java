@@ -12,14 +12,14 @@ import org.jdbi.v3.core.statement.SqlStatement;
 import org.jdbi.v3.core.statement.UnableToExecuteStatementException;
 
 /**
- * Two statements for a group that exists, three for a new one, for databases without data-modifying
- * common table expressions. Several messages have a batch of each. The group's row comes first,
- * whose lock keeps others away from the inserts. These are plain, since MariaDB locks more than the
- * row for an {@code on duplicate key}.
+ * The fast path for databases without data-modifying common table expressions. It needs two
+ * statements for an existing group and three for a new one, batched for several messages. The
+ * group's row is locked first, so plain inserts suffice. With {@code on duplicate key}, MariaDB
+ * would lock more than the row.
  */
 final class PlainFastPath implements FastPath {
-  /** Of the SQL standard: integrity constraint violation. */
-  private static final String KNOWN = "23";
+  /** The SQL state class of integrity constraint violations. */
+  private static final String CONSTRAINT_VIOLATION_CLASS = "23";
 
   /** The state is changed last: MariaDB's later assignments see the earlier ones. */
   private static final String ADVANCE =
@@ -87,7 +87,7 @@ final class PlainFastPath implements FastPath {
     return areNew(() -> execute(handle, Inbox.SETTLE, messages, attempt)) ? List.of() : messages;
   }
 
-  /** Returns those that are not next in a group that exists. */
+  /** Advances the groups, and returns the messages that are not next in an existing group. */
   private List<IncomingMessage> advance(
       Handle handle, List<IncomingMessage> messages, int attempt) {
     int[] rows = execute(handle, advance, messages, attempt);
@@ -104,7 +104,7 @@ final class PlainFastPath implements FastPath {
       return true;
     } catch (UnableToExecuteStatementException failure) {
       if (failure.getCause() instanceof SQLException sql
-          && String.valueOf(sql.getSQLState()).startsWith(KNOWN)) {
+          && String.valueOf(sql.getSQLState()).startsWith(CONSTRAINT_VIOLATION_CLASS)) {
         return false;
       }
       throw failure;

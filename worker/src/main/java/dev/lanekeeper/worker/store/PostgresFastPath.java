@@ -34,7 +34,7 @@ final class PostgresFastPath implements FastPath {
       on conflict do nothing
       """;
 
-  /** A group that this message may open exists, or does not. */
+  /** For a message that may start a group: creates the group or advances it. */
   private static final String ENTER_FIRST =
       """
       with advanced as (
@@ -57,7 +57,7 @@ final class PostgresFastPath implements FastPath {
       """
           + INSERT_INBOX;
 
-  /** The group exists, or the message is early. */
+  /** For a message whose group must already exist. */
   private static final String ENTER_NEXT =
       """
       with advanced as (
@@ -107,11 +107,11 @@ final class PostgresFastPath implements FastPath {
   @Override
   public boolean enter(Handle handle, IncomingMessage incoming, int attempt) {
     Update statement = handle.createUpdate(sql(incoming));
-    statement.setTemplateEngine(TemplateEngine.NOP); // Else Jdbi copies the text each time.
+    statement.setTemplateEngine(TemplateEngine.NOP); // Avoids a copy of the SQL text for each call.
     return bind(statement, incoming, attempt).execute() == 1;
   }
 
-  /** One round trip for those that need the same statement and follow one another. */
+  /** Sends consecutive messages that use the same statement in one round trip. */
   @Override
   public List<IncomingMessage> enterAll(
       Handle handle, List<IncomingMessage> messages, int attempt) {

@@ -6,7 +6,7 @@ import java.util.Locale;
 public enum Reason {
   /** Its predecessors have not come yet. */
   EARLY,
-  /** Its group cannot move. */
+  /** Its group is blocked, or has earlier held messages. */
   BEHIND,
   /** It used up its attempts. */
   ATTEMPTS,
@@ -31,7 +31,7 @@ public enum Reason {
 
   private final String label = name().toLowerCase(Locale.ROOT).replace('_', ' ');
 
-  /** The word in the database, in logs and in metrics. */
+  /** Returns the word in the database, in logs and in metrics. */
   public String label() {
     return label;
   }

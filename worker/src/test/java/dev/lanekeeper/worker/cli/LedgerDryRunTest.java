@@ -64,9 +64,9 @@ class LedgerDryRunTest {
         "{\"left_out\":3,\"incomplete_orders\":[{\"order_id\":\"A\",\"left_out_from_seq\":2},"
             + "{\"order_id\":\"B\"}]}";
 
-    assertThat(LeftOutOrders.of(summary.getBytes(UTF_8)))
-        .isEqualTo(new LeftOutOrders(3, List.of(new LeftOutOrders.Order("A", 2))));
-    assertThat(LeftOutOrders.of(new byte[0]).isEmpty()).isTrue();
-    assertThat(LeftOutOrders.of("{\"left_out\":0}".getBytes(UTF_8)).isEmpty()).isTrue();
+    assertThat(SkippedOrders.of(summary.getBytes(UTF_8)))
+        .isEqualTo(new SkippedOrders(3, List.of(new SkippedOrders.Order("A", 2))));
+    assertThat(SkippedOrders.of(new byte[0]).isEmpty()).isTrue();
+    assertThat(SkippedOrders.of("{\"left_out\":0}".getBytes(UTF_8)).isEmpty()).isTrue();
   }
 }

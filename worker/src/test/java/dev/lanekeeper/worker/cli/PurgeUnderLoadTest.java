@@ -60,12 +60,12 @@ class PurgeUnderLoadTest {
         work.pace(SLICE); // Warms up.
         while (purged() < rows) {
           alone.add(work.pace(SLICE));
-          ScheduledExecutorService upkeep = Executors.newSingleThreadScheduledExecutor();
+          ScheduledExecutorService maintenance = Executors.newSingleThreadScheduledExecutor();
           long pause = PurgeTask.PAUSE.toMillis();
-          upkeep.scheduleWithFixedDelay(purge, 0, pause, TimeUnit.MILLISECONDS);
+          maintenance.scheduleWithFixedDelay(purge, 0, pause, TimeUnit.MILLISECONDS);
           beside.add(work.pace(SLICE));
-          upkeep.shutdown();
-          assertThat(upkeep.awaitTermination(1, TimeUnit.MINUTES)).isTrue();
+          maintenance.shutdown();
+          assertThat(maintenance.awaitTermination(1, TimeUnit.MINUTES)).isTrue();
         }
       }
       System.out.printf(

@@ -57,8 +57,8 @@ class SmallPoolTest {
   private final CircuitBreaker outage =
       new CircuitBreaker(
           CircuitBreaker.Side.SETTLING, Duration.ZERO, System::nanoTime, new OutageLog());
-  private final Upkeep upkeep =
-      new Upkeep(
+  private final MaintenanceTask maintenance =
+      new MaintenanceTask(
           "held messages",
           List.of(() -> fixture.processing().heldMessages().groupsToDrain()),
           outage,
@@ -97,7 +97,7 @@ class SmallPoolTest {
     CompletableFuture<Void> all =
         CompletableFuture.allOf(outcomes.toArray(CompletableFuture[]::new));
     while (!all.isDone()) {
-      upkeep.run();
+      maintenance.run();
       assertThat(outage.isOpen()).isFalse();
     }
 

@@ -15,7 +15,7 @@ class WorkerPoolTest {
   private final ThreadPoolExecutor threads =
       new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>());
   private final List<Throwable> fatal = new CopyOnWriteArrayList<>();
-  private final WorkerPool crew = new WorkerPool(threads, fatal::add);
+  private final WorkerPool workerPool = new WorkerPool(threads, fatal::add);
 
   @AfterEach
   void close() {
@@ -28,20 +28,21 @@ class WorkerPoolTest {
     OutOfMemoryError failure = new OutOfMemoryError("in a handler");
 
     boolean ran =
-        crew.runHere(
+        workerPool.runHere(
             () -> {
               throw failure;
             });
 
     assertThat(ran).isTrue();
     assertThat(fatal).containsExactly(failure);
-    assertThat(crew.busy()).isZero();
+    assertThat(workerPool.busy()).isZero();
   }
 
   @Test
   @DisplayName("a caller finds no place while as many passes run as may")
   void full() {
-    assertThat(crew.runHere(() -> assertThat(crew.runHere(() -> {})).isFalse())).isTrue();
+    assertThat(workerPool.runHere(() -> assertThat(workerPool.runHere(() -> {})).isFalse()))
+        .isTrue();
     assertThat(fatal).isEmpty();
   }
 }

@@ -177,7 +177,7 @@ class LogEventTest {
     Decoder decoder = new Decoder("tests", KeyRules.DEFAULT);
     for (int i = 1; i <= 3; i++) {
       Message message = decoder.decode(sequenced("A", i)).message();
-      listeners.tell(listener -> listener.resent(message));
+      listeners.notifyListeners(listener -> listener.resent(message));
     }
 
     assertThat(only().path("event").asString()).isEqualTo("resent");

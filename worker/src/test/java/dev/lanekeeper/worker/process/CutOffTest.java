@@ -39,7 +39,7 @@ class CutOffTest {
   @ValueSource(strings = {LONG_STATEMENT, LONG_PAUSE})
   void countsOnceItIsAlwaysTheSameMessageWhileOthersAreSettled(String how) {
     ProcessingState run = new ProcessingState(false);
-    for (int i = 1; i < CutOffs.SUSPICIOUS; i++) {
+    for (int i = 1; i < TimeoutStreak.THRESHOLD; i++) {
       assertThat(cutOff(run, how)).isInstanceOf(Outcome.TryAgain.class);
       assertThat(fixture.process(sequenced("B", i))).isInstanceOf(Outcome.Applied.class);
     }
@@ -57,11 +57,12 @@ class CutOffTest {
   @Test
   void countsLaterWhileNothingElseIsSettled() {
     ProcessingState run = new ProcessingState(false);
-    for (int i = 1; i < CutOffs.SUSPICIOUS_ALONE; i++) {
+    for (int i = 1; i < TimeoutStreak.THRESHOLD_WITHOUT_PROGRESS; i++) {
       cutOff(run, LONG_STATEMENT);
     }
     assertThat(fixture.failures())
-        .isEqualTo(Collections.nCopies(CutOffs.SUSPICIOUS_ALONE - 1, Kind.ENVIRONMENT));
+        .isEqualTo(
+            Collections.nCopies(TimeoutStreak.THRESHOLD_WITHOUT_PROGRESS - 1, Kind.ENVIRONMENT));
     cutOff(run, LONG_STATEMENT);
     assertThat(fixture.failures()).endsWith(Kind.FAILED);
   }

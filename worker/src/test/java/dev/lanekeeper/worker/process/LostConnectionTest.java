@@ -61,7 +61,7 @@ class LostConnectionTest {
     RawMessage raw = unsequenced("A", "slow");
     ProcessingState state = new ProcessingState(false);
     for (int i = 1; fixture.process(raw, state) instanceof Outcome.TryAgain; i++) {
-      assertThat(i).isLessThan(CutOffs.SUSPICIOUS_ALONE);
+      assertThat(i).isLessThan(TimeoutStreak.THRESHOLD_WITHOUT_PROGRESS);
       fixture.process(sequenced("B", i));
     }
 

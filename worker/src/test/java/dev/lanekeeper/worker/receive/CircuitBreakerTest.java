@@ -67,27 +67,27 @@ class CircuitBreakerTest {
   /** Such as upkeep, on a worker to which no message comes. */
   @Test
   void witnessWhoFailsForAsLongAsTheThresholdOpensIt() {
-    CircuitBreaker.Witness witness = outage.witness();
+    CircuitBreaker.TaskReporter taskReporter = outage.taskReporter();
     for (int second = 0; second <= 10; second += 5) {
       assertThat(outage.isOpen()).isFalse();
-      witness.failed(new IllegalStateException("away"));
+      taskReporter.failed(new IllegalStateException("away"));
       after(5);
     }
     assertThat(outage.isOpen()).isTrue();
     outage.worked();
     assertThat(told).containsExactly("began after PT10S: away", "ended after PT15S");
 
-    witness.failed(new IllegalStateException("away"));
+    taskReporter.failed(new IllegalStateException("away"));
     assertThat(outage.isOpen()).as("a blip soon after").isFalse();
   }
 
   @Test
   void failuresOfAWitnessWithSuccessInBetweenAreNoSpell() {
-    CircuitBreaker.Witness witness = outage.witness();
+    CircuitBreaker.TaskReporter taskReporter = outage.taskReporter();
     for (int i = 0; i < 5; i++) {
-      witness.failed(new IllegalStateException("away"));
+      taskReporter.failed(new IllegalStateException("away"));
       after(20);
-      witness.worked();
+      taskReporter.worked();
       after(20);
     }
     assertThat(outage.isOpen()).isFalse();
@@ -97,13 +97,13 @@ class CircuitBreakerTest {
   /** The database is well, and what a handler depends on is not. */
   @Test
   void successOfAWitnessHidesNoFailureOfOthers() {
-    CircuitBreaker.Witness witness = outage.witness();
+    CircuitBreaker.TaskReporter taskReporter = outage.taskReporter();
     fail();
     after(5);
-    witness.worked();
+    taskReporter.worked();
     after(5);
     fail();
-    witness.worked();
+    taskReporter.worked();
     assertThat(outage.isOpen()).isTrue();
   }
 

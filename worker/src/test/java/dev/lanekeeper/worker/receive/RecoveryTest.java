@@ -81,7 +81,7 @@ class RecoveryTest {
     public void stopReceiving() {}
 
     @Override
-    public boolean close(Duration work, Duration farewell) {
+    public boolean close(Duration work, Duration disconnectTimeout) {
       return true;
     }
   }

@@ -95,7 +95,7 @@ class EffectsTest {
     assertThat(callAgain(2, "w2")).hasValue(3);
     assertThat(done(1)).isFalse();
     assertThat(failed(1)).isFalse();
-    assertThat(forsake(1)).isEmpty();
+    assertThat(markUnknown(1)).isEmpty();
     assertThat(state()).isEqualTo("in_progress 3 w2");
     assertThat(done(3)).isTrue();
   }
@@ -120,7 +120,7 @@ class EffectsTest {
   @Test
   void unknownEffectThatIsKnownToHaveHappenedIsDone() {
     begin("w1", LONG);
-    assertThat(forsake(1)).contains(2L);
+    assertThat(markUnknown(1)).contains(2L);
     assertThat(done(1)).isFalse();
     assertThat(happened(2)).isTrue();
     assertThat(begin("w2", LONG)).isEqualTo(ClaimResult.done(RESULT));
@@ -215,8 +215,8 @@ class EffectsTest {
     return jdbi.inTransaction(handle -> effects.failed(handle, key, epoch));
   }
 
-  private Optional<Long> forsake(long epoch) {
-    return jdbi.inTransaction(handle -> effects.forsake(handle, key, epoch));
+  private Optional<Long> markUnknown(long epoch) {
+    return jdbi.inTransaction(handle -> effects.markUnknown(handle, key, epoch));
   }
 
   private String state() {

@@ -437,7 +437,7 @@ public final class ProcessingFixture implements AutoCloseable {
     }
 
     @Override
-    public void notGivenBack(Message message, Throwable cause) {
+    public void repeatedFailed(Message message, Throwable cause) {
       changes.add("not given back: " + cause.getMessage());
     }
 

@@ -63,10 +63,10 @@ public final class TopCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    AskedWorkers workers = new AskedWorkers(urls);
+    WorkerPoller workers = new WorkerPoller(urls);
     PrintWriter out = spec.commandLine().getOut();
     boolean live = isTerminal() && output.format() == OutputFormat.TABLE;
-    AskedWorkers.Answers answers = workers.ask();
+    WorkerPoller.Answers answers = workers.ask();
     while (live) {
       out.print(CLEAR);
       answers.failures().forEach(out::println);
@@ -88,15 +88,15 @@ public final class TopCommand implements Callable<Integer> {
     return ExitCode.OK.code();
   }
 
-  private Table table(AskedWorkers.Answers answers) {
+  private Table table(WorkerPoller.Answers answers) {
     Table table =
         new Table(
             "group", "topic", "state", "waited_s", "attempt", "next_try_s", "behind", "worker");
     answers.heads().stream()
         .limit(limit)
         .forEach(
-            told -> {
-              HeadOfLine.Head head = told.head();
+            reported -> {
+              HeadOfLine.Head head = reported.head();
               table.row(
                   printable(head.messageGroup()),
                   head.topic(),
@@ -105,12 +105,12 @@ public final class TopCommand implements Callable<Integer> {
                   head.attempt(),
                   head.nextTry().map(next -> String.valueOf(next.toSeconds())).orElse(""),
                   head.behind(),
-                  told.worker());
+                  reported.worker());
             });
     return table;
   }
 
-  /** A group's name is the sender's, and must not move the cursor. */
+  /** Replaces control characters, so that a group's name cannot control the terminal. */
   private static String printable(String text) {
     return text.replaceAll("\\p{Cntrl}", "?");
   }

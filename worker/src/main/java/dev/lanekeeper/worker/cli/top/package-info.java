@@ -1,4 +1,4 @@
-/** The groups that wait longest, for a person to look at. */
+/** The {@code top} command, which shows the groups that have waited longest. */
 @NullMarked
 package dev.lanekeeper.worker.cli.top;
 

@@ -21,14 +21,13 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * What a worker does from time to time beside its messages: upkeep of held messages and gaps,
- * removal of what is old, recovery from outages, a look at the backlog. Upkeep and removal share a
- * thread, and so a connection; recovery has one of its own, since it goes on when they wait.
+ * Schedules the periodic tasks of a worker. Maintenance and purging share a thread, and thus one
+ * connection. Recovery has its own thread, because it must continue while they wait.
  */
-final class RegularTasks {
+final class PeriodicTasks {
 
   private static final Duration PAUSE = Duration.ofSeconds(2);
-  private static final Duration GLANCE = Duration.ofMillis(100);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
   private static final Duration SECOND = Duration.ofSeconds(1);
 
   private final Database database;
@@ -39,8 +38,8 @@ final class RegularTasks {
   private final PauseWatch pause;
   private final Heartbeat heartbeat;
   private final RequestTasks requests;
-  private final Upkeep tasks;
-  private final ScheduledExecutorService upkeep = Threads.upkeep();
+  private final MaintenanceTask tasks;
+  private final ScheduledExecutorService maintenance = Threads.maintenance();
   private final ScheduledExecutorService pauseTimer = Threads.pause();
   private final ScheduledExecutorService recoveryTimer = Threads.recovery();
   private final ScheduledExecutorService backlogTimer = Threads.backlog();
@@ -49,9 +48,9 @@ final class RegularTasks {
 
   /**
    * @param isOutage whether nothing can be received or settled at present
-   * @param settling is told when the database is away; while it is open, nothing is done
+   * @param settling receives database failures; tasks are skipped while it is open
    */
-  RegularTasks(
+  PeriodicTasks(
       Database database,
       String consumerGroup,
       Processing processing,
@@ -72,7 +71,7 @@ final class RegularTasks {
     this.groupMetrics = groupMetrics;
     this.requests = requests;
     this.tasks =
-        new Upkeep(
+        new MaintenanceTask(
             "held messages and gaps",
             List.of(
                 processing.gapTimeout()::resumeClosedGaps,
@@ -84,19 +83,23 @@ final class RegularTasks {
             onFatal);
   }
 
-  /** Begins with them. */
+  /** Schedules all tasks. */
   void start(Recovery recovery, Optional<PurgeTask> purge, Optional<BacklogWatch> backlog) {
-    every(pauseTimer, this::lookForPause, SECOND, SECOND);
-    every(upkeep, heartbeat, SECOND, SECOND);
+    every(pauseTimer, this::checkPause, SECOND, SECOND);
+    every(maintenance, heartbeat, SECOND, SECOND);
     requests.start();
-    every(upkeep, unlessPaused(tasks), PAUSE, PAUSE);
-    every(recoveryTimer, recovery, GLANCE, GLANCE);
-    purge.ifPresent(task -> every(upkeep, unlessPaused(task), PurgeTask.PAUSE, PurgeTask.PAUSE));
+    every(maintenance, unlessPaused(tasks), PAUSE, PAUSE);
+    every(recoveryTimer, recovery, POLL_INTERVAL, POLL_INTERVAL);
+    purge.ifPresent(
+        task -> every(maintenance, unlessPaused(task), PurgeTask.PAUSE, PurgeTask.PAUSE));
     backlog.ifPresent(watch -> every(backlogTimer, watch, Duration.ZERO, BacklogWatch.PAUSE));
   }
 
-  /** A paused worker leaves the database alone, so that it can be stopped, renamed or restored. */
-  private void lookForPause() {
+  /**
+   * Checks for a pause. A paused worker closes its connections, so that the database can be
+   * stopped, renamed or restored.
+   */
+  private void checkPause() {
     boolean before = pause.isPaused();
     pause.run();
     if (pause.isPaused()) {
@@ -114,7 +117,7 @@ final class RegularTasks {
     };
   }
 
-  /** The groups whose held messages wait longest, as last seen. */
+  /** Returns the groups whose held messages wait longest, as last seen. */
   List<SlowestHeld> slowestHeld() {
     return slowestHeld;
   }
@@ -125,7 +128,7 @@ final class RegularTasks {
   }
 
   /**
-   * Ends them, and does what is still to be done in the database.
+   * Stops the tasks, and finishes the remaining database work.
    *
    * @param limit how long that may take
    */
@@ -134,7 +137,7 @@ final class RegularTasks {
     pauseTimer.shutdownNow();
     recoveryTimer.shutdownNow();
     backlogTimer.shutdownNow();
-    new LastUpkeep(upkeep, processing.pendingWrites(), heartbeat).run(limit);
+    new FinalMaintenance(maintenance, processing.pendingWrites(), heartbeat).run(limit);
   }
 
   private static void every(
@@ -142,7 +145,7 @@ final class RegularTasks {
     timer.scheduleWithFixedDelay(task, first.toMillis(), pause.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  /** Without a waiting group nothing is written. */
+  /** Parks overdue gaps. Writes nothing unless a group is waiting. */
   private void parkOverdueGaps() {
     if (areGroupsWaiting && !isOutage.getAsBoolean()) {
       processing.gapTimeout().confirmReceiving();

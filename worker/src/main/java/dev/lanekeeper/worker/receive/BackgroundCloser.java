@@ -9,8 +9,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Clients that are closed in the background, each within a limit. Thread-safe. */
-final class Closings {
+/** Closes clients in the background, each with a time limit. Thread-safe. */
+final class BackgroundCloser {
 
   /**
    * A push client waits for its long polls first, which takes up to 23 s (ops/rocketmq.md, "Long
@@ -25,7 +25,7 @@ final class Closings {
     underWay.removeIf(CompletableFuture::isDone);
     underWay.add(
         CompletableFuture.runAsync(
-            () -> BoundedClose.close(client, LIMIT), Closings::runInBackground));
+            () -> BoundedClose.close(client, LIMIT), BackgroundCloser::runInBackground));
   }
 
   private static void runInBackground(Runnable task) {
@@ -34,7 +34,7 @@ final class Closings {
     thread.start();
   }
 
-  /** Waits for all of them; false when that takes longer. */
+  /** Waits until all clients are closed. Returns false after the time limit. */
   boolean await(Duration limit) {
     CompletableFuture<Void> all;
     synchronized (this) {

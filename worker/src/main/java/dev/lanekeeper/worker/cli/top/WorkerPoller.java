@@ -16,8 +16,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Asks workers over HTTP for the heads of their lines. Thread-safe. */
-final class AskedWorkers {
+/** Queries workers over HTTP for their longest-waiting groups. Thread-safe. */
+final class WorkerPoller {
   private static final String PATH = "/api/groups/slowest";
   private static final Duration PATIENCE = Duration.ofSeconds(5);
 
@@ -28,8 +28,8 @@ final class AskedWorkers {
    * @param urls of the workers' ports, such as {@code http://127.0.0.1:9464}; also as a worker logs
    *     them, with {@code /metrics}, or as a host and a port
    */
-  AskedWorkers(List<String> urls) {
-    this.urls = urls.stream().map(AskedWorkers::base).toList();
+  WorkerPoller(List<String> urls) {
+    this.urls = urls.stream().map(WorkerPoller::base).toList();
   }
 
   private static String base(String url) {
@@ -37,33 +37,36 @@ final class AskedWorkers {
     return address.contains("://") ? address : "http://" + address;
   }
 
-  /** A head, and the worker that told of it. */
-  record Told(String worker, HeadOfLine.Head head) {}
+  /** A waiting group, and the worker that reported it. */
+  record ReportedHead(String worker, HeadOfLine.Head head) {}
 
-  /** What they said, the longest wait first, and which of them said nothing, with the reason. */
-  record Answers(List<Told> heads, List<String> failures) {}
+  /**
+   * The groups in descending order of waiting time, and the errors of workers that did not respond.
+   */
+  record Answers(List<ReportedHead> heads, List<String> failures) {}
 
-  /** Asks each of them once. A group that is held is told by each, and stands here once. */
+  /** Queries each worker once. A held group appears once, although every worker reports it. */
   Answers ask() throws InterruptedException {
-    List<Told> heads = new ArrayList<>();
+    List<ReportedHead> heads = new ArrayList<>();
     List<String> failures = new ArrayList<>();
     Set<String> held = new HashSet<>();
     for (String url : urls) {
       try {
         for (HeadOfLine.Head head : HeadOfLine.read(get(url)).heads()) {
           if (head.isInProgress() || held.add(head.topic() + "\n" + head.messageGroup())) {
-            heads.add(new Told(url, head));
+            heads.add(new ReportedHead(url, head));
           }
         }
       } catch (IOException | RuntimeException failure) {
         failures.add(url + " does not answer: " + reason(failure));
       }
     }
-    heads.sort(Comparator.comparing((Told told) -> told.head().waited()).reversed());
+    heads.sort(
+        Comparator.comparing((ReportedHead reported) -> reported.head().waited()).reversed());
     return new Answers(heads, failures);
   }
 
-  /** The client gives no message if nothing listens there. */
+  /** Describes a failure. The HTTP client's exception has no message if the port is closed. */
   private static String reason(Exception failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof UnresolvedAddressException) {

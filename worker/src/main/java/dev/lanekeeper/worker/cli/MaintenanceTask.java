@@ -10,31 +10,30 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a worker does from time to time: processes held messages that nobody else does, since the
- * worker that closed a gap may have died or an operator opened the group; parks groups whose gap
- * stays open; counts; removes what is old. A task that fails does not keep the others from their
- * turn. Called by one thread.
+ * Runs periodic database tasks, such as draining held messages and parking overdue gaps. A task
+ * that fails does not prevent the others, unless the database is unavailable. Called by one thread.
  */
-final class Upkeep implements Runnable {
-  private static final Logger log = LoggerFactory.getLogger(Upkeep.class);
+final class MaintenanceTask implements Runnable {
+  private static final Logger log = LoggerFactory.getLogger(MaintenanceTask.class);
 
   private final String what;
   private final List<Runnable> tasks;
   private final CircuitBreaker outage;
-  private final CircuitBreaker.Witness witness;
+  private final CircuitBreaker.TaskReporter taskReporter;
   private final Consumer<Throwable> onFatal;
   private final FailureClassifier classifier = new FailureClassifier();
   private boolean failing;
 
   /**
-   * @param what is looked after, in words
-   * @param outage is told when the database is away; while it is open, nothing is done
+   * @param what the subject of the tasks, for log lines
+   * @param outage receives database failures; tasks are skipped while it is open
    */
-  Upkeep(String what, List<Runnable> tasks, CircuitBreaker outage, Consumer<Throwable> onFatal) {
+  MaintenanceTask(
+      String what, List<Runnable> tasks, CircuitBreaker outage, Consumer<Throwable> onFatal) {
     this.what = what;
     this.tasks = tasks;
     this.outage = outage;
-    this.witness = outage.witness();
+    this.taskReporter = outage.taskReporter();
     this.onFatal = onFatal;
   }
 
@@ -50,7 +49,7 @@ final class Upkeep implements Runnable {
       } catch (RuntimeException failure) {
         Throwable cause = UnusableTablesException.explain(failure);
         if (classifier.isOutage(cause)) {
-          witness.failed(cause);
+          taskReporter.failed(cause);
           return;
         }
         failed = true;
@@ -64,7 +63,7 @@ final class Upkeep implements Runnable {
         throw failure;
       }
     }
-    witness.worked();
+    taskReporter.worked();
     if (failing && !failed) {
       log.info("{} are processed again", what);
       failing = false;

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 
 /** The database is closed while a handler is still at work, which the time to stop has cut off. */
-class LastCloseTest {
+class DatabaseShutdownTest {
   private static final Duration SOON = Duration.ofSeconds(30);
 
   @TempDir Path folder = Path.of("");
@@ -41,7 +41,7 @@ class LastCloseTest {
     assertThat(inWork.await(SOON.toSeconds(), TimeUnit.SECONDS)).isTrue();
 
     long begun = System.nanoTime();
-    new LastClose(worker.database()).close(false, Duration.ofSeconds(1));
+    new DatabaseShutdown(worker.database()).close(false, Duration.ofSeconds(1));
     assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(Duration.ofSeconds(5));
 
     try (ProcessingFixture next = new ProcessingFixture(engine, url)) {

@@ -22,17 +22,17 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class LastUpkeepTest {
+class FinalMaintenanceTest {
   private static final Duration LONG = Duration.ofSeconds(30);
   private static final String TAKE_AWAY = "alter table attempt rename to attempt_elsewhere";
   private static final String BRING_BACK = "alter table attempt_elsewhere rename to attempt";
 
   private final ProcessingFixture fixture =
       new ProcessingFixture(Engine.H2, OnExhausted.PARK, FirstSequence.ONE);
-  private final ExecutorService upkeep = Executors.newSingleThreadExecutor();
-  private final LastUpkeep last =
-      new LastUpkeep(
-          upkeep,
+  private final ExecutorService maintenance = Executors.newSingleThreadExecutor();
+  private final FinalMaintenance last =
+      new FinalMaintenance(
+          maintenance,
           fixture.processing().pendingWrites(),
           new Heartbeat(
               fixture.database().jdbi(),
@@ -50,7 +50,7 @@ class LastUpkeepTest {
   @AfterEach
   void close() {
     goOn.countDown();
-    upkeep.shutdownNow();
+    maintenance.shutdownNow();
     fixture.close();
   }
 
@@ -59,7 +59,7 @@ class LastUpkeepTest {
     startUpkeep();
     Thread stop = new Thread(() -> runLast(LONG));
     stop.start();
-    await().atMost(LONG).until(upkeep::isShutdown);
+    await().atMost(LONG).until(maintenance::isShutdown);
     assertThat(ended).isFalse();
     goOn.countDown();
     stop.join(LONG.toMillis());
@@ -129,7 +129,7 @@ class LastUpkeepTest {
   }
 
   private void startUpkeep() throws InterruptedException {
-    upkeep.execute(
+    maintenance.execute(
         () -> {
           running.countDown();
           try {

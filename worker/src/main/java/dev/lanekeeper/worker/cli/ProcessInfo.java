@@ -4,12 +4,12 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Optional;
 
-/** What a worker says about its process. */
-final class ThisProcess {
-  private ThisProcess() {}
+/** The host and version that a worker reports. */
+final class ProcessInfo {
+  private ProcessInfo() {}
 
   static String version() {
-    return Optional.ofNullable(ThisProcess.class.getPackage().getImplementationVersion())
+    return Optional.ofNullable(ProcessInfo.class.getPackage().getImplementationVersion())
         .orElse("development");
   }
 

@@ -3,11 +3,11 @@ package dev.lanekeeper.worker.receive;
 import dev.lanekeeper.worker.fault.FaultPoints;
 import dev.lanekeeper.worker.fault.Step;
 
-/** Fault points at what passes between the worker and the broker. Thread-safe. */
-public final class FaultyReceive implements ReceiveListener {
+/** Triggers the fault points of receiving and acknowledging. Thread-safe. */
+public final class ReceiveFaultPoints implements ReceiveListener {
   private final FaultPoints faults;
 
-  public FaultyReceive(FaultPoints faults) {
+  public ReceiveFaultPoints(FaultPoints faults) {
     this.faults = faults;
   }
 

@@ -12,34 +12,33 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What is still to be done in the database once a worker that stops has nothing in work: the upkeep
- * that runs ends its transaction by itself, and attempts that an outage has left in the database
- * are taken off, since nobody would come to it later. Used once.
+ * Finishes the database work of a stopping worker: waits for running maintenance, flushes the
+ * pending writes and records the clean stop. Used once.
  */
-final class LastUpkeep {
-  private static final Logger log = LoggerFactory.getLogger(LastUpkeep.class);
+final class FinalMaintenance {
+  private static final Logger log = LoggerFactory.getLogger(FinalMaintenance.class);
 
-  private final ExecutorService upkeep;
+  private final ExecutorService maintenance;
   private final PendingWrites pendingWrites;
   private final Heartbeat heartbeat;
 
   /**
-   * @param upkeep what runs upkeep; ended here
+   * @param maintenance the executor of the maintenance tasks, which this class shuts down
    */
-  LastUpkeep(ExecutorService upkeep, PendingWrites pendingWrites, Heartbeat heartbeat) {
-    this.upkeep = upkeep;
+  FinalMaintenance(ExecutorService maintenance, PendingWrites pendingWrites, Heartbeat heartbeat) {
+    this.maintenance = maintenance;
     this.pendingWrites = pendingWrites;
     this.heartbeat = heartbeat;
   }
 
   /**
-   * Does it.
+   * Finishes the remaining work.
    *
-   * @param limit how long it may take; then it is interrupted, and rolls back
+   * @param limit the time after which the work is interrupted and rolls back
    */
   void run(Duration limit) throws InterruptedException {
-    Future<?> settled = upkeep.submit(this::finish);
-    upkeep.shutdown();
+    Future<?> settled = maintenance.submit(this::finish);
+    maintenance.shutdown();
     String reason = "a message group is busy";
     try {
       settled.get(limit.toNanos(), TimeUnit.NANOSECONDS);
@@ -48,7 +47,7 @@ final class LastUpkeep {
     } catch (ExecutionException away) {
       reason = String.valueOf(away.getCause()).lines().findFirst().orElse("");
     }
-    upkeep.shutdownNow();
+    maintenance.shutdownNow();
     if (pendingWrites.size() > 0) {
       log.warn(
           "{} counted although no handler ran, because the database did not remove them: {}",

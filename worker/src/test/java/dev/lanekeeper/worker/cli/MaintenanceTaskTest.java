@@ -12,7 +12,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Upkeep of a worker to which no message comes. */
-class UpkeepTest {
+class MaintenanceTaskTest {
   private final List<Throwable> fatal = new ArrayList<>();
   private long now;
   private boolean databaseAway;
@@ -20,7 +20,8 @@ class UpkeepTest {
   private final CircuitBreaker outage =
       new CircuitBreaker(
           CircuitBreaker.Side.SETTLING, Duration.ofSeconds(10), () -> now, new OutageLog());
-  private final Upkeep upkeep = new Upkeep("things", List.of(this::work), outage, fatal::add);
+  private final MaintenanceTask maintenance =
+      new MaintenanceTask("things", List.of(this::work), outage, fatal::add);
 
   private String state = "08006";
 
@@ -63,7 +64,7 @@ class UpkeepTest {
 
   private void runFor(int seconds) {
     for (int second = 0; second < seconds; second += 2) {
-      upkeep.run();
+      maintenance.run();
       now += Duration.ofSeconds(2).toNanos();
     }
   }

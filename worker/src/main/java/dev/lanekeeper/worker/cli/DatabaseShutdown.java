@@ -6,20 +6,20 @@ import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Closes the database of a worker that stops, whether or not a handler is still at work. */
-final class LastClose {
-  private static final Logger log = LoggerFactory.getLogger(LastClose.class);
+/** Closes the database of a stopping worker, even if a handler is still running. */
+final class DatabaseShutdown {
+  private static final Logger log = LoggerFactory.getLogger(DatabaseShutdown.class);
   private final Database database;
 
-  LastClose(Database database) {
+  DatabaseShutdown(Database database) {
     this.database = database;
   }
 
   /**
-   * Closes it.
+   * Closes the database.
    *
-   * @param drained whether no handler is at work; one that is rolls back
-   * @param limit how long that may take; what takes longer ends with the process
+   * @param drained whether all handlers have finished; otherwise their transactions roll back
+   * @param limit the maximum time to wait
    */
   void close(boolean drained, Duration limit) {
     boolean inTime =

@@ -11,30 +11,30 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 
 /**
- * What a replay with {@code --on-error skip-order} leaves out of a ledger, as its summary says, and
- * what 'verify' does not compare therefore. Immutable.
+ * The orders that a replay with {@code --on-error skip-order} skips, and that {@code verify}
+ * therefore does not compare. Immutable.
  *
- * @param records how many
+ * @param records the number of skipped records
  */
-record LeftOutOrders(long records, List<Order> orders) {
-  static final LeftOutOrders NONE = new LeftOutOrders(0, List.of());
+record SkippedOrders(long records, List<Order> orders) {
+  static final SkippedOrders NONE = new SkippedOrders(0, List.of());
 
-  /** Orders that the text names. */
+  /** The maximum number of orders in the text output. */
   private static final int SHOWN = 20;
 
-  LeftOutOrders {
+  SkippedOrders {
     orders = List.copyOf(orders);
   }
 
   /** An order that is left out from a sequence on. Immutable. */
   record Order(String orderId, long from) {}
 
-  /** Reads the summary of a dry run; nothing is left out where that says nothing of it. */
-  static LeftOutOrders of(byte[] summary) {
+  /** Reads the skipped orders from the JSON summary of a dry run. */
+  static SkippedOrders of(byte[] summary) {
     JsonNode json;
     try {
       json = CanonicalJson.read(summary);
-    } catch (JacksonException none) { // It ended before it could tell.
+    } catch (JacksonException none) { // The dry run ended without a summary.
       return NONE;
     }
     List<Order> orders = new ArrayList<>();
@@ -45,7 +45,7 @@ record LeftOutOrders(long records, List<Order> orders) {
                 order.path("order_id").asString(""), order.path("left_out_from_seq").asLong(0)));
       }
     }
-    return new LeftOutOrders(json.path("left_out").asLong(0), orders);
+    return new SkippedOrders(json.path("left_out").asLong(0), orders);
   }
 
   boolean isEmpty() {

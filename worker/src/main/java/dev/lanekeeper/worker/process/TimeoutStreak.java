@@ -1,0 +1,39 @@
+package dev.lanekeeper.worker.process;
+
+/**
+ * Counts the consecutive timeouts and lost connections of one message. A single one can come from a
+ * slow database or a frozen process. Above a threshold, each counts as an attempt, so that a
+ * handler that is always too slow fails like one that throws. Not thread-safe.
+ */
+final class TimeoutStreak {
+  /** The threshold if other messages are settled in between. */
+  static final int THRESHOLD = 3;
+
+  /**
+   * The threshold if no other message is settled, perhaps because this one blocks the queue. It
+   * equals five minutes of the default statement timeout.
+   */
+  static final int THRESHOLD_WITHOUT_PROGRESS = 10;
+
+  private int inARow;
+  private long settledAtTheFirst;
+
+  /**
+   * Counts a timeout, and returns whether the threshold is reached.
+   *
+   * @param settledSoFar how many messages this process has settled
+   */
+  boolean isOwnFault(long settledSoFar) {
+    if (inARow == 0) {
+      settledAtTheFirst = settledSoFar;
+    }
+    inARow++;
+    return inARow >= THRESHOLD_WITHOUT_PROGRESS
+        || (inARow >= THRESHOLD && settledSoFar > settledAtTheFirst);
+  }
+
+  /** Restarts the count after another kind of failure. */
+  void reset() {
+    inARow = 0;
+  }
+}
