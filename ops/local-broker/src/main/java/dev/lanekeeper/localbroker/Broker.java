@@ -8,22 +8,22 @@ import org.apache.rocketmq.remoting.protocol.subscription.SubscriptionGroupConfi
 
 /** The running broker. */
 final class Broker implements Closeable {
-  private static final Duration REGISTRATION = Duration.ofSeconds(20);
+  private static final Duration REGISTRATION_TIMEOUT = Duration.ofSeconds(20);
   private final BrokerController controller;
 
   private Broker(BrokerController controller) {
     this.controller = controller;
   }
 
-  static Broker start(DataFolder folder, Ports ports, NameServer nameServer, ProxyWishes wishes)
+  static Broker start(DataFolder folder, Ports ports, NameServer nameServer, ServerOptions options)
       throws Exception {
     BrokerController controller =
         new BrokerController(
-            BrokerSettings.broker(ports, wishes.deadClientTimeout()),
+            BrokerSettings.broker(ports, options.deadClientTimeout()),
             Network.server(ports.broker()),
             Network.client(),
             BrokerSettings.store(folder),
-            BrokerSettings.auth(folder, wishes.credentials()));
+            BrokerSettings.auth(folder, options.credentials()));
     if (!controller.initialize()) {
       throw new RefusedException(
           ExitStatus.IO,
@@ -34,7 +34,7 @@ final class Broker implements Closeable {
               folder.store(),
               folder.logs()));
     }
-    NeverFull.install(controller.getMessageStore());
+    DiskFullOverride.install(controller.getMessageStore());
     controller.start();
     createHeartbeatGroup(controller);
     register(controller, nameServer);
@@ -42,8 +42,8 @@ final class Broker implements Closeable {
   }
 
   /**
-   * The group in which proxies tell one another of their clients; nobody creates it once groups
-   * must be created.
+   * Creates the group through which proxies share their client lists, because automatic creation is
+   * off.
    */
   private static void createHeartbeatGroup(BrokerController controller) {
     SubscriptionGroupConfig group = new SubscriptionGroupConfig();
@@ -52,14 +52,14 @@ final class Broker implements Closeable {
   }
 
   /**
-   * RocketMQ registers at start, but does nothing, in silence, while its connection to the
-   * NameServer is not up yet.
+   * Repeats the registration until it succeeds. RocketMQ silently skips it while the connection to
+   * the NameServer is not ready.
    */
   private static void register(BrokerController controller, NameServer nameServer)
       throws RefusedException, InterruptedException {
     boolean registered =
         Poll.until(
-            REGISTRATION,
+            REGISTRATION_TIMEOUT,
             () -> {
               if (!nameServer.knows(BrokerSettings.CLUSTER_NAME)) {
                 controller.registerBrokerAll(true, false, true);
@@ -72,7 +72,7 @@ final class Broker implements Closeable {
           String.format(
               Locale.ROOT,
               "the broker could not register with the NameServer within %d s: see the logs in the data folder",
-              REGISTRATION.toSeconds()));
+              REGISTRATION_TIMEOUT.toSeconds()));
     }
   }
 
@@ -81,8 +81,8 @@ final class Broker implements Closeable {
   }
 
   /**
-   * Writes down what there is to keep. RocketMQ's own shutdown also waits, one after the other, for
-   * each thread that keeps nothing, ten seconds in all; those end with the process.
+   * Persists the broker's state. RocketMQ's own shutdown would also wait ten seconds for stateless
+   * threads, which can end with the process.
    */
   @Override
   public void close() {

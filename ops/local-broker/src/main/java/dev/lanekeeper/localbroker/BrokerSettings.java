@@ -6,9 +6,7 @@ import org.apache.rocketmq.auth.config.AuthConfig;
 import org.apache.rocketmq.common.BrokerConfig;
 import org.apache.rocketmq.store.config.MessageStoreConfig;
 
-/**
- * The broker's settings: small files, small pools, nothing created by accident, nothing deleted.
- */
+/** The broker's settings: small files and pools, no automatic creation, and no deletion. */
 final class BrokerSettings {
   static final String BROKER_NAME = "local-broker";
   static final String CLUSTER_NAME = "DefaultCluster";
@@ -28,12 +26,12 @@ final class BrokerSettings {
     config.setAutoCreateTopicEnable(false);
     config.setAutoCreateSubscriptionGroup(false);
     config.setRegisterNameServerPeriod((int) TimeUnit.SECONDS.toMillis(10));
-    // It counts in LOCAL proxy mode, in which the proxy shares the broker's table of clients.
+    // Applies in LOCAL mode, where the proxy shares the broker's client table.
     config.setChannelExpiredTimeout(deadClientTimeout.duration().toMillis());
     config.setFlushConsumerOffsetInterval((int) TimeUnit.SECONDS.toMillis(1));
-    // Its thread spins, not sleeps, until this time has passed for the first time.
+    // The flush thread spins until this interval has passed once.
     config.setTransactionMetricFlushInterval(TimeUnit.SECONDS.toMillis(1));
-    // A busy development machine is no reason to refuse a message after 200 ms in the queue.
+    // The default of 200 ms rejects messages on a busy development machine.
     config.setWaitTimeMillsInSendQueue(TimeUnit.SECONDS.toMillis(5));
     threads(config);
     return config;
@@ -62,7 +60,7 @@ final class BrokerSettings {
     config.setMaxHashSlotNum(1_000);
     config.setMaxIndexNum(4_000);
     config.setEnableCompaction(false);
-    // Each time it compares the timer wheel's 37 MiB with their copy on disk, byte by byte.
+    // Each flush compares the timer wheel's 37 MiB with their copy on disk.
     config.setTimerFlushIntervalMs((int) TimeUnit.MINUTES.toMillis(1));
     config.setFileReservedTime(YEAR_IN_HOURS);
     config.setCleanFileForciblyEnable(false);
@@ -71,17 +69,17 @@ final class BrokerSettings {
 
   static AuthConfig auth(DataFolder folder, Optional<Credentials> credentials) {
     AuthConfig config = new AuthConfig();
-    // Not the proxy's name: what looks up users is kept by this name, once for the process.
+    // Must differ from the proxy's name: RocketMQ caches user providers by this name.
     config.setConfigName(BROKER_NAME + "-broker");
     config.setClusterName(CLUSTER_NAME);
     config.setAuthConfigPath(folder.store().resolve("config").toString());
-    credentials.ifPresent(user -> askForSignatures(config, user));
+    credentials.ifPresent(user -> enableAuthentication(config, user));
     return config;
   }
 
-  private static void askForSignatures(AuthConfig config, Credentials credentials) {
+  private static void enableAuthentication(AuthConfig config, Credentials credentials) {
     config.setAuthenticationEnabled(true);
-    config.setAuthenticationMetadataProvider(OneUser.class.getName());
+    config.setAuthenticationMetadataProvider(SingleUserProvider.class.getName());
     config.setInitAuthenticationUser(credentials.asUser());
     config.setInnerClientAuthenticationCredentials(credentials.asInnerClient());
   }

@@ -15,7 +15,9 @@ import org.apache.rocketmq.remoting.protocol.subscription.SubscriptionGroupConfi
  * client can be started at once.
  */
 final class Catalog {
-  /** Clients wait for all of these; the broker skips the first two (index reconsumeTimes + 2). */
+  /**
+   * The retry delays. Clients use all; the broker skips the first two (index reconsumeTimes + 2).
+   */
   private static final long[] BACK_OFF_MILLIS = {1_000, 2_000, 5_000};
 
   private static final String MESSAGE_TYPE = "message.type";
@@ -27,7 +29,7 @@ final class Catalog {
     this.served = served;
   }
 
-  /** Creates a topic, or finds it as described. */
+  /** Creates a topic, or verifies that the existing one matches. */
   TopicSpec create(TopicSpec topic) throws RefusedException, InterruptedException {
     TopicConfig present = broker.getTopicConfigManager().selectTopicConfig(topic.name());
     if (present == null) {
@@ -88,7 +90,7 @@ final class Catalog {
             config.getAttributes().getOrDefault(MESSAGE_TYPE, TopicType.NORMAL.name())));
   }
 
-  /** Creates a consumer group, or changes the one that is there. */
+  /** Creates or updates a consumer group. */
   GroupSpec create(GroupSpec group) throws RefusedException, InterruptedException {
     SubscriptionGroupConfig config = new SubscriptionGroupConfig();
     config.setGroupName(group.name());
@@ -104,8 +106,7 @@ final class Catalog {
   }
 
   /**
-   * How many messages of a topic a group has not yet acknowledged, those in a consumer's hands
-   * among them.
+   * Returns the number of unacknowledged messages, including those that consumers are processing.
    */
   long lag(String group, String topic) throws Exception {
     if (broker.getSubscriptionGroupManager().getSubscriptionGroupTable().get(group) == null) {
@@ -126,8 +127,8 @@ final class Catalog {
   }
 
   /**
-   * Lets the NameServer name another port of this machine as the broker's, so that whatever listens
-   * there stands between proxies and broker. The broker goes on listening where it did.
+   * Registers another local port as the broker's, so that a fault proxy can sit between proxies and
+   * broker. The broker keeps listening on its original port.
    */
   int announce(int port) {
     broker.getNettyServerConfig().setListenPort(port);

@@ -16,8 +16,8 @@ final class Commands {
   }
 
   /**
-   * The answer to a line; never more than one line, never an exception that the line's author could
-   * have caused.
+   * Executes a command and returns a reply of one line. Failures become replies that start with
+   * {@code error}.
    */
   String answer(String line) {
     try {

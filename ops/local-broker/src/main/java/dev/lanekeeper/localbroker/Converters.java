@@ -4,7 +4,7 @@ import java.util.function.Function;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Lets a parse method's own message reach the person who typed the flag. */
+/** Creates picocli converters that show a parser's own error message to the user. */
 final class Converters {
   private Converters() {}
 

@@ -10,17 +10,17 @@ import java.util.Map;
 import java.util.Properties;
 
 /**
- * The one user whose signature is asked for. Never printed, never written down. Immutable.
+ * The credentials of the only user. They are never printed or stored. Immutable.
  *
- * @param accessKey the user's name
- * @param secretKey what signs
+ * @param accessKey the user name
+ * @param secretKey the key that signs requests
  */
 record Credentials(String accessKey, String secretKey) {
   /**
-   * Reads a file of two lines, {@code accessKey: NAME} and {@code secretKey: SECRET}, as mqadmin's
-   * {@code tools.yml} has them.
+   * Reads the lines {@code accessKey: NAME} and {@code secretKey: SECRET}, as in mqadmin's {@code
+   * tools.yml}.
    *
-   * @throws RefusedException when it cannot be read, or is not that
+   * @throws RefusedException if the file is unreadable or lacks a line
    */
   static Credentials read(Path file) throws RefusedException {
     Properties lines = new Properties();
@@ -52,12 +52,12 @@ record Credentials(String accessKey, String secretKey) {
     return value;
   }
 
-  /** As the server's {@code initAuthenticationUser} is written. */
+  /** Returns the value for the server setting {@code initAuthenticationUser}. */
   String asUser() {
     return JSON.toJSONString(Map.of("username", accessKey, "password", secretKey));
   }
 
-  /** As the server's {@code innerClientAuthenticationCredentials} are written. */
+  /** Returns the value for the server setting {@code innerClientAuthenticationCredentials}. */
   String asInnerClient() {
     return JSON.toJSONString(Map.of("accessKey", accessKey, "secretKey", secretKey));
   }

@@ -13,9 +13,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.Locale;
 
 /**
- * The folder that holds everything the servers write: messages, offsets, settings and logs. One
- * process has it at a time; the lock is the operating system's, so that it ends with the process,
- * however that ends.
+ * The folder for messages, offsets, settings and logs. A file lock restricts it to one process; the
+ * operating system releases the lock even after a crash.
  */
 final class DataFolder implements Closeable {
   private final Path path;

@@ -6,23 +6,23 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * How long a client may be silent before broker and proxy take it for dead, and the proxy returns
- * the messages that a push client had. Written {@code 30s} or {@code 2m}.
+ * The time without a heartbeat after which a client counts as dead, and the proxy releases its
+ * messages. Written as {@code 30s} or {@code 2m}.
  */
 record DeadClientTimeout(Duration duration) {
   private static final Pattern TEXT = Pattern.compile("([0-9]{1,6})(s|m)");
 
-  /** A client lives that has sent one of its last two heartbeats, of which it sends one in 10 s. */
-  private static final Duration LEAST = Duration.ofSeconds(20);
+  /** Two heartbeat intervals of a client, so that one lost heartbeat is tolerated. */
+  private static final Duration MIN_TIMEOUT = Duration.ofSeconds(20);
 
   DeadClientTimeout {
-    if (duration.compareTo(LEAST) < 0) {
+    if (duration.compareTo(MIN_TIMEOUT) < 0) {
       throw new IllegalArgumentException(
           String.format(
               Locale.ROOT,
               "dead client timeout %d s: write at least %d s, as clients send a heartbeat every 10 s",
               duration.toSeconds(),
-              LEAST.toSeconds()));
+              MIN_TIMEOUT.toSeconds()));
     }
   }
 

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Turns whatever ended the process into one line on standard error and an exit status. */
+/** Converts a fatal exception into a line on standard error and an exit status. */
 final class Failures {
   private Failures() {}
 

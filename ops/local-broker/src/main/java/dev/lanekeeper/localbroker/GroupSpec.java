@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A consumer group as flags and commands name it: {@code NAME[:orderly|concurrent[:RETRIES]]},
- * orderly unless said otherwise.
+ * A consumer group in options and commands: {@code NAME[:orderly|concurrent[:RETRIES]]}, orderly by
+ * default.
  *
- * @param retries retryMaxTimes. Far above what a worker may ever need, unless said otherwise: past
- *     it the proxy dead-letters, in silence and out of order
+ * @param retries the group's {@code retryMaxTimes}. The default is high, because beyond it the
+ *     proxy silently dead-letters a message and breaks the order
  */
 record GroupSpec(String name, boolean orderly, int retries) {
   private static final int RETRIES = 10_000;

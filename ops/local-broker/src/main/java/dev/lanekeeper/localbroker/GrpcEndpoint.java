@@ -15,10 +15,7 @@ import org.apache.rocketmq.proxy.grpc.interceptor.ContextInterceptor;
 import org.apache.rocketmq.proxy.grpc.interceptor.GlobalExceptionInterceptor;
 import org.apache.rocketmq.proxy.grpc.interceptor.HeaderInterceptor;
 
-/**
- * The proxy's gRPC port. RocketMQ's own builder listens on all interfaces; this one differs from it
- * in that only.
- */
+/** The proxy's gRPC server. It equals RocketMQ's own, but listens on loopback only. */
 final class GrpcEndpoint implements Closeable {
   private static final long SHUTDOWN_SECONDS = 1;
   private final Server server;
@@ -47,7 +44,7 @@ final class GrpcEndpoint implements Closeable {
     return new GrpcEndpoint(server, threads);
   }
 
-  /** Gives calls in progress a moment; a consumer's long poll may take longer and is cut. */
+  /** Waits briefly for running calls, then cancels them, including long polls. */
   @Override
   public void close() {
     server.shutdown();

@@ -9,9 +9,9 @@ import org.reflections.vfs.Vfs;
 import org.reflections.vfs.ZipDir;
 
 /**
- * Narrows a search that the broker makes at start. It looks for the classes of its protocol's
- * headers by reading every class of the jar they are in, which here is the jar of everything: half
- * of the start's time and half a gigabyte of garbage, for a register that only access control uses.
+ * Restricts the broker's startup scan for protocol header classes to their package. Scanning the
+ * whole shaded jar takes half of the startup time and allocates 500 MB, for a registry that only
+ * access control uses.
  */
 final class HeaderScan implements Vfs.UrlType {
   private static final String PROTOCOL = "org/apache/rocketmq/remoting/";

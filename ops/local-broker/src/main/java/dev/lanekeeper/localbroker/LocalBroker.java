@@ -19,7 +19,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * The command {@code local-broker}: starts the servers, says so in one line, and serves commands
+ * The command {@code local-broker}: starts the servers, prints a ready line, and executes commands
  * until it is stopped.
  */
 @Command(
@@ -141,24 +141,24 @@ public final class LocalBroker implements Callable<Integer> {
               + " ${DEFAULT-VALUE}")
   private String logLevel = "WARN";
 
-  private final PrintStream answers;
+  private final PrintStream replies;
   private final Servers servers = new Servers();
 
-  private LocalBroker(PrintStream answers) {
-    this.answers = answers;
+  private LocalBroker(PrintStream replies) {
+    this.replies = replies;
   }
 
   public static void main(String[] arguments) {
-    PrintStream answers = System.out;
-    // Standard output is for the ready line and answers; RocketMQ prints, too.
+    PrintStream replies = System.out;
+    // Reserve standard output for the ready line and replies; RocketMQ also prints to it.
     System.setOut(System.err);
-    System.exit(commandLine(new LocalBroker(answers)).execute(arguments));
+    System.exit(commandLine(new LocalBroker(replies)).execute(arguments));
   }
 
   private static CommandLine commandLine(LocalBroker broker) {
     return new CommandLine(broker)
         .setCaseInsensitiveEnumValuesAllowed(true)
-        .setOut(new PrintWriter(broker.answers, true, StandardCharsets.UTF_8))
+        .setOut(new PrintWriter(broker.replies, true, StandardCharsets.UTF_8))
         .registerConverter(TopicSpec.class, Converters.of(TopicSpec::parse))
         .registerConverter(DeadClientTimeout.class, Converters.of(DeadClientTimeout::parse))
         .registerConverter(GroupSpec.class, Converters.of(GroupSpec::parse))
@@ -170,18 +170,18 @@ public final class LocalBroker implements Callable<Integer> {
   public Integer call() throws Exception {
     Optional<Credentials> credentials =
         credentialsFile == null ? Optional.empty() : Optional.of(Credentials.read(credentialsFile));
-    Ports ports = PortChoice.of(port, namesrvPort, brokerPort);
+    Ports ports = PortAllocator.of(port, namesrvPort, brokerPort);
     DataFolder folder = DataFolder.open(data);
     System.err.println(NOTE + (credentials.isPresent() ? "" : ", no access control"));
     SystemProperties.set(folder, logLevel);
-    QuietGrpc.log();
+    GrpcLogging.log();
     SmallHeap.request();
-    Runtime.getRuntime().addShutdownHook(new Thread(new Stop(servers), "stop"));
+    Runtime.getRuntime().addShutdownHook(new Thread(new ShutdownHook(servers), "stop"));
     Catalog catalog =
         servers.start(
             folder,
             ports,
-            new ProxyWishes(
+            new ServerOptions(
                 proxyMode, deadClientTimeout, maxMessageSize, batchAck, tls, credentials));
     for (GroupSpec group : groups) {
       catalog.create(group);
@@ -189,13 +189,16 @@ public final class LocalBroker implements Callable<Integer> {
     for (TopicSpec topic : topics) {
       keepOrCreate(topic, catalog);
     }
-    answers.println(readyLine(folder, ports));
-    answers.flush();
+    replies.println(readyLine(folder, ports));
+    replies.flush();
     serve(new Commands(catalog));
     return ExitStatus.DONE;
   }
 
-  /** A folder that was used before keeps the queues it has, since fewer would hide messages. */
+  /**
+   * Creates a topic. An existing topic keeps its queue count, because fewer queues would hide
+   * messages.
+   */
   private static void keepOrCreate(TopicSpec topic, Catalog catalog)
       throws RefusedException, InterruptedException {
     int present = catalog.queues(topic.name()).orElse(topic.queues());
@@ -224,7 +227,7 @@ public final class LocalBroker implements Callable<Integer> {
   private void serve(Commands commands) throws InterruptedException {
     BufferedReader lines =
         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-    boolean stopped = new StandardInput(lines, answers).serve(commands);
+    boolean stopped = new StandardInput(lines, replies).serve(commands);
     if (!stopped && !withParent) {
       new CountDownLatch(1).await();
     }

@@ -4,7 +4,7 @@ import org.apache.rocketmq.common.namesrv.NamesrvConfig;
 import org.apache.rocketmq.namesrv.NamesrvController;
 import org.apache.rocketmq.remoting.netty.NettyServerConfig;
 
-/** The running NameServer. It has nothing to keep and ends with the process. */
+/** The running NameServer. It has no persistent state, and ends with the process. */
 final class NameServer {
   private final NamesrvController controller;
 

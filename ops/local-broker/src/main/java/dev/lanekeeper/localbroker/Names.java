@@ -3,10 +3,7 @@ package dev.lanekeeper.localbroker;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/**
- * RocketMQ's rule for the names of topics and consumer groups, without the % of its own internal
- * ones.
- */
+/** Validates names of topics and consumer groups. The character % is reserved for RocketMQ. */
 final class Names {
   private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9_-]{1,120}");
 

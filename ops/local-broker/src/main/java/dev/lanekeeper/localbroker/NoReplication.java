@@ -4,8 +4,8 @@ import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.ha.DefaultHAService;
 
 /**
- * Replication to slaves, without the socket for them: RocketMQ opens it on all interfaces and has
- * no setting for that. Loaded by RocketMQ through META-INF/service.
+ * Disables replication, whose socket RocketMQ always opens on all interfaces. RocketMQ loads this
+ * class through META-INF/service.
  */
 public final class NoReplication extends DefaultHAService {
   @Override

@@ -4,36 +4,37 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Waits for what RocketMQ does in its own time and tells nobody about. */
+/** Polls for asynchronous changes for which RocketMQ has no notification. */
 final class Poll {
-  private static final long PAUSE_MILLIS = 20;
+  private static final long POLL_INTERVAL_MILLIS = 20;
 
   /**
-   * A question about the servers; an exception is a no, since RocketMQ answers "not there yet" that
-   * way.
+   * A condition on the servers. An exception counts as false, because RocketMQ throws for resources
+   * that are not ready.
    */
   @FunctionalInterface
-  interface Question {
-    boolean ask() throws Exception;
+  interface Condition {
+    boolean test() throws Exception;
   }
 
   private Poll() {}
 
-  /** Asks until the answer is yes (true) or the patience is used up (false). */
-  static boolean until(Duration patience, Question question) throws InterruptedException {
-    long deadline = System.nanoTime() + patience.toNanos();
+  /** Waits until the condition holds. Returns false after the timeout. */
+  static boolean until(Duration timeout, Condition condition) throws InterruptedException {
+    long deadline = System.nanoTime() + timeout.toNanos();
     CountDownLatch never = new CountDownLatch(1);
-    while (!isYes(question)) {
-      if (System.nanoTime() > deadline || never.await(PAUSE_MILLIS, TimeUnit.MILLISECONDS)) {
+    while (!holds(condition)) {
+      if (System.nanoTime() > deadline
+          || never.await(POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS)) {
         return false;
       }
     }
     return true;
   }
 
-  private static boolean isYes(Question question) {
+  private static boolean holds(Condition condition) {
     try {
-      return question.ask();
+      return condition.test();
     } catch (Exception e) {
       return false;
     }

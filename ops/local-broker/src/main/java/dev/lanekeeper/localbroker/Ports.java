@@ -6,30 +6,30 @@ import java.net.UnknownHostException;
 import java.util.Locale;
 
 /**
- * The ports the servers listen on, all of them on 127.0.0.1.
+ * The servers' ports on 127.0.0.1.
  *
- * @param grpc the proxy's, the only one that clients need
- * @param namesrv the NameServer's, for mqadmin
- * @param broker the broker's; RocketMQ opens a second one, two below it
+ * @param grpc the proxy's port, the only one that clients need
+ * @param namesrv the NameServer's port, for mqadmin
+ * @param broker the broker's port; RocketMQ also opens this port minus two
  */
 record Ports(int grpc, int namesrv, int broker) {
   static final String LOOPBACK = "127.0.0.1";
-  private static final int HIGHEST = 65_535;
+  private static final int MAX_PORT = 65_535;
 
   static int parse(String text) {
     try {
       int port = Integer.parseInt(text);
-      if (port > 0 && port <= HIGHEST) {
+      if (port > 0 && port <= MAX_PORT) {
         return port;
       }
     } catch (NumberFormatException e) {
       // Refused below.
     }
     throw new IllegalArgumentException(
-        String.format(Locale.ROOT, "\"%s\" is not a port; use 1 to %d", text, HIGHEST));
+        String.format(Locale.ROOT, "\"%s\" is not a port; use 1 to %d", text, MAX_PORT));
   }
 
-  /** Where to listen on a port: the loopback interface, and no other. */
+  /** Returns the socket address of a port on the loopback interface. */
   static InetSocketAddress loopback(int port) {
     try {
       return new InetSocketAddress(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}), port);

@@ -8,7 +8,7 @@ import org.apache.rocketmq.proxy.metrics.ProxyMetricsManager;
 import org.apache.rocketmq.proxy.processor.DefaultMessagingProcessor;
 import org.apache.rocketmq.proxy.processor.MessagingProcessor;
 
-/** The running proxy; of RocketMQ's two protocols it speaks gRPC only. */
+/** The running proxy. It serves gRPC, but not the remoting protocol. */
 final class Proxy implements Closeable {
   private final DefaultMessagingProcessor processor;
   private final GrpcEndpoint endpoint;
@@ -18,10 +18,10 @@ final class Proxy implements Closeable {
     this.endpoint = endpoint;
   }
 
-  static Proxy start(DataFolder folder, Ports ports, Broker broker, ProxyWishes wishes)
+  static Proxy start(DataFolder folder, Ports ports, Broker broker, ServerOptions options)
       throws Exception {
-    ProxySettings.load(folder, ports, wishes);
-    DefaultMessagingProcessor processor = processor(wishes.mode(), broker);
+    ProxySettings.load(folder, ports, options);
+    DefaultMessagingProcessor processor = processor(options.mode(), broker);
     processor.start();
     GrpcMessagingApplication application = GrpcMessagingApplication.create(processor);
     application.start();
@@ -47,8 +47,8 @@ final class Proxy implements Closeable {
   }
 
   /**
-   * Lets no more calls in. The rest has nothing to keep, takes ten seconds to stop, and ends with
-   * the process.
+   * Closes the gRPC port. The other parts are stateless and take ten seconds to stop, so they end
+   * with the process.
    */
   @Override
   public void close() {

@@ -1,9 +1,8 @@
 package dev.lanekeeper.localbroker;
 
 /**
- * Something the caller can fix: a port that is taken, a folder that cannot be written, a topic that
- * does not exist. The message is one line that says what is wrong and what to do, and is all that
- * is ever shown of it.
+ * An error that the user can fix, such as a port in use or a missing topic. Only the message is
+ * shown: one line with the problem and its remedy.
  */
 final class RefusedException extends Exception {
   private final int exitStatus;

@@ -11,11 +11,11 @@ import org.apache.rocketmq.remoting.protocol.route.QueueData;
 import org.apache.rocketmq.remoting.protocol.subscription.SubscriptionGroupConfig;
 
 /**
- * What the proxy answers to clients that ask for a topic's route or a group's settings, from the
- * same caches. It lags behind the broker by the caches' refresh interval.
+ * Waits until the proxy serves a topic or consumer group. The proxy's caches lag behind the broker
+ * by their refresh interval.
  */
 final class ServedRoutes {
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private final MessagingProcessor proxy;
   private final Ports ports;
 
@@ -62,16 +62,16 @@ final class ServedRoutes {
     return ProxyContext.createForInner(ServedRoutes.class);
   }
 
-  private static void await(String what, Poll.Question served)
+  private static void await(String what, Poll.Condition served)
       throws RefusedException, InterruptedException {
-    if (!Poll.until(PATIENCE, served)) {
+    if (!Poll.until(TIMEOUT, served)) {
       throw new RefusedException(
           ExitStatus.UNAVAILABLE,
           String.format(
               Locale.ROOT,
               "%s is created, but the proxy does not serve it after %d s: see the logs in the data folder",
               what,
-              PATIENCE.toSeconds()));
+              TIMEOUT.toSeconds()));
     }
   }
 }

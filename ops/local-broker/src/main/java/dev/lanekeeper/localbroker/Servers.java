@@ -10,31 +10,30 @@ import org.apache.rocketmq.remoting.netty.TlsSystemConfig;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 
 /**
- * The three servers, started in the order in which they need one another; those that have something
- * to keep are stopped in the reverse one. Stopping is safe from another thread, while they still
- * start, and more than once.
+ * Starts NameServer, broker and proxy in dependency order, and closes them in reverse order. {@link
+ * #close} is idempotent, and another thread may call it during the start.
  */
 final class Servers implements Closeable {
   private final Deque<Closeable> started = new ArrayDeque<>();
   private boolean closed;
 
-  Catalog start(DataFolder folder, Ports ports, ProxyWishes wishes) throws Exception {
+  Catalog start(DataFolder folder, Ports ports, ServerOptions options) throws Exception {
     add(folder);
     announceVersion();
     HeaderScan.narrow();
-    // On loopback, for mqadmin only, they need no certificates, each of which takes time to make.
+    // NameServer and broker need no TLS on loopback, and generating certificates is slow.
     TlsSystemConfig.tlsMode = TlsMode.DISABLED;
     NameServer nameServer = NameServer.start(ports);
-    Broker broker = add(Broker.start(folder, ports, nameServer, wishes));
-    // Read again for every connection; clients use it unless told otherwise.
-    TlsSystemConfig.tlsMode = wishes.tls();
-    Proxy proxy = add(Proxy.start(folder, ports, broker, wishes));
+    Broker broker = add(Broker.start(folder, ports, nameServer, options));
+    // The proxy reads this for each connection. Clients use TLS by default.
+    TlsSystemConfig.tlsMode = options.tls();
+    Proxy proxy = add(Proxy.start(folder, ports, broker, options));
     return new Catalog(broker.controller(), new ServedRoutes(proxy.processor(), ports));
   }
 
   /**
-   * Without it the NameServer takes the broker for one older than 3.0.11 and ignores the topics it
-   * registers.
+   * Sets the protocol version. Otherwise the NameServer assumes a broker before 3.0.11, and ignores
+   * its topics.
    */
   private static void announceVersion() {
     System.setProperty(

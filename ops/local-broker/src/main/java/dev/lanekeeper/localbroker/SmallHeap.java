@@ -5,11 +5,11 @@ import java.lang.management.ManagementFactory;
 import java.util.List;
 
 /**
- * Asks the running JVM to give memory back, since {@code java -jar} alone lets the heap grow to a
- * quarter of the machine. These are the flags that HotSpot lets a running process change.
+ * Makes the JVM release unused memory; by default the heap may grow to a quarter of the machine's.
+ * Uses the flags that HotSpot can change at runtime.
  */
 final class SmallHeap {
-  /** In this order, since the lower ratio may never be above the higher one. */
+  /** The order matters: the minimum ratio must never exceed the maximum. */
   private static final List<Flag> FLAGS =
       List.of(
           new Flag("MinHeapFreeRatio", "10"),

@@ -11,22 +11,22 @@ import org.jspecify.annotations.Nullable;
  */
 final class StandardInput {
   private final BufferedReader lines;
-  private final PrintStream answers;
+  private final PrintStream replies;
 
-  StandardInput(BufferedReader lines, PrintStream answers) {
+  StandardInput(BufferedReader lines, PrintStream replies) {
     this.lines = lines;
-    this.answers = answers;
+    this.replies = replies;
   }
 
-  /** Answers commands; true once asked to stop, false at the end of the input. */
+  /** Executes commands. Returns true after {@code stop}, and false at the end of the input. */
   boolean serve(Commands commands) {
     for (String line = next(); line != null; line = next()) {
       if (line.strip().equals("stop")) {
         return true;
       }
       if (!line.isBlank()) {
-        answers.println(commands.answer(line));
-        answers.flush();
+        replies.println(commands.answer(line));
+        replies.flush();
       }
     }
     return false;

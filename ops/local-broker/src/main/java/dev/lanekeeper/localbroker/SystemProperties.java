@@ -1,8 +1,8 @@
 package dev.lanekeeper.localbroker;
 
 /**
- * The system properties from which RocketMQ takes its folders when its classes are initialised.
- * They must be set before the first of them is: several keep what they read in static fields.
+ * Sets the system properties for RocketMQ's folders. This must happen before any RocketMQ class is
+ * initialized, because several cache the values in static fields.
  */
 final class SystemProperties {
   private SystemProperties() {}

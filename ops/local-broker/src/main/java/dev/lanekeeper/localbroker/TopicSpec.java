@@ -4,20 +4,20 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A topic as flags and commands name it: {@code NAME[:QUEUES[:normal]]}, eight queues and FIFO
- * unless said otherwise.
+ * A topic in options and commands: {@code NAME[:QUEUES[:normal]]}, by default FIFO with eight
+ * queues.
  *
- * @param queues number of queues, both to read and to write
+ * @param queues the number of read and write queues
  */
 record TopicSpec(String name, int queues, TopicType type) {
   static final int DEFAULT_QUEUES = 8;
-  private static final int MOST_QUEUES = 1024;
+  private static final int MAX_QUEUES = 1024;
 
   TopicSpec {
     Names.check("topic", name);
-    if (queues < 1 || queues > MOST_QUEUES) {
+    if (queues < 1 || queues > MAX_QUEUES) {
       throw new IllegalArgumentException(
-          String.format(Locale.ROOT, "topic %s: from 1 to %d queues", name, MOST_QUEUES));
+          String.format(Locale.ROOT, "topic %s: from 1 to %d queues", name, MAX_QUEUES));
     }
   }
 

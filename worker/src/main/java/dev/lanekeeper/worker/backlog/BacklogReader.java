@@ -9,9 +9,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Reads from the brokers how far a consumer group is in each queue of a topic. For orderly groups
- * what a broker knows is exact: the offset is that of the first message that is not acknowledged.
- * Changes nothing; for one thread.
+ * Reads a consumer group's offset in each queue of a topic. For an ordered group, this is exactly
+ * the offset of the first unacknowledged message. Not thread-safe.
  */
 public final class BacklogReader {
   private final Brokers brokers;
@@ -30,13 +29,12 @@ public final class BacklogReader {
   }
 
   /**
-   * Asks every broker.
+   * Returns the state of each queue in which the group has an offset.
    *
-   * @return the queues in which the group has begun
-   * @throws IOException when one cannot be reached, or refuses to tell
+   * @throws IOException if a broker is unreachable or refuses the request
    */
   public List<QueueState> read() throws IOException {
-    return brokers.ask(this::queues);
+    return brokers.request(this::queues);
   }
 
   private List<QueueState> queues(String broker, int number, RemotingConnection connection)

@@ -10,12 +10,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the backlog from time to time. That it cannot be read is logged once, and again when it
- * can; it is no reason for a worker to stop. Goes on in an outage, when a backlog grows. Called by
- * one thread.
+ * Reads the backlog periodically, also during an outage. A failure to read it is logged once and
+ * does not stop the worker. One thread runs this task.
  */
 public final class BacklogWatch implements Runnable {
-  /** Between two readings. */
+  /** The interval between two readings. */
   public static final Duration PAUSE = Duration.ofSeconds(15);
 
   private static final Logger log = LoggerFactory.getLogger(BacklogWatch.class);
@@ -28,8 +27,10 @@ public final class BacklogWatch implements Runnable {
   private volatile long retryBacklog;
 
   /**
-   * @param isOutage whether nothing can move, for a reason that is logged already
-   * @param record keeps what was read
+   * Creates the task.
+   *
+   * @param isOutage whether processing is interrupted for a reason that is already logged
+   * @param record stores each reading
    */
   public BacklogWatch(
       BacklogReader reader,

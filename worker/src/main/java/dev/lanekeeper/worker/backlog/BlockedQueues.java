@@ -11,18 +11,19 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 
 /**
- * Finds blocked queues: messages wait in them, and for longer than a consumer that died can be the
- * reason none was acknowledged. Measured on a monotonic clock, between two readings. Thread-safe.
+ * Detects blocked queues by comparing readings of the backlog. A queue is blocked if it has
+ * messages, and its offset has not advanced for longer than a dead consumer's lease can last.
+ * Thread-safe.
  */
 public final class BlockedQueues {
 
   /**
-   * What a killed consumer costs beyond the invisible time: a proxy keeps its leases for two
-   * minutes, and looks at them from time to time.
+   * The delay that a killed consumer adds to the invisible time. A proxy extends its leases for two
+   * more minutes, and checks them only periodically.
    */
-  private static final Duration MARGIN = Duration.ofMinutes(3);
+  private static final Duration DEAD_CONSUMER_DELAY = Duration.ofMinutes(3);
 
-  /** Is told when a queue is found blocked, and when it moves again; once each. */
+  /** Notified once when a queue becomes blocked, and once when it advances again. */
   public interface Listener {
     void blocked(QueueState queue, Duration since);
 
@@ -35,7 +36,7 @@ public final class BlockedQueues {
     private boolean blocked;
   }
 
-  private final Duration longestPause;
+  private final Duration blockedThreshold;
   private final LongSupplier nanoTime;
   private final Listener listener;
   private final Map<String, Progress> queues = new HashMap<>();
@@ -43,16 +44,18 @@ public final class BlockedQueues {
   private Optional<Instant> oldest = Optional.empty();
 
   /**
-   * @param invisibleTime for how long a message may be kept for a consumer that died
+   * Creates a detector without readings.
+   *
+   * @param invisibleTime how long the broker reserves a message for a consumer
    * @param nanoTime a monotonic clock, in nanoseconds
    */
   public BlockedQueues(Duration invisibleTime, LongSupplier nanoTime, Listener listener) {
-    this.longestPause = invisibleTime.plus(MARGIN);
+    this.blockedThreshold = invisibleTime.plus(DEAD_CONSUMER_DELAY);
     this.nanoTime = nanoTime;
     this.listener = listener;
   }
 
-  /** Compares how far the queues are now with how far they were. */
+  /** Compares a new reading with the previous one, and notifies the listener of changes. */
   public synchronized void update(List<QueueState> states) {
     long now = nanoTime.getAsLong();
     Set<String> names = new HashSet<>();
@@ -73,7 +76,7 @@ public final class BlockedQueues {
       progress = new Progress();
       queues.put(state.name(), progress);
     }
-    Duration standing = moved ? Duration.ZERO : Duration.ofNanos(now - progress.since);
+    Duration unchangedFor = moved ? Duration.ZERO : Duration.ofNanos(now - progress.since);
     if (moved || state.backlog() == 0) {
       if (progress.blocked) {
         listener.moves(state, Duration.ofNanos(now - progress.since));
@@ -81,13 +84,13 @@ public final class BlockedQueues {
       progress.acknowledged = state.acknowledged();
       progress.since = now;
       progress.blocked = false;
-    } else if (!progress.blocked && standing.compareTo(longestPause) > 0) {
+    } else if (!progress.blocked && unchangedFor.compareTo(blockedThreshold) > 0) {
       progress.blocked = true;
-      listener.blocked(state, standing);
+      listener.blocked(state, unchangedFor);
     }
   }
 
-  /** Leaves out the time until now: nothing could move, for a reason that is known. */
+  /** Restarts the timers, so that a known outage does not count as blocked time. */
   public synchronized void skipTime() {
     long now = nanoTime.getAsLong();
     for (Progress progress : queues.values()) {
@@ -97,17 +100,17 @@ public final class BlockedQueues {
     }
   }
 
-  /** How many queues are blocked. */
+  /** Returns the number of blocked queues. */
   public synchronized int blocked() {
     return (int) queues.values().stream().filter(progress -> progress.blocked).count();
   }
 
-  /** Messages in all queues at the last reading. */
+  /** Returns the number of unacknowledged messages at the last reading. */
   public synchronized long backlog() {
     return backlog;
   }
 
-  /** When the oldest of them was built by its sender. */
+  /** Returns when the producer created the oldest unacknowledged message. */
   public synchronized Optional<Instant> oldest() {
     return oldest;
   }

@@ -9,11 +9,11 @@ import java.util.Locale;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
 
-/** The brokers that have queues of a topic, as a NameServer names them. For one thread. */
+/** Looks up the brokers of a topic at a NameServer, and queries them. Not thread-safe. */
 final class Brokers {
   private static final int GET_ROUTE = 105;
   private static final String MASTER = "0";
-  private static final Duration LIMIT = Duration.ofSeconds(3);
+  private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(3);
 
   private final Endpoints nameServers;
   private final String topic;
@@ -23,57 +23,58 @@ final class Brokers {
     this.topic = topic;
   }
 
-  /** What each broker is asked. */
+  /** The requests to send to each broker. */
   @FunctionalInterface
-  interface Questions<T> {
+  interface BrokerQuery<T> {
     /**
-     * Asks one broker.
+     * Queries one broker.
      *
-     * @param broker its name
-     * @param queues how many queues of the topic it has
+     * @param broker the broker's name
+     * @param queues the topic's number of queues on this broker
      */
-    List<T> ask(String broker, int queues, RemotingConnection connection) throws IOException;
+    List<T> request(String broker, int queues, RemotingConnection connection) throws IOException;
   }
 
   /**
-   * Asks every master.
+   * Queries every master broker, and concatenates the results.
    *
-   * @throws IOException when one cannot be reached, or refuses to tell
+   * @throws IOException if a broker is unreachable or refuses the request
    */
-  <T> List<T> ask(Questions<T> questions) throws IOException {
+  <T> List<T> request(BrokerQuery<T> query) throws IOException {
     JsonNode route = route();
     List<T> answers = new ArrayList<>();
     for (JsonNode broker : route.path("brokerDatas")) {
       String name = broker.path("brokerName").asString("");
       String master = broker.path("brokerAddrs").path(MASTER).asString("");
       if (!master.isEmpty()) {
-        answers.addAll(ask(name, address(master), numberOfQueues(route, name), questions));
+        answers.addAll(request(name, address(master), numberOfQueues(route, name), query));
       }
     }
     return answers;
   }
 
-  private static <T> List<T> ask(
-      String broker, Endpoints.Address address, int queues, Questions<T> questions)
+  private static <T> List<T> request(
+      String broker, Endpoints.Address address, int queues, BrokerQuery<T> query)
       throws IOException {
-    try (RemotingConnection connection = new RemotingConnection(address, LIMIT)) {
-      return questions.ask(broker, queues, connection);
-    } catch (IOException away) {
+    try (RemotingConnection connection = new RemotingConnection(address, REQUEST_TIMEOUT)) {
+      return query.request(broker, queues, connection);
+    } catch (IOException cause) {
       throw new IOException(
-          String.format(Locale.ROOT, "broker %s at %s: %s", broker, address, away.getMessage()),
-          away);
+          String.format(Locale.ROOT, "broker %s at %s: %s", broker, address, cause.getMessage()),
+          cause);
     }
   }
 
   private JsonNode route() throws IOException {
     IOException failure = new IOException("no NameServer is configured");
     for (Endpoints.Address nameServer : nameServers.addresses()) {
-      try (RemotingConnection connection = new RemotingConnection(nameServer, LIMIT)) {
-        return granted(
-                connection.ask(GET_ROUTE, Map.of("topic", topic, "acceptStandardJsonOnly", "true")))
+      try (RemotingConnection connection = new RemotingConnection(nameServer, REQUEST_TIMEOUT)) {
+        return requireSuccess(
+                connection.request(
+                    GET_ROUTE, Map.of("topic", topic, "acceptStandardJsonOnly", "true")))
             .json();
-      } catch (IOException away) {
-        failure = new IOException("NameServer " + nameServer + ": " + away.getMessage(), away);
+      } catch (IOException cause) {
+        failure = new IOException("NameServer " + nameServer + ": " + cause.getMessage(), cause);
       }
     }
     throw failure;
@@ -92,11 +93,13 @@ final class Brokers {
     return Endpoints.parse(text).addresses().get(0);
   }
 
-  static RemotingConnection.Answer granted(RemotingConnection.Answer answer) throws IOException {
-    if (answer.code() != 0) {
+  static RemotingConnection.Response requireSuccess(RemotingConnection.Response response)
+      throws IOException {
+    if (response.code() != 0) {
       throw new IOException(
-          String.format(Locale.ROOT, "refused with code %d: %s", answer.code(), answer.remark()));
+          String.format(
+              Locale.ROOT, "refused with code %d: %s", response.code(), response.remark()));
     }
-    return answer;
+    return response;
   }
 }

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 
-/** Lets a consumer group receive messages again that it has acknowledged. For one thread. */
+/**
+ * Resets a consumer group's offsets, so that it receives acknowledged messages again. Not
+ * thread-safe.
+ */
 public final class OffsetReset {
   private final Brokers brokers;
   private final Offsets offsets;
@@ -19,27 +22,27 @@ public final class OffsetReset {
   }
 
   /**
-   * Where a consumer group is in a queue. Immutable.
+   * The offsets of a consumer group in one queue. Immutable.
    *
    * @param first the first message that the broker still has
-   * @param next the first message that is not acknowledged
-   * @param atTime the first message that the broker stored at the given time or later
+   * @param next the first unacknowledged message
+   * @param atTime the first message that the broker stored at or after the requested time
    */
   public record Position(String broker, int queue, long first, long next, long atTime) {
 
-    /** What tells the queue from others. */
+    /** Returns the queue's unique name, {@code BROKER/QUEUE}. */
     public String name() {
       return broker + "/" + queue;
     }
   }
 
   /**
-   * Asks where the group is in each queue in which it has begun.
+   * Returns the group's position in each queue in which it has an offset.
    *
-   * @throws IOException when a broker cannot be reached, or refuses
+   * @throws IOException if a broker is unreachable or refuses the request
    */
   public List<Position> positions(Instant time) throws IOException {
-    return brokers.ask(
+    return brokers.request(
         (broker, queues, connection) -> {
           List<Position> positions = new ArrayList<>();
           for (int queue = 0; queue < queues; queue++) {
@@ -59,13 +62,14 @@ public final class OffsetReset {
   }
 
   /**
-   * Sets where the group continues.
+   * Sets the offsets at which the group continues.
    *
    * @param next the offset for each queue, by {@link Position#name}
-   * @throws IOException when a broker cannot be reached, or refuses; some queues may be reset then
+   * @throws IOException if a broker is unreachable or refuses the request; some queues may already
+   *     be reset
    */
   public void reset(Map<String, Long> next) throws IOException {
-    brokers.ask(
+    brokers.request(
         (broker, queues, connection) -> {
           for (int queue = 0; queue < queues; queue++) {
             Long offset = next.get(broker + "/" + queue);

@@ -9,7 +9,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import tools.jackson.databind.JsonNode;
 
-/** Where a queue begins and ends, and where a consumer group is in it. Immutable. */
+/**
+ * The broker requests that read and change the offsets of a topic and consumer group. Immutable.
+ */
 record Offsets(String topic, String consumerGroup) {
   private static final int QUERY_CONSUMER_OFFSET = 14;
   private static final int UPDATE_CONSUMER_OFFSET = 15;
@@ -21,42 +23,42 @@ record Offsets(String topic, String consumerGroup) {
   private static final int VIEW_MESSAGE = 33;
   private static final int NOT_FOUND = 22;
 
-  /**
-   * Where the time of birth is in a stored message, in bytes (MessageDecoder of RocketMQ 5.5.0).
-   */
-  private static final int BORN_AT = 40;
+  /** The byte offset of the born timestamp in a stored message ({@code MessageDecoder}, 5.5.0). */
+  private static final int BORN_TIMESTAMP_POSITION = 40;
 
   /**
-   * Where the group goes on. A group that is new begins at the first message while that is still in
-   * the broker's memory, and near the end otherwise: then this is empty.
+   * Returns the offset at which the group continues. A new group starts at the first message if the
+   * broker still has it in memory. Otherwise it starts near the end, and the result is empty.
    */
   OptionalLong next(RemotingConnection connection, int queue) throws IOException {
-    return ask(connection, group(queue));
+    return request(connection, group(queue));
   }
 
-  /** What the broker has recorded for the group; empty until its first receive. */
+  /**
+   * Returns the offset that the broker has stored for the group; empty before its first receive.
+   */
   OptionalLong stored(RemotingConnection connection, int queue) throws IOException {
     Map<String, String> fields = group(queue);
     fields.put("setZeroIfNotFound", "false");
-    return ask(connection, fields);
+    return request(connection, fields);
   }
 
-  private static OptionalLong ask(RemotingConnection connection, Map<String, String> fields)
+  private static OptionalLong request(RemotingConnection connection, Map<String, String> fields)
       throws IOException {
-    RemotingConnection.Answer answer = connection.ask(QUERY_CONSUMER_OFFSET, fields);
-    return answer.code() == NOT_FOUND ? OptionalLong.empty() : OptionalLong.of(offset(answer));
+    RemotingConnection.Response response = connection.request(QUERY_CONSUMER_OFFSET, fields);
+    return response.code() == NOT_FOUND ? OptionalLong.empty() : OptionalLong.of(offset(response));
   }
 
-  /** Lets the group go on at this offset. */
+  /** Stores the offset at which the group continues. */
   void store(RemotingConnection connection, int queue, long offset) throws IOException {
     Map<String, String> fields = group(queue);
     fields.put("commitOffset", Long.toString(offset));
-    Brokers.granted(connection.ask(UPDATE_CONSUMER_OFFSET, fields));
+    Brokers.requireSuccess(connection.request(UPDATE_CONSUMER_OFFSET, fields));
   }
 
   /**
-   * Lets the group go back to this offset. Unlike {@link #store}, it also ends what the broker
-   * remembers of messages in flight.
+   * Resets the group's offset. Unlike {@link #store}, this also clears the broker's state of
+   * messages in flight.
    */
   void reset(RemotingConnection connection, int queue, long offset) throws IOException {
     Map<String, String> fields = new HashMap<>(queue(queue));
@@ -64,7 +66,7 @@ record Offsets(String topic, String consumerGroup) {
     fields.put("offset", Long.toString(offset));
     fields.put("timestamp", "-1");
     fields.put("isForce", "true");
-    Brokers.granted(connection.ask(RESET_OFFSET, fields));
+    Brokers.requireSuccess(connection.request(RESET_OFFSET, fields));
   }
 
   private Map<String, String> group(int queue) {
@@ -73,39 +75,43 @@ record Offsets(String topic, String consumerGroup) {
     return fields;
   }
 
-  /** Behind the last message. */
+  /** Returns the offset after the last message. */
   long end(RemotingConnection connection, int queue) throws IOException {
-    return offset(connection.ask(GET_MAX_OFFSET, queue(queue)));
+    return offset(connection.request(GET_MAX_OFFSET, queue(queue)));
   }
 
-  /** The first message that the broker still has. */
+  /** Returns the offset of the first message that the broker still has. */
   long begin(RemotingConnection connection, int queue) throws IOException {
-    return offset(connection.ask(GET_MIN_OFFSET, queue(queue)));
+    return offset(connection.request(GET_MIN_OFFSET, queue(queue)));
   }
 
-  /** The first message that the broker stored at this time or later. */
+  /** Returns the offset of the first message that was stored at or after the given time. */
   long at(RemotingConnection connection, int queue, Instant time) throws IOException {
     Map<String, String> fields = new HashMap<>(queue(queue));
     fields.put("timestamp", Long.toString(time.toEpochMilli()));
     fields.put("boundaryType", "LOWER");
-    return offset(connection.ask(SEARCH_OFFSET_BY_TIMESTAMP, fields));
+    return offset(connection.request(SEARCH_OFFSET_BY_TIMESTAMP, fields));
   }
 
-  /** When a message was built by its sender; empty when the broker does not show it. */
+  /**
+   * Returns when the producer created a message; empty if the broker does not return the message.
+   */
   Optional<Instant> bornAt(RemotingConnection connection, int queue, long offset)
       throws IOException {
     Map<String, String> entry = new HashMap<>(queue(queue));
     entry.put("index", Long.toString(offset));
     entry.put("count", "1");
-    RemotingConnection.Answer place = connection.ask(QUERY_CONSUME_QUEUE, entry);
-    if (place.code() != 0 || place.body().length == 0) {
+    RemotingConnection.Response indexEntry = connection.request(QUERY_CONSUME_QUEUE, entry);
+    if (indexEntry.code() != 0 || indexEntry.body().length == 0) {
       return Optional.empty();
     }
-    JsonNode offsetInLog = place.json().path("queueData").path(0).path("physicOffset");
-    RemotingConnection.Answer message =
-        connection.ask(VIEW_MESSAGE, Map.of("topic", topic, "offset", offsetInLog.asString("")));
+    JsonNode offsetInLog = indexEntry.json().path("queueData").path(0).path("physicOffset");
+    RemotingConnection.Response message =
+        connection.request(
+            VIEW_MESSAGE, Map.of("topic", topic, "offset", offsetInLog.asString("")));
     return message.code() == 0
-        ? Optional.of(Instant.ofEpochMilli(ByteBuffer.wrap(message.body()).getLong(BORN_AT)))
+        ? Optional.of(
+            Instant.ofEpochMilli(ByteBuffer.wrap(message.body()).getLong(BORN_TIMESTAMP_POSITION)))
         : Optional.empty();
   }
 
@@ -113,7 +119,7 @@ record Offsets(String topic, String consumerGroup) {
     return Map.of("topic", topic, "queueId", Integer.toString(queue));
   }
 
-  private static long offset(RemotingConnection.Answer answer) throws IOException {
-    return Brokers.granted(answer).fields().path("offset").asLong();
+  private static long offset(RemotingConnection.Response response) throws IOException {
+    return Brokers.requireSuccess(response).fields().path("offset").asLong();
   }
 }

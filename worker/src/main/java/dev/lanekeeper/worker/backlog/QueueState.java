@@ -4,23 +4,23 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * How far a consumer group is in one queue of a topic. Immutable.
+ * A consumer group's progress in one queue. Immutable.
  *
  * @param broker the broker's name
- * @param queue the queue's number at this broker
- * @param sent how many messages were ever sent to it
- * @param acknowledged how many of them are done with, all in front of the first that is not
- * @param oldest when the first that is not was built by its sender, where there is one
+ * @param queue the queue's id on this broker
+ * @param sent the offset after the last message
+ * @param acknowledged the offset of the first unacknowledged message
+ * @param oldest when the producer created that message, if there is one
  */
 public record QueueState(
     String broker, int queue, long sent, long acknowledged, Optional<Instant> oldest) {
 
-  /** Messages that were sent and not acknowledged, those in a worker's hands included. */
+  /** Returns the number of unacknowledged messages, including those that workers are processing. */
   public long backlog() {
     return Math.max(0, sent - acknowledged);
   }
 
-  /** What tells the queue from others. */
+  /** Returns the queue's unique name, {@code BROKER/QUEUE}. */
   public String name() {
     return broker + "/" + queue;
   }

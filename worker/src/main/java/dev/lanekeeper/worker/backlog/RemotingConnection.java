@@ -16,22 +16,22 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A connection to a NameServer or a broker by RocketMQ's remoting protocol, which tells what the
- * gRPC protocol does not. A frame is its length, the header's length, the header as JSON and a body
- * (RemotingCommand of RocketMQ 5.5.0). Plain, without TLS and without a signature; asks one thing
- * at a time. Not thread-safe.
+ * A connection to a NameServer or broker over RocketMQ's remoting protocol, which has the
+ * administrative requests that gRPC lacks. A frame consists of its length, the header's length, a
+ * JSON header and a body ({@code RemotingCommand}, 5.5.0). Requests are sequential, unencrypted and
+ * unsigned. Not thread-safe.
  */
 final class RemotingConnection implements AutoCloseable {
-  private static final int MAX_FRAME = 16 << 20; // NettySystemConfig's, for servers.
+  private static final int MAX_FRAME = 16 << 20; // The servers' limit in NettySystemConfig.
   private static final JsonMapper JSON = JsonMapper.shared();
 
   private final Socket socket = new Socket();
   private int requests;
 
   /**
-   * Connects.
+   * Opens the connection.
    *
-   * @param limit how long connecting, and each answer, may take
+   * @param limit the timeout for connecting and for each response
    */
   RemotingConnection(Endpoints.Address address, Duration limit) throws IOException {
     int millis = (int) limit.toMillis();
@@ -46,22 +46,22 @@ final class RemotingConnection implements AutoCloseable {
   }
 
   /**
-   * What was answered.
+   * A server's response.
    *
-   * @param code 0 when the request was granted
-   * @param remark why not
-   * @param fields values by their names
-   * @param body JSON, or nothing
+   * @param code 0 on success
+   * @param remark the error message
+   * @param fields the custom header fields
+   * @param body the payload, possibly empty
    */
-  record Answer(int code, String remark, JsonNode fields, byte[] body) {
+  record Response(int code, String remark, JsonNode fields, byte[] body) {
 
     JsonNode json() throws IOException {
       return parse(body);
     }
   }
 
-  /** Asks, and waits for the answer. */
-  Answer ask(int code, Map<String, ?> fields) throws IOException {
+  /** Sends a request and waits for its response. */
+  Response request(int code, Map<String, ?> fields) throws IOException {
     requests++;
     byte[] header =
         JSON.writeValueAsBytes(
@@ -86,15 +86,15 @@ final class RemotingConnection implements AutoCloseable {
     return read(new DataInputStream(socket.getInputStream()));
   }
 
-  private static Answer read(DataInputStream in) throws IOException {
+  private static Response read(DataInputStream in) throws IOException {
     int length = in.readInt();
-    int headerLength = in.readInt() & 0xFFFFFF; // The first byte tells the header's encoding.
+    int headerLength = in.readInt() & 0xFFFFFF; // The first byte is the header's encoding.
     if (length > MAX_FRAME || headerLength > length - 4) {
       throw new IOException("this is not RocketMQ's remoting protocol");
     }
     JsonNode header = parse(in.readNBytes(headerLength));
     byte[] body = in.readNBytes(length - 4 - headerLength);
-    return new Answer(
+    return new Response(
         header.path("code").asInt(-1),
         header.path("remark").asString(""),
         header.path("extFields"),
@@ -104,8 +104,8 @@ final class RemotingConnection implements AutoCloseable {
   private static JsonNode parse(byte[] json) throws IOException {
     try {
       return JSON.readTree(json);
-    } catch (JacksonException other) {
-      throw new IOException("no JSON in the answer: " + new String(json, UTF_8), other);
+    } catch (JacksonException malformed) {
+      throw new IOException("no JSON in the answer: " + new String(json, UTF_8), malformed);
     }
   }
 

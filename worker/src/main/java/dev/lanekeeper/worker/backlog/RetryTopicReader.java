@@ -51,7 +51,7 @@ public final class RetryTopicReader {
    * @throws IOException if a broker is unreachable or refuses the request
    */
   public List<RetryQueue> read(int maxInspected) throws IOException {
-    return brokers.ask(
+    return brokers.request(
         (broker, queues, connection) -> {
           List<RetryQueue> found = new ArrayList<>();
           for (Offsets offsets : retryTopics) {

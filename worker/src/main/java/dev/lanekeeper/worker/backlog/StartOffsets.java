@@ -9,9 +9,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets a consumer group start at the first message of each queue from which it has never received.
- * RocketMQ stores no offset when a group is created, but at its first receive, and near the end of
- * the queue then (PopMessageProcessor.getInitOffset of 5.5.0). For one thread.
+ * Makes a consumer group start at the first message of each queue from which it has never received.
+ * Otherwise RocketMQ chooses an offset near the end at the first receive ({@code
+ * PopMessageProcessor.getInitOffset}, 5.5.0). Not thread-safe.
  */
 public final class StartOffsets {
   private static final Logger log = LoggerFactory.getLogger(StartOffsets.class);
@@ -24,7 +24,7 @@ public final class StartOffsets {
     this.offsets = new Offsets(topic, consumerGroup);
   }
 
-  /** {@link #store}, and logs the result; a failure is no reason not to start. */
+  /** Stores the missing offsets and logs the result. A failure is only logged. */
   public void storeAndTell() {
     try {
       long waiting = store();
@@ -34,24 +34,24 @@ public final class StartOffsets {
             offsets.consumerGroup(),
             CountText.of(waiting, "message"));
       }
-    } catch (IOException away) {
+    } catch (IOException cause) {
       log.warn(
           "no start offset could be stored, so if consumer group '{}' is new, it may skip messages"
               + " that were sent before: {}",
           offsets.consumerGroup(),
-          away.getMessage());
+          cause.getMessage());
     }
   }
 
   /**
-   * Stores what is missing. Of two workers that do so at once, one may set the other back by what
-   * it has received meanwhile, which then comes again.
+   * Stores the missing offsets. If two workers do this concurrently, one may undo the other's
+   * progress, which only causes redeliveries.
    *
-   * @return how many messages wait in the queues that were new to the group
-   * @throws IOException when a broker cannot be reached, or refuses
+   * @return the number of messages in the queues that were new to the group
+   * @throws IOException if a broker is unreachable or refuses the request
    */
   long store() throws IOException {
-    return brokers.ask(this::store).stream().mapToLong(Long::longValue).sum();
+    return brokers.request(this::store).stream().mapToLong(Long::longValue).sum();
   }
 
   private List<Long> store(String broker, int queues, RemotingConnection connection)

@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Properties;
 
 /**
- * Reads from a topic's brokers what they tell nobody over gRPC: for how long they keep messages,
- * and what a consumer group would skip if it began now. Changes nothing; for one thread.
+ * Reads facts that gRPC does not provide: the brokers' retention times, and how many messages a new
+ * consumer group would skip. Not thread-safe.
  */
 public final class TopicReader {
   private static final int GET_BROKER_CONFIG = 26;
@@ -29,40 +29,40 @@ public final class TopicReader {
   }
 
   /**
-   * For how long the brokers keep messages.
+   * Returns the retention time of each broker.
    *
-   * @throws IOException when one cannot be reached, or refuses to tell
+   * @throws IOException if a broker is unreachable or refuses the request
    */
   public List<Kept> kept() throws IOException {
-    return brokers.ask(
+    return brokers.request(
         (broker, queues, connection) -> List.of(new Kept(broker, retention(connection))));
   }
 
-  /** For how long a broker keeps messages. Immutable. */
+  /** The retention time of one broker. Immutable. */
   public record Kept(String broker, Duration time) {}
 
   private static Duration retention(RemotingConnection connection) throws IOException {
-    RemotingConnection.Answer answer = Brokers.granted(connection.ask(GET_BROKER_CONFIG, Map.of()));
+    RemotingConnection.Response response =
+        Brokers.requireSuccess(connection.request(GET_BROKER_CONFIG, Map.of()));
     Properties settings = new Properties();
-    settings.load(new StringReader(new String(answer.body(), UTF_8)));
+    settings.load(new StringReader(new String(response.body(), UTF_8)));
     String hours = settings.getProperty(RETENTION, "").strip();
     try {
       return Duration.ofHours(Long.parseLong(hours));
-    } catch (NumberFormatException other) {
+    } catch (NumberFormatException malformed) {
       throw new IOException(
           String.format(Locale.ROOT, "%s is \"%s\", not a number of hours", RETENTION, hours),
-          other);
+          malformed);
     }
   }
 
   /**
-   * How many messages the group would skip in queues in which it has not begun; 0 when it is known
-   * in all of them, or would begin at their first messages.
+   * Returns how many messages the group would skip in queues in which it has no offset yet.
    *
-   * @throws IOException when a broker cannot be reached, or refuses to tell
+   * @throws IOException if a broker is unreachable or refuses the request
    */
   public long skipped() throws IOException {
-    return brokers.ask(this::skipped).stream().mapToLong(Long::longValue).sum();
+    return brokers.request(this::skipped).stream().mapToLong(Long::longValue).sum();
   }
 
   private List<Long> skipped(String broker, int queues, RemotingConnection connection)
@@ -70,7 +70,7 @@ public final class TopicReader {
     List<Long> skipped = new ArrayList<>();
     for (int queue = 0; queue < queues; queue++) {
       if (offsets.next(connection, queue).isEmpty()) {
-        // It would begin at the last message.
+        // The group would start at the last message.
         long last = offsets.end(connection, queue) - 1;
         skipped.add(Math.max(0, last - offsets.begin(connection, queue)));
       }

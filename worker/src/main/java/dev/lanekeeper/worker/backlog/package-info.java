@@ -1,4 +1,4 @@
-/** How far the broker's queues are, and which of them do not move. */
+/** Reads and resets offsets at the brokers, and detects blocked queues. */
 @NullMarked
 package dev.lanekeeper.worker.backlog;
 

@@ -121,15 +121,15 @@ class BacklogIT {
     Endpoints nameServer = Endpoints.parse(broker.nameServer());
     Brokers brokers = new Brokers(nameServer, name);
     Offsets offsets = new Offsets(name, name);
-    Brokers.Questions<OptionalLong> stored =
+    Brokers.BrokerQuery<OptionalLong> stored =
         (at, queues, connection) ->
             List.of(offsets.stored(connection, 0), offsets.stored(connection, 1));
 
-    assertThat(brokers.ask(stored))
+    assertThat(brokers.request(stored))
         .as("creating a group stores no offset")
         .containsExactly(OptionalLong.empty(), OptionalLong.empty());
     assertThat(new StartOffsets(nameServer, name, name).store()).isEqualTo(2);
-    assertThat(brokers.ask(stored)).containsExactly(OptionalLong.of(0), OptionalLong.of(0));
+    assertThat(brokers.request(stored)).containsExactly(OptionalLong.of(0), OptionalLong.of(0));
     assertThat(new StartOffsets(nameServer, name, name).store()).isZero();
   }
 

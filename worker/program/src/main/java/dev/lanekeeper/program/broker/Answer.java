@@ -1,18 +1,18 @@
 package dev.lanekeeper.program.broker;
 
-/** What came of a question to the broker. */
+/** The result of a request to a proxy. */
 public sealed interface Answer<T> {
-  /** It answered. */
+  /** A successful response. */
   record Given<T>(T value) implements Answer<T> {}
 
   /**
-   * It did not, or refused.
+   * A request that failed or was refused.
    *
-   * @param kind what the failure comes down to
-   * @param reason in one line
+   * @param kind the category of the failure
+   * @param reason a description in one line
    */
   record Failed<T>(ClientFailure kind, String reason) implements Answer<T> {
-    /** Whether nobody understood the question, so that nothing is known about its object. */
+    /** Returns whether the failure reveals nothing about the requested topic or group. */
     public boolean isInconclusive() {
       return switch (kind) {
         case TLS_MISMATCH, UNKNOWN_HOST, UNREACHABLE, TIMED_OUT, OVERLOADED, UNKNOWN -> true;

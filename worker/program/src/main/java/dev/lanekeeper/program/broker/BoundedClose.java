@@ -7,15 +7,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Closes what may wait forever, such as a RocketMQ client whose proxy does not answer, or
- * connections to a database that stalls.
+ * Closes a resource whose {@code close} may block forever, such as a RocketMQ client with an
+ * unresponsive proxy, or a stalled database connection.
  */
 public final class BoundedClose {
   private BoundedClose() {}
 
   /**
-   * Closes it, and returns whether it closed in time. A close that takes longer goes on in a daemon
-   * thread; one that fails counts as done, since nothing can be done about it.
+   * Closes the resource, and returns whether that ended within the limit. After the limit, closing
+   * continues in a daemon thread. A failure counts as closed, because the caller cannot recover
+   * from it.
    */
   public static boolean close(AutoCloseable client, Duration limit) {
     FutureTask<Boolean> task =

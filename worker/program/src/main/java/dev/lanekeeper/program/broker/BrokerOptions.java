@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /**
- * How to reach RocketMQ; a picocli mixin. Filled by picocli, then only read. The credentials are no
- * options: they come from {@code LANEKEEPER_ACCESS_KEY} and {@code LANEKEEPER_SECRET_KEY}, or from
- * the files that these variables name with {@code _FILE} behind, and are never printed.
+ * The picocli mixin for the connection to RocketMQ. Credentials are not options and are never
+ * printed. They come from {@code LANEKEEPER_ACCESS_KEY} and {@code LANEKEEPER_SECRET_KEY}, or from
+ * the files named by the same variables with the suffix {@code _FILE}.
  */
 @InSection(Section.BROKER)
 public final class BrokerOptions {
@@ -74,17 +74,17 @@ public final class BrokerOptions {
     return requestTimeout;
   }
 
-  /** {@link #clientConfiguration(Map)} with the credentials in this process's environment. */
+  /** Returns {@link #clientConfiguration(Map)} for the environment of this process. */
   public ClientConfiguration clientConfiguration() {
     return clientConfiguration(System.getenv());
   }
 
   /**
-   * Returns the configuration for a client's builder, and directs the client's log. Call it before
-   * any other class of the client is touched, since they open the log as they load.
+   * Returns the client configuration, and configures the client's log. Call this before using any
+   * other class of the client, because they open the log when they load.
    *
-   * @param environment where the credentials are
-   * @throws ProgramException when the credentials are incomplete or unreadable
+   * @param environment the variables with the credentials
+   * @throws ProgramException if the credentials are incomplete or unreadable
    */
   public ClientConfiguration clientConfiguration(Map<String, String> environment) {
     ClientLog.direct(clientLogDir, clientLogLevel);
@@ -104,18 +104,18 @@ public final class BrokerOptions {
   }
 
   /**
-   * Whether there are credentials in this process's environment, so that requests are signed.
+   * Returns whether the environment of this process has credentials to sign requests.
    *
-   * @throws ProgramException when they are incomplete or unreadable
+   * @throws ProgramException if the credentials are incomplete or unreadable
    */
   public static boolean haveCredentials() {
     return CurrentCredentials.of(System.getenv(), System::nanoTime).isPresent();
   }
 
   /**
-   * Looks at the credentials without using them.
+   * Validates the credentials without contacting a server.
    *
-   * @throws ProgramException when they are incomplete or unreadable
+   * @throws ProgramException if the credentials are incomplete or unreadable
    */
   public static void checkCredentials(Map<String, String> environment) {
     CurrentCredentials.of(environment, System::nanoTime);

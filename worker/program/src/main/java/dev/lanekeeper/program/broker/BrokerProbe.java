@@ -29,24 +29,25 @@ import org.apache.rocketmq.shaded.io.grpc.stub.StreamObserver;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks a proxy the two questions that the client asks when it starts, with the client's own
- * connection and signature, and tells what the client keeps to itself: {@code
- * SimpleSubscriptionSettings} drops the group's FIFO flag (rocketmq-client-java 5.2.2). Nothing is
- * received. Thread-safe; every question has a deadline.
+ * Requests a topic's route and a group's settings from a proxy, as a starting client does, but
+ * receives no messages. The client itself hides the group's FIFO flag ({@code
+ * SimpleSubscriptionSettings}, 5.2.2). Every request has a deadline. Thread-safe.
  */
 public final class BrokerProbe {
-  private static final Duration CLOSE = Duration.ofSeconds(1);
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
 
-  /** For all tries of one question, where something listens. */
-  private static final Duration RETRY_LIMIT = Duration.ofSeconds(30);
+  /** The total time for all attempts of one request. */
+  private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(30);
 
   private final ClientConfiguration configuration;
   private final Duration timeout;
   private final ClientId clientId = new ClientId();
 
   /**
-   * @param configuration how to reach a proxy, and the credentials
-   * @param timeout how long an answer may take
+   * Creates a probe.
+   *
+   * @param configuration the connection settings and credentials
+   * @param timeout the timeout for each response
    */
   public BrokerProbe(ClientConfiguration configuration, Duration timeout) {
     this.configuration = configuration;
@@ -54,11 +55,11 @@ public final class BrokerProbe {
   }
 
   public Answer<TopicRoute> route(String address, String topic) {
-    return ask(address, client -> route(client, endpoints(address).toProtobuf(), topic));
+    return execute(address, client -> route(client, endpoints(address).toProtobuf(), topic));
   }
 
   public Answer<GroupSettings> settings(String address, String topic, String group) {
-    return ask(address, client -> settings(client, topic, group));
+    return execute(address, client -> settings(client, topic, group));
   }
 
   private static org.apache.rocketmq.client.java.route.Endpoints endpoints(String address) {
@@ -95,7 +96,7 @@ public final class BrokerProbe {
         settings.getSubscription().getFifo(), settings.getBackoffPolicy().getMaxAttempts() - 1);
   }
 
-  /** What a worker's SimpleConsumer sends; another subscription would replace the worker's. */
+  /** Returns the same subscription as a worker's, because a different one would replace it. */
   private Settings subscription(String topic, String group) {
     SubscriptionEntry everything =
         SubscriptionEntry.newBuilder()
@@ -118,12 +119,12 @@ public final class BrokerProbe {
         .build();
   }
 
-  private <T> Answer<T> ask(String address, Question<T> question) {
-    ConnectRetries retries = new ConnectRetries(Endpoints.parse(address), RETRY_LIMIT, false);
+  private <T> Answer<T> execute(String address, Request<T> request) {
+    ConnectRetries retries = new ConnectRetries(Endpoints.parse(address), RETRY_TIMEOUT, false);
     try {
       Answer<T> answer = null;
       while (answer == null) {
-        answer = tryOnce(address, question, retries);
+        answer = tryOnce(address, request, retries);
       }
       return answer;
     } catch (InterruptedException interrupted) {
@@ -132,19 +133,19 @@ public final class BrokerProbe {
     }
   }
 
-  /** Returns null when another try is due. */
+  /** Makes one attempt. Returns null if the request should be retried. */
   private <T> @Nullable Answer<T> tryOnce(
-      String address, Question<T> question, ConnectRetries retries) throws InterruptedException {
+      String address, Request<T> request, ConnectRetries retries) throws InterruptedException {
     try {
       RpcClient client = new RpcClientImpl(endpoints(address), configuration.isSslEnabled());
       try {
-        return new Answer.Given<>(question.put(client));
+        return new Answer.Given<>(request.send(client));
       } finally {
-        BoundedClose.close(client::shutdown, CLOSE);
+        BoundedClose.close(client::shutdown, CLOSE_TIMEOUT);
       }
     } catch (InterruptedException interrupted) {
       throw interrupted;
-    } catch (Exception failure) { // The client declares nothing narrower.
+    } catch (Exception failure) { // The client declares no narrower type.
       return retries.awaitNextTry(failure)
           ? null
           : new Answer.Failed<>(ClientFailure.of(failure), reason(failure));
@@ -172,12 +173,12 @@ public final class BrokerProbe {
         .orElse(root.getClass().getSimpleName());
   }
 
-  /** A question to a proxy. */
-  private interface Question<T> {
-    T put(RpcClient client) throws Exception;
+  /** A request to a proxy. */
+  private interface Request<T> {
+    T send(RpcClient client) throws Exception;
   }
 
-  /** The callbacks do so little that they may run in the connection's thread. */
+  /** Runs callbacks in the connection's thread; they are short and never block. */
   private static final class DirectExecutor {
     static void run(Runnable task) {
       task.run();

@@ -12,9 +12,8 @@ import java.util.function.Consumer;
 import org.apache.rocketmq.client.apis.ClientException;
 
 /**
- * How calls of the RocketMQ client end: beside the ClientException that they declare, with whatever
- * unchecked exception gRPC has, such as UNAVAILABLE while the proxy is away, or not at all when the
- * client is closed meanwhile.
+ * Waits for calls of the RocketMQ client. Besides the declared {@code ClientException}, a call can
+ * throw unchecked gRPC exceptions, or never complete if the client is closed meanwhile.
  */
 public final class ClientCalls {
   private ClientCalls() {}
@@ -27,7 +26,7 @@ public final class ClientCalls {
             new ClientException(status.getCodeValue(), "", status.getMessage()));
   }
 
-  /** A call that has not ended within its limit. Whether it had an effect is unknown. */
+  /** Thrown when a call times out. The call may still have taken effect. */
   public static final class UnansweredException extends ClientException {
     private static final long serialVersionUID = 1L;
 
@@ -37,10 +36,11 @@ public final class ClientCalls {
   }
 
   /**
-   * Waits for a call to end.
+   * Waits for the result of a call.
    *
-   * @throws ClientException what the client says, or {@link UnansweredException}
-   * @throws RuntimeException what gRPC says
+   * @throws ClientException if the client reports a failure; {@link UnansweredException} after the
+   *     limit
+   * @throws RuntimeException if gRPC reports a failure
    */
   public static <T> T await(CompletableFuture<T> call, Duration limit)
       throws ClientException, InterruptedException {
@@ -48,11 +48,12 @@ public final class ClientCalls {
   }
 
   /**
-   * Waits for a call to end.
+   * Waits for the result of a call.
    *
-   * @param late takes a result that nobody waits for any more
-   * @throws ClientException what the client says, or {@link UnansweredException}
-   * @throws RuntimeException what gRPC says
+   * @param late receives the result if it arrives after a timeout or an interrupt
+   * @throws ClientException if the client reports a failure; {@link UnansweredException} after the
+   *     limit
+   * @throws RuntimeException if gRPC reports a failure
    */
   public static <T> T await(CompletableFuture<T> call, Duration limit, Consumer<T> late)
       throws ClientException, InterruptedException {
@@ -69,9 +70,9 @@ public final class ClientCalls {
     } catch (TimeoutException unanswered) {
       call.thenAccept(late);
       throw new UnansweredException(limit, unanswered);
-    } catch (InterruptedException hurried) {
+    } catch (InterruptedException interrupted) {
       call.thenAccept(late);
-      throw hurried;
+      throw interrupted;
     }
   }
 }

@@ -19,8 +19,8 @@ import org.apache.rocketmq.shaded.io.grpc.StatusRuntimeException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a failure of the RocketMQ client comes down to. The client wraps the cause several times,
- * and its exceptions carry the response code only in their text, so everything within is looked at.
+ * The category of a RocketMQ client failure. Classification inspects all causes and their messages,
+ * because the client wraps exceptions repeatedly and reports response codes only as text.
  */
 public enum ClientFailure {
   /** No broker that has the topic is registered: it was never created, or they are all down. */
@@ -33,7 +33,9 @@ public enum ClientFailure {
   STREAM_COMPLETED(false),
   TLS_MISMATCH(false),
   UNAUTHORIZED(false),
-  /** The client or the proxy understood and said no: a malformed name, a message too large. */
+  /**
+   * The client or proxy rejected the request, for example for an invalid name or a large message.
+   */
   REFUSED(false),
   UNKNOWN_HOST(true),
   UNREACHABLE(true),
@@ -45,32 +47,32 @@ public enum ClientFailure {
 
   private static final Pattern RESPONSE_CODE = Pattern.compile("response-code=(\\d+)");
 
-  private final boolean passing;
+  private final boolean retryable;
 
-  ClientFailure(boolean passing) {
-    this.passing = passing;
+  ClientFailure(boolean retryable) {
+    this.retryable = retryable;
   }
 
-  /** Whether the same request may succeed later without a fix. */
+  /** Returns whether the same request may succeed later without a fix. */
   public boolean isPassing() {
-    return passing;
+    return retryable;
   }
 
   /**
-   * Whether a proxy knows no such consumer group. That is also its answer while it cannot reach a
-   * broker, and for up to 40 s afterwards: it asks again after 20 s, and so does the cache of
-   * broker addresses behind it (5.5.0, {@code ClusterMetadataService}).
+   * Returns whether the proxy reported an unknown consumer group. A proxy also does so while it
+   * reaches no broker, and for up to 40 s afterwards: it caches groups and broker addresses for 20
+   * s each ({@code ClusterMetadataService}, 5.5.0).
    */
   public boolean isMissingGroup() {
     return this == CONSUMER_GROUP_NOT_FOUND || this == STREAM_COMPLETED;
   }
 
-  /** Whether a message may be stored although sending it failed. */
+  /** Returns whether a message may be stored although sending it failed. */
   public boolean leavesOutcomeUnknown() {
-    return this == UNKNOWN || (passing && this != TOPIC_NOT_FOUND && this != NO_QUEUE);
+    return this == UNKNOWN || (retryable && this != TOPIC_NOT_FOUND && this != NO_QUEUE);
   }
 
-  /** Classifies a failure by the first of its parts that tells, the clearest signs first. */
+  /** Classifies a failure by response code, then by message text, then by transport error. */
   public static ClientFailure of(Throwable failure) {
     List<Throwable> parts = parts(failure);
     for (Throwable part : parts) {
@@ -94,7 +96,7 @@ public enum ClientFailure {
     return UNKNOWN;
   }
 
-  /** By the codes of RocketMQ's {@code apache.rocketmq.v2.Code}. */
+  /** Classifies by RocketMQ's {@code apache.rocketmq.v2.Code}; returns null if there is no code. */
   private static @Nullable ClientFailure byResponseCode(Throwable part) {
     OptionalInt code = responseCode(part);
     if (code.isEmpty()) {
@@ -173,7 +175,7 @@ public enum ClientFailure {
     };
   }
 
-  /** A message without the system call that the network library names first. */
+  /** Removes the name of the system call that Netty puts before an error message. */
   static String withoutSystemCall(String message) {
     return message.replaceFirst("^\\w+\\(\\.\\.\\) failed: ", "");
   }
@@ -182,7 +184,10 @@ public enum ClientFailure {
     return String.valueOf(part.getMessage());
   }
 
-  /** The failure itself, its causes and what was suppressed, in this order, each once. */
+  /**
+   * Returns the failure, its causes and its suppressed exceptions, in this order and without
+   * repeats.
+   */
   static List<Throwable> parts(Throwable failure) {
     List<Throwable> parts = new ArrayList<>();
     collect(failure, parts, Collections.newSetFromMap(new IdentityHashMap<>()));

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * Directs the log of the RocketMQ client, which carries a logging system of its own and would write
- * up to 704 MB to {@code $HOME/logs}. It is set up by system properties, once for the process.
+ * Configures the RocketMQ client's own logging, which by default writes up to 704 MB to {@code
+ * $HOME/logs}. The configuration uses system properties, so it applies once per process.
  */
 final class ClientLog {
   private static final String CONFIGURATION = "rocketmq.logback.configurationFile";
@@ -23,24 +23,27 @@ final class ClientLog {
 
   private static final org.slf4j.Logger log = LoggerFactory.getLogger(ClientLog.class);
 
-  /** The client's gRPC logs through the JDK instead; held here, or the level would be forgotten. */
+  /**
+   * The JDK logger of the client's gRPC. This reference keeps it, and its level, from being garbage
+   * collected.
+   */
   private static final Logger GRPC = Logger.getLogger("org.apache.rocketmq.shaded.io.grpc");
 
   private ClientLog() {}
 
   /**
-   * Directs it to a folder, or to nowhere when the folder cannot be written. System properties that
-   * were given to the process win.
+   * Sends the client's log to a folder, or disables it if the folder is not writable. Existing
+   * system properties take precedence.
    *
-   * @param folder where to; null for the user's own in the temporary folder
+   * @param folder the log folder; null for a per-user folder in the temporary directory
    */
   static void direct(@Nullable Path folder, ClientLogLevel level) {
-    GRPC.setLevel(Level.OFF); // Its failures come back as exceptions, too.
+    GRPC.setLevel(Level.OFF); // gRPC also reports its failures as exceptions.
     if (System.getProperty(CONFIGURATION) != null) {
       return;
     }
     Path root =
-        Path.of(System.getProperty(ROOT, (folder == null ? ownFolder() : folder).toString()));
+        Path.of(System.getProperty(ROOT, (folder == null ? userFolder() : folder).toString()));
     boolean file = level != ClientLogLevel.OFF && isWritable(root);
     if (!file && level != ClientLogLevel.OFF) {
       log.warn(
@@ -57,8 +60,8 @@ final class ClientLog {
         CONFIGURATION, RESOURCES + (file ? "client-log-file.xml" : "client-log-off.xml"));
   }
 
-  /** Named after the user, since the temporary folder is shared by all of a machine. */
-  private static Path ownFolder() {
+  /** Returns a folder named after the user, because all users share the temporary directory. */
+  private static Path userFolder() {
     String user = System.getProperty("user.name", "user").replaceAll("[^A-Za-z0-9._-]", "_");
     return Path.of(System.getProperty("java.io.tmpdir"), "lanekeeper-" + user, "client-log");
   }
@@ -68,7 +71,7 @@ final class ClientLog {
       Files.createDirectories(folder);
       Path parent = folder.getParent();
       return Files.isWritable(folder)
-          // Somebody else's link in the shared folder must not choose where we write.
+          // Another user's symbolic link must not redirect the log.
           && (parent == null || Files.isDirectory(parent, LinkOption.NOFOLLOW_LINKS));
     } catch (IOException | SecurityException unwritable) {
       return false;

@@ -1,6 +1,6 @@
 package dev.lanekeeper.program.broker;
 
-/** What the RocketMQ client writes to its log. */
+/** The log level of the RocketMQ client. */
 public enum ClientLogLevel {
   OFF,
   ERROR,

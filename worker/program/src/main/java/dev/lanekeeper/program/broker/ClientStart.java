@@ -13,15 +13,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts a RocketMQ client, or says in one line why it did not start and what to do. Immutable and
- * thread-safe.
+ * Starts a RocketMQ client, and explains a failure in one line with its remedy. Immutable.
  *
- * @param endpoints where the client looks for the proxy
- * @param tls whether it encrypts
- * @param signs whether it has credentials
- * @param topic what it sends to or receives from
- * @param consumerGroup for whom it receives; empty for a producer
- * @param deadline how long a start may take, with all tries while something listens
+ * @param endpoints the addresses of the proxy
+ * @param tls whether the client uses TLS
+ * @param signs whether the client has credentials
+ * @param topic the topic to send to or receive from
+ * @param consumerGroup the consumer group; empty for a producer
+ * @param deadline the total time for all attempts
  */
 public record ClientStart(
     Endpoints endpoints,
@@ -33,10 +32,10 @@ public record ClientStart(
 
   private static final Logger log = LoggerFactory.getLogger(ClientStart.class);
 
-  /** For a proxy or a machine that is slow; each try takes two answers. */
+  /** The extra time for retries on a slow proxy or machine. Each attempt needs two responses. */
   private static final Duration RETRY_TIME = Duration.ofSeconds(30);
 
-  private static final Duration LATE_CLOSE = Duration.ofSeconds(40);
+  private static final Duration LATE_CLOSE_TIMEOUT = Duration.ofSeconds(40);
 
   public static ClientStart ofProducer(BrokerOptions broker, String topic) {
     return of(broker, topic, Optional.empty());
@@ -57,25 +56,23 @@ public record ClientStart(
   }
 
   /**
-   * Builds the client, in a thread of its own, since the client's clean-up after a failed start can
-   * hang forever. One that starts after all, when nobody waits for it any more, is closed: it would
-   * go on receiving. A proxy that listens and does not answer in time is tried again, and so is one
-   * that does not know the consumer group.
+   * Starts the client in a separate thread, because its cleanup after a failed start can hang. A
+   * client that starts after the deadline is closed, or it would keep receiving. The start is
+   * retried if the proxy listens but times out, or does not know the consumer group.
    *
-   * @param build the call of a client builder's {@code build()}; its configuration is that of
-   *     {@link BrokerOptions#clientConfiguration}
-   * @throws ProgramException when the client does not start in time
+   * @param build creates and starts a client with {@link BrokerOptions#clientConfiguration}
+   * @throws ProgramException if the client does not start in time
    */
   public <T> T start(Callable<T> build) {
     ConnectRetries retries = new ConnectRetries(endpoints, deadline, consumerGroup.isPresent());
-    boolean told = false;
+    boolean logged = false;
     try {
       while (true) {
         try {
           return start(build, retries.left());
         } catch (ExecutionException | TimeoutException failure) {
-          if (!told && consumerGroup.isPresent() && ClientFailure.of(failure).isMissingGroup()) {
-            told = true;
+          if (!logged && consumerGroup.isPresent() && ClientFailure.of(failure).isMissingGroup()) {
+            logged = true;
             log.warn(
                 "{}; waiting for it, in case the broker has just started",
                 explain(failure).getMessage());
@@ -115,11 +112,11 @@ public record ClientStart(
 
   private static void closeLate(Object client) {
     if (client instanceof AutoCloseable closeable) {
-      BoundedClose.close(closeable, LATE_CLOSE);
+      BoundedClose.close(closeable, LATE_CLOSE_TIMEOUT);
     }
   }
 
-  /** Says what a client's failure means here; for failures after the start too. */
+  /** Converts a client failure, during or after the start, into an error for the user. */
   public ProgramException explain(Throwable failure) {
     return new FailureExplanation(this).of(failure);
   }

@@ -4,49 +4,51 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How long to go on asking a proxy that has not answered: one slow answer of a loaded machine
- * decides nothing as long as something listens. Where nothing does, and where the answer is clear,
- * the first failure counts. For one thread.
+ * Decides whether to retry a request to a proxy. Transient failures are retried while the port
+ * accepts connections, because the machine may only be busy. Other failures are final. Not
+ * thread-safe.
  */
 final class ConnectRetries {
-  private static final Duration FIRST_PAUSE = Duration.ofMillis(250);
-  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(4);
+  private static final Duration INITIAL_BACKOFF = Duration.ofMillis(250);
+  private static final Duration MAX_BACKOFF = Duration.ofSeconds(4);
 
   private final Endpoints endpoints;
   private final boolean awaitsGroup;
-  private final long end;
-  private Duration pause = FIRST_PAUSE;
+  private final long deadline;
+  private Duration backoff = INITIAL_BACKOFF;
 
   /**
-   * @param limit for all tries together, from now on
-   * @param awaitsGroup whether to ask again about a consumer group that is missing
+   * Starts the retry period.
+   *
+   * @param limit the total time for all attempts
+   * @param awaitsGroup whether to retry if the consumer group is missing
    */
   ConnectRetries(Endpoints endpoints, Duration limit, boolean awaitsGroup) {
     this.endpoints = endpoints;
     this.awaitsGroup = awaitsGroup;
-    this.end = System.nanoTime() + limit.toNanos();
+    this.deadline = System.nanoTime() + limit.toNanos();
   }
 
-  /** The time that is left for the next try. */
+  /** Returns the time that remains for the next attempt. */
   Duration left() {
-    return Duration.ofNanos(Math.max(0, end - System.nanoTime()));
+    return Duration.ofNanos(Math.max(0, deadline - System.nanoTime()));
   }
 
-  /** Waits a little before another try, or returns false when it would not help. */
+  /** Waits before the next attempt. Returns false at once if a retry would not help. */
   boolean awaitNextTry(Throwable failure) throws InterruptedException {
     ClientFailure kind = ClientFailure.of(failure);
-    if (!(isIndefinite(kind) || (awaitsGroup && kind.isMissingGroup()))
-        || left().compareTo(pause) <= 0
+    if (!(isTransient(kind) || (awaitsGroup && kind.isMissingGroup()))
+        || left().compareTo(backoff) <= 0
         || !endpoints.isListening()) {
       return false;
     }
-    TimeUnit.NANOSECONDS.sleep(pause.toNanos());
-    Duration next = pause.multipliedBy(2);
-    pause = next.compareTo(LONGEST_PAUSE) < 0 ? next : LONGEST_PAUSE;
+    TimeUnit.NANOSECONDS.sleep(backoff.toNanos());
+    Duration next = backoff.multipliedBy(2);
+    backoff = next.compareTo(MAX_BACKOFF) < 0 ? next : MAX_BACKOFF;
     return true;
   }
 
-  private static boolean isIndefinite(ClientFailure kind) {
+  private static boolean isTransient(ClientFailure kind) {
     return switch (kind) {
       case UNREACHABLE, TIMED_OUT, OVERLOADED, BROKER_ERROR -> true;
       case TOPIC_NOT_FOUND,

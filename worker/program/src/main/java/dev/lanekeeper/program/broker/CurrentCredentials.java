@@ -13,12 +13,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The credentials as their files have them now, since rotating a secret does not restart the
- * programs that use it. The client asks for them with every request. Thread-safe.
+ * Provides the credentials for each request, and rereads their files so that a rotated secret needs
+ * no restart. Thread-safe.
  */
 final class CurrentCredentials implements SessionCredentialsProvider {
-  /** For how long what was read is used. */
-  static final Duration FRESH = Duration.ofSeconds(5);
+  /** How long credentials are cached. */
+  static final Duration REFRESH_INTERVAL = Duration.ofSeconds(5);
 
   private static final Logger log = LoggerFactory.getLogger(CurrentCredentials.class);
 
@@ -36,10 +36,11 @@ final class CurrentCredentials implements SessionCredentialsProvider {
   }
 
   /**
-   * Those that the environment has, or names files of; empty when there are none.
+   * Returns the credentials that the environment defines, directly or as files; empty if there are
+   * none.
    *
    * @param nanoTime a monotonic clock
-   * @throws ProgramException when they are incomplete or unreadable
+   * @throws ProgramException if the credentials are incomplete or unreadable
    */
   static Optional<CurrentCredentials> of(Map<String, String> environment, LongSupplier nanoTime) {
     return read(environment).map(now -> new CurrentCredentials(now, environment, nanoTime));
@@ -60,7 +61,7 @@ final class CurrentCredentials implements SessionCredentialsProvider {
   @Override
   public synchronized SessionCredentials getSessionCredentials() {
     long now = nanoTime.getAsLong();
-    if (now - readAt >= FRESH.toNanos()) {
+    if (now - readAt >= REFRESH_INTERVAL.toNanos()) {
       readAt = now;
       try {
         current = read(environment).orElse(current);

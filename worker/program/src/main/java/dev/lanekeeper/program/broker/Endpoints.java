@@ -27,9 +27,9 @@ public record Endpoints(List<Address> addresses) {
   }
 
   /**
-   * Reads {@code host:port[;host:port]}; an IPv6 address stands in brackets.
+   * Parses {@code host:port[;host:port]}. An IPv6 address must be in brackets.
    *
-   * @throws IllegalArgumentException when it is not that, and says what to write
+   * @throws IllegalArgumentException if the text has another format
    */
   public static Endpoints parse(String text) {
     List<Address> addresses =
@@ -60,17 +60,17 @@ public record Endpoints(List<Address> addresses) {
     return new Address(matcher.group(1), port);
   }
 
-  /** Whether all of them are on this machine, as far as the text tells without asking a DNS. */
+  /** Returns whether all addresses are loopback addresses, without a DNS lookup. */
   public boolean areLoopback() {
     return addresses.stream().allMatch(Address::isLoopback);
   }
 
-  /** Whether something accepts connections at one of them, whatever it is. */
+  /** Returns whether any address accepts TCP connections. */
   public boolean isListening() {
     return addresses.stream().anyMatch(Address::isListening);
   }
 
-  /** In the client's spelling. */
+  /** Returns the addresses in the format of the RocketMQ client. */
   @Override
   public String toString() {
     return String.join(";", addresses.stream().map(Address::toString).toList());

@@ -11,13 +11,13 @@ import org.apache.rocketmq.client.java.message.MessageViewImpl;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The time for which the broker keeps one message for this process, its invisible time. Extended
- * before half of it is gone, as long as the message is in hand: a SimpleConsumer does not do it by
- * itself. An extension that is not answered, such as that of a client that was closed meanwhile,
- * does not keep the next from being asked for. Measured on a monotonic clock from when the receive
- * returned, which is a little late; a lease is a courtesy between processes, and no guarantee rests
- * on it: a worker has the lock on the group's row, and of two that split one ledger message each
- * sends repeats. Thread-safe.
+ * The invisible time during which the broker reserves a message for this process. A SimpleConsumer
+ * does not extend it, so this class does after each third of its length. An unanswered extension
+ * does not delay the next one.
+ *
+ * <p>The lease is measured from the return of the receive call, so it ends slightly earlier at the
+ * broker. No guarantee depends on it: workers lock the group's row, and concurrent splits only send
+ * duplicates. Thread-safe.
  */
 public final class Lease {
   private final Call call;
@@ -33,9 +33,9 @@ public final class Lease {
   private boolean ended;
 
   /**
-   * Begins when the message has been received.
+   * Starts the lease of a message that has just been received.
    *
-   * @param timer runs the extensions, until {@link #release}
+   * @param timer runs the extensions until {@link #release}
    */
   public Lease(
       Call call,
@@ -51,31 +51,31 @@ public final class Lease {
     this.nanoTime = nanoTime;
     this.listener = listener;
     this.endsAt = nanoTime.getAsLong() + length.toNanos();
-    long pause = length.toNanos() / 3;
+    long interval = length.toNanos() / 3;
     this.extensions =
-        timer.scheduleWithFixedDelay(this::extend, pause, pause, TimeUnit.NANOSECONDS);
+        timer.scheduleWithFixedDelay(this::extend, interval, interval, TimeUnit.NANOSECONDS);
   }
 
-  /** Asks the broker to keep a message for so long from now. */
+  /** The broker call that sets a message's invisible time, counted from now. */
   @FunctionalInterface
   public interface Call {
     CompletableFuture<Void> changeInvisibleTime(MessageView view, Duration invisibleTime);
   }
 
-  /** Is told of each extension; {@code accepted} is false when the broker did not do it. */
+  /** Notified of each extension; {@code accepted} is false if it failed. */
   @FunctionalInterface
   public interface Listener {
     void extended(boolean accepted);
   }
 
-  /** Whether the broker keeps the message for us still. */
+  /** Returns whether the broker still reserves the message for this process. */
   public boolean isOurs() {
     return nanoTime.getAsLong() - endsAt < 0;
   }
 
   /**
-   * Ends the extensions, and returns what completes once the last is answered: until then the
-   * handle that acknowledges the message may change.
+   * Stops extending the lease. The returned future completes with the last extension; until then,
+   * the receipt handle may change.
    */
   public synchronized CompletableFuture<@Nullable Void> release() {
     released = true;
@@ -83,7 +83,7 @@ public final class Lease {
     return extending;
   }
 
-  /** Ends the lease: the message is returned unsettled, and no handler starts on it any more. */
+  /** Ends the lease of a message that is returned unsettled, so that no handler starts on it. */
   public synchronized void end() {
     release();
     ended = true;
@@ -94,27 +94,26 @@ public final class Lease {
     if (released || !isOurs()) {
       return;
     }
-    long asked = nanoTime.getAsLong();
+    long requestedAt = nanoTime.getAsLong();
     extending =
         call.changeInvisibleTime(view, length)
             .handle(
                 (done, failure) -> {
-                  answered(asked, failure == null);
+                  recordExtension(requestedAt, failure == null);
                   listener.extended(failure == null);
                   return null;
                 });
   }
 
-  /** Answers may come late, and in another order than they were asked for. */
-  private synchronized void answered(long asked, boolean accepted) {
+  /** Records the result of an extension. Results may arrive late and out of order. */
+  private synchronized void recordExtension(long requestedAt, boolean accepted) {
     if (!accepted) {
-      // The client wipes the handle when a change fails; without it there is no way to acknowledge
-      // (rocketmq#9515).
+      // A failed change clears the handle that the acknowledgement needs (rocketmq#9515).
       view.setReceiptHandle(handle);
       return;
     }
     handle = view.getReceiptHandle();
-    long end = asked + length.toNanos();
+    long end = requestedAt + length.toNanos();
     if (!ended && end - endsAt > 0) {
       endsAt = end;
     }

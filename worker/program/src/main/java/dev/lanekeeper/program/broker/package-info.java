@@ -1,4 +1,4 @@
-/** The way to RocketMQ: where it is, how to log on, and what a failure to reach it means. */
+/** Connections to RocketMQ: addresses, credentials, leases and the classification of failures. */
 @NullMarked
 package dev.lanekeeper.program.broker;
 

@@ -26,14 +26,14 @@ class CurrentCredentialsTest {
     assertThat(credentials.getSessionCredentials().getAccessSecret()).isEqualTo("old");
 
     Files.delete(secret);
-    now += CurrentCredentials.FRESH.toNanos();
+    now += CurrentCredentials.REFRESH_INTERVAL.toNanos();
     assertThat(credentials.getSessionCredentials().getAccessSecret())
         .as("while the file is being replaced")
         .isEqualTo("old");
 
     Files.writeString(access, "successor\n");
     Files.writeString(secret, "new\n");
-    now += CurrentCredentials.FRESH.toNanos();
+    now += CurrentCredentials.REFRESH_INTERVAL.toNanos();
     assertThat(credentials.getSessionCredentials().getAccessKey()).isEqualTo("successor");
     assertThat(credentials.getSessionCredentials().getAccessSecret()).isEqualTo("new");
   }

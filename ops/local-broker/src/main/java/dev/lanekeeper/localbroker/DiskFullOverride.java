@@ -7,19 +7,18 @@ import org.apache.rocketmq.store.hook.PutMessageHook;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes back the store's refusal of messages on a disk that is 90 % full, before each message.
- * RocketMQ caps that limit at 90 whatever the settings say, and the disk of a build machine often
- * is fuller.
+ * Clears the store's "disk full" flag before each message. RocketMQ rejects messages above 90 %
+ * disk usage regardless of its settings, and build machines often exceed that.
  */
-final class NeverFull implements PutMessageHook {
+final class DiskFullOverride implements PutMessageHook {
   private final MessageStore store;
 
-  private NeverFull(MessageStore store) {
+  private DiskFullOverride(MessageStore store) {
     this.store = store;
   }
 
   static void install(MessageStore store) {
-    store.getPutMessageHookList().add(0, new NeverFull(store));
+    store.getPutMessageHookList().add(0, new DiskFullOverride(store));
   }
 
   @Override

@@ -12,12 +12,11 @@ import org.apache.rocketmq.auth.config.AuthConfig;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The broker's users: the one of {@code initAuthenticationUser}, in memory only. RocketMQ's own
- * provider keeps users with their secrets in the data folder, and one that is there keeps its
- * secret whatever the next start is given. Made by RocketMQ, by its name. Thread-safe once
- * initialized.
+ * Keeps the user from {@code initAuthenticationUser} in memory. RocketMQ's own provider would store
+ * the secret in the data folder, and ignore a new secret at the next start. RocketMQ instantiates
+ * this class by name. Thread-safe once initialized.
  */
-public final class OneUser implements AuthenticationMetadataProvider {
+public final class SingleUserProvider implements AuthenticationMetadataProvider {
   private volatile @Nullable User user;
 
   @Override

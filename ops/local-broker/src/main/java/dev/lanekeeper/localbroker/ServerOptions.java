@@ -4,14 +4,14 @@ import java.util.Optional;
 import org.apache.rocketmq.remoting.common.TlsMode;
 
 /**
- * What of the proxy, and of the broker behind it, can be chosen. Immutable.
+ * The user's settings for proxy and broker. Immutable.
  *
- * @param maxMessageSize of a message's body, in bytes
+ * @param maxMessageSize the maximum size of a body, in bytes
  * @param batchAck whether the proxy forwards acknowledgements in batches
- * @param tls whether clients may encrypt, must or cannot
- * @param credentials whose signature both ask for; empty when anybody may do anything
+ * @param tls whether TLS is optional, required or disabled
+ * @param credentials the user who must sign requests; empty to disable authentication
  */
-record ProxyWishes(
+record ServerOptions(
     ProxyMode mode,
     DeadClientTimeout deadClientTimeout,
     int maxMessageSize,

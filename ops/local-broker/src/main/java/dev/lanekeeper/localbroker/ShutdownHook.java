@@ -3,15 +3,14 @@ package dev.lanekeeper.localbroker;
 import java.time.Duration;
 
 /**
- * Stops the servers when the process ends, whatever ends it but SIGKILL. RocketMQ leaves threads
- * that would keep the process alive; it ends nevertheless once this has run, as it runs while the
- * JVM shuts down.
+ * The shutdown hook that closes the servers. The JVM exits afterwards, even though RocketMQ leaves
+ * non-daemon threads running.
  */
-final class Stop implements Runnable {
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+final class ShutdownHook implements Runnable {
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
   private final Servers servers;
 
-  Stop(Servers servers) {
+  ShutdownHook(Servers servers) {
     this.servers = servers;
   }
 
@@ -20,14 +19,14 @@ final class Stop implements Runnable {
     Thread closing = new Thread(this::close, "close");
     closing.start();
     try {
-      closing.join(PATIENCE.toMillis());
+      closing.join(TIMEOUT.toMillis());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
     if (closing.isAlive()) {
       System.err.println(
           "local-broker: did not stop cleanly within "
-              + PATIENCE.toSeconds()
+              + TIMEOUT.toSeconds()
               + " s; the next start recovers the data");
     }
   }

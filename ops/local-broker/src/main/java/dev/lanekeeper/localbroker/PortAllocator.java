@@ -7,47 +7,48 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** Takes the ports that were asked for, which must be free, and picks a free one for each 0. */
-final class PortChoice {
-  private static final int FAST_BELOW = 2;
-  private static final int HIGHEST = 65_535;
+/** Checks that the requested ports are free, and picks a free port for each 0. */
+final class PortAllocator {
+  private static final int FAST_PORT_OFFSET = 2;
+  private static final int MAX_PORT = 65_535;
 
   /**
-   * Picked below every platform's range for outgoing connections, which would otherwise take one of
-   * these while the servers still start.
+   * Ports are picked below the ephemeral range of every platform. Otherwise an outgoing connection
+   * could take one during startup.
    */
-  private static final int FIRST_PICKED = 20_000;
+  private static final int MIN_RANDOM_PORT = 20_000;
 
-  private static final int LAST_PICKED = 31_999;
+  private static final int MAX_RANDOM_PORT = 31_999;
   private static final int ATTEMPTS = 1_000;
 
   private final Set<Integer> taken = new HashSet<>();
 
-  private PortChoice() {}
+  private PortAllocator() {}
 
   static Ports of(int grpc, int namesrv, int broker) throws RefusedException {
-    PortChoice choice = new PortChoice();
-    choice.takeIfAsked("--port", grpc, grpc);
-    choice.takeIfAsked("--namesrv-port", namesrv, namesrv);
-    choice.takeIfAsked("--broker-port", broker, broker);
-    choice.takeIfAsked("--broker-port", broker, broker - FAST_BELOW);
-    return new Ports(choice.orPicked(grpc), choice.orPicked(namesrv), choice.orPicked(broker));
+    PortAllocator allocator = new PortAllocator();
+    allocator.reserveIfRequested("--port", grpc, grpc);
+    allocator.reserveIfRequested("--namesrv-port", namesrv, namesrv);
+    allocator.reserveIfRequested("--broker-port", broker, broker);
+    allocator.reserveIfRequested("--broker-port", broker, broker - FAST_PORT_OFFSET);
+    return new Ports(
+        allocator.orPicked(grpc), allocator.orPicked(namesrv), allocator.orPicked(broker));
   }
 
-  private void takeIfAsked(String flag, int asked, int port) throws RefusedException {
-    if (asked == 0) {
+  private void reserveIfRequested(String flag, int requested, int port) throws RefusedException {
+    if (requested == 0) {
       return;
     }
-    if (port < 1 || port > HIGHEST) {
+    if (port < 1 || port > MAX_PORT) {
       throw new RefusedException(
           ExitStatus.USAGE,
           String.format(
               Locale.ROOT,
               "%s %d: write a port from %d to %d, or 0 for a free one",
               flag,
-              asked,
-              asked == port ? 1 : 1 + FAST_BELOW,
-              HIGHEST));
+              requested,
+              requested == port ? 1 : 1 + FAST_PORT_OFFSET,
+              MAX_PORT));
     }
     if (!taken.add(port) || !isFree(port)) {
       throw new RefusedException(
@@ -62,26 +63,26 @@ final class PortChoice {
     }
   }
 
-  private int orPicked(int asked) throws RefusedException {
-    for (int attempt = 0; asked == 0 && attempt < ATTEMPTS; attempt++) {
-      int port = ThreadLocalRandom.current().nextInt(FIRST_PICKED, LAST_PICKED);
-      if (canPick(port) && canPick(port - FAST_BELOW)) {
+  private int orPicked(int requested) throws RefusedException {
+    for (int attempt = 0; requested == 0 && attempt < ATTEMPTS; attempt++) {
+      int port = ThreadLocalRandom.current().nextInt(MIN_RANDOM_PORT, MAX_RANDOM_PORT);
+      if (canPick(port) && canPick(port - FAST_PORT_OFFSET)) {
         taken.add(port);
-        taken.add(port - FAST_BELOW);
+        taken.add(port - FAST_PORT_OFFSET);
         return port;
       }
     }
-    if (asked == 0) {
+    if (requested == 0) {
       throw new RefusedException(
           ExitStatus.UNAVAILABLE,
           String.format(
               Locale.ROOT,
               "no free port from %d to %d on %s",
-              FIRST_PICKED,
-              LAST_PICKED,
+              MIN_RANDOM_PORT,
+              MAX_RANDOM_PORT,
               Ports.LOOPBACK));
     }
-    return asked;
+    return requested;
   }
 
   private boolean canPick(int port) {

@@ -3,14 +3,11 @@ package dev.lanekeeper.localbroker;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-/**
- * Keeps gRPC, which logs apart from RocketMQ, from reporting every client that goes away, with its
- * stack.
- */
-final class QuietGrpc {
+/** Stops gRPC's separate logger from printing a stack trace for each client that disconnects. */
+final class GrpcLogging {
   private static final Logger ROOT = Logger.getLogger("");
 
-  private QuietGrpc() {}
+  private GrpcLogging() {}
 
   static void log() {
     ROOT.setLevel(Level.WARNING);
