@@ -21,7 +21,7 @@ import org.jdbi.v3.core.Jdbi;
  * Performs external effects in three steps: commits a claim, makes the call without a transaction
  * or lock, and writes the result in the transaction that settles the message. The claim excludes
  * other processes, and its epoch rejects the result of a call whose claim was lost. See
- * worker/README.md, "Effects outside the database". Thread-safe.
+ * worker/docs/effects.md. Thread-safe.
  */
 public final class EffectCaller {
   private final Effects effects = new Effects();

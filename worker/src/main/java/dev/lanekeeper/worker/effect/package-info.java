@@ -1,4 +1,4 @@
-/** Effects outside the database: claimed, made and settled once (worker/README.md). */
+/** Effects outside the database: claimed, made and settled once (worker/docs/effects.md). */
 @NullMarked
 package dev.lanekeeper.worker.effect;
 
