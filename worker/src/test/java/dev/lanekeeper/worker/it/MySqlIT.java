@@ -49,6 +49,7 @@ class MySqlIT {
       idsAreComparedByteForByte(fixture);
       messagesAreAppliedInOrder(fixture);
       failedStatementRollsBack(fixture);
+      caughtCheckViolationIsLegal(fixture);
       procedureThatCommitsParksItsGroup(fixture);
       timesKeepTheirInstant(fixture);
       administratorsLearnOfSettings(fixture);
@@ -93,6 +94,21 @@ class MySqlIT {
         });
     assertThat(fixture.process(sequenced("C", 1)))
         .isEqualTo(new Outcome.Parked(Fate.HELD, Reason.PARTLY_APPLIED));
+  }
+
+  private static void caughtCheckViolationIsLegal(ProcessingFixture fixture) {
+    fixture
+        .database()
+        .jdbi()
+        .useHandle(handle -> handle.execute("create table stock (n int check (n >= 0))"));
+    fixture.handlerDoes(
+        (message, handle) -> {
+          assertThatThrownBy(() -> handle.execute("insert into stock values (-1)"))
+              .hasMessageContaining("violated");
+          return Optional.empty();
+        });
+    fixture.process(sequenced("D", 1));
+    assertThat(fixture.effects("D")).containsExactly("1");
   }
 
   private static void timesKeepTheirInstant(ProcessingFixture fixture) {

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class ConnectionGuard implements InvocationHandler {
   private static final String INVALID_TRANSACTION_TERMINATION = "2D000";
   private static final String CONSTRAINT_VIOLATION_CLASS = "23";
+  private static final int MYSQL_CHECK_CONSTRAINT_VIOLATED = 3819; // Has no specific SQL state.
   private static final String TRANSACTION_ROLLBACK_CLASS = "40";
   private static final Pattern ROLLBACK_TO_SAVEPOINT =
       Pattern.compile("\\brollback\\s+(work\\s+)?to\\b", Pattern.CASE_INSENSITIVE);
@@ -139,7 +140,8 @@ final class ConnectionGuard implements InvocationHandler {
       String state = String.valueOf(failure.getSQLState());
       if (state.startsWith(TRANSACTION_ROLLBACK_CLASS)) {
         transactionFailure = requireNonNullElse(transactionFailure, failure);
-      } else if (!state.startsWith(CONSTRAINT_VIOLATION_CLASS)) {
+      } else if (!state.startsWith(CONSTRAINT_VIOLATION_CLASS)
+          && failure.getErrorCode() != MYSQL_CHECK_CONSTRAINT_VIOLATED) {
         statementFailure = requireNonNullElse(statementFailure, failure);
       }
       throw failure;
