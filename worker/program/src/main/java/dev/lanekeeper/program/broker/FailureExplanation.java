@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Puts a failure of a RocketMQ client into one line, with what to do.
+ * Describes a failure of a RocketMQ client in one line, with its remedy.
  *
- * @param start of the client, which says what it was to reach
+ * @param start the client's connection settings, topic and group
  */
 record FailureExplanation(ClientStart start) {
 
@@ -119,7 +119,7 @@ record FailureExplanation(ClientStart start) {
     return new ProgramException(ExitCode.CONFIGURATION, message, failure);
   }
 
-  /** The innermost message, on one line, which is the one nearest to what happened. */
+  /** Returns the first line of the innermost message, which is closest to the cause. */
   private static String reason(Throwable failure) {
     List<Throwable> parts = ClientFailure.parts(failure);
     for (int i = parts.size() - 1; i >= 0; i--) {

@@ -1,11 +1,11 @@
 package dev.lanekeeper.program.broker;
 
 /**
- * RocketMQ's command line, as messages name it. NAMESERVER and CLUSTER stand for what a gRPC client
- * is not told. Each command was run against RocketMQ 5.5.0.
+ * Builds the {@code mqadmin} commands that error messages suggest. NAMESERVER and CLUSTER are
+ * placeholders, because a gRPC client does not know them. Tested with RocketMQ 5.5.0.
  */
 public final class Mqadmin {
-  /** Deliveries after the first: so many that no group ever runs out of them. */
+  /** The recommended number of redeliveries, high enough that the proxy never dead-letters. */
   public static final int RETRIES = 10_000;
 
   private static final String CLUSTER = " -n NAMESERVER:9876 -c CLUSTER";
@@ -20,7 +20,7 @@ public final class Mqadmin {
     return "mqadmin updateTopic" + CLUSTER + " -t " + topic + " -r 16 -w 16 -a +message.type=FIFO";
   }
 
-  /** Lets clients read and write; keeps the queue numbers. */
+  /** Returns the command that makes a topic readable and writable, and keeps its queue counts. */
   public static String openTopic(String topic) {
     return "mqadmin updateTopicPerm" + CLUSTER + " -t " + topic + " -p 6";
   }
@@ -29,7 +29,9 @@ public final class Mqadmin {
     return "mqadmin updateSubGroup" + CLUSTER + " -g " + group + " -o true -r " + RETRIES;
   }
 
-  /** Creates a consumer group that skips nothing, whatever was sent before its first receive. */
+  /**
+   * Returns the commands that create an ordered consumer group which starts at the first message.
+   */
   public static String newGroup(String group, String topic) {
     return orderlyGroup(group)
         + "; then, so that it skips no message that was sent before: "

@@ -21,21 +21,21 @@ public record TopicRoute(int queues, Set<String> types, String endpoints) {
   }
 
   /**
-   * Reads the answer of a proxy.
+   * Summarizes a proxy's response.
    *
-   * @param asked the proxy, for a topic that leads nowhere
+   * @param asked the queried proxy, used if the topic has no readable queue
    */
   static TopicRoute of(List<MessageQueue> queues, apache.rocketmq.v2.Endpoints asked) {
     List<MessageQueue> readable = queues.stream().filter(TopicRoute::isReadable).toList();
     Set<String> types = new TreeSet<>();
     queues.forEach(
         queue -> queue.getAcceptMessageTypesList().forEach(type -> types.add(type.name())));
-    apache.rocketmq.v2.Endpoints leadsTo =
+    apache.rocketmq.v2.Endpoints target =
         readable.isEmpty() ? asked : readable.get(0).getBroker().getEndpoints();
-    return new TopicRoute(readable.size(), types, text(leadsTo));
+    return new TopicRoute(readable.size(), types, text(target));
   }
 
-  /** In the spelling of {@code --endpoints}. */
+  /** Formats endpoints as {@code --endpoints} expects them. */
   private static String text(apache.rocketmq.v2.Endpoints endpoints) {
     boolean brackets = endpoints.getScheme() == AddressScheme.IPv6;
     return endpoints.getAddressesList().stream()
