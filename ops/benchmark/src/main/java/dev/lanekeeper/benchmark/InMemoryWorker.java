@@ -32,7 +32,7 @@ import java.util.function.Supplier;
 import org.jdbi.v3.core.Jdbi;
 import org.jspecify.annotations.Nullable;
 
-/** The worker without a broker: its lanes, and the processing behind them. Thread-safe. */
+/** The worker's lanes and message processing, without a broker. Thread-safe. */
 final class InMemoryWorker implements AutoCloseable {
   static final String CONSUMER_GROUP = "ledger-worker";
   static final String TOPIC = "ledger";
@@ -95,14 +95,14 @@ final class InMemoryWorker implements AutoCloseable {
   }
 
   /**
-   * Applies messages, twice as many at once as handlers run.
+   * Applies messages, keeping two in flight per handler.
    *
-   * @throws IllegalStateException when one is not applied
+   * @throws IllegalStateException if a message is not applied
    */
   void apply(Supplier<Operation> operations, int messages) throws InterruptedException {
-    int inHand = 2 * threads.getCorePoolSize();
-    Semaphore permits = new Semaphore(inHand);
-    AtomicReference<@Nullable Outcome> other = new AtomicReference<>();
+    int maxInFlight = 2 * threads.getCorePoolSize();
+    Semaphore permits = new Semaphore(maxInFlight);
+    AtomicReference<@Nullable Outcome> unexpectedOutcome = new AtomicReference<>();
     for (int i = 0; i < messages; i++) {
       permits.acquire();
       Operation operation = operations.get();
@@ -113,14 +113,14 @@ final class InMemoryWorker implements AutoCloseable {
           .thenAccept(
               outcome -> {
                 if (!(outcome instanceof Outcome.Applied)) {
-                  other.set(outcome);
+                  unexpectedOutcome.set(outcome);
                 }
                 permits.release();
               });
     }
-    permits.acquire(inHand);
-    if (other.get() != null) {
-      throw new IllegalStateException("a message was not applied: " + other.get());
+    permits.acquire(maxInFlight);
+    if (unexpectedOutcome.get() != null) {
+      throw new IllegalStateException("a message was not applied: " + unexpectedOutcome.get());
     }
   }
 

@@ -44,7 +44,7 @@ import org.openjdk.jmh.runner.Runner;
 import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
 
-/** Single steps of a message's way, measured by JMH: time and allocated bytes for one message. */
+/** JMH benchmarks of single processing steps: time and allocated bytes per message. */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -69,7 +69,7 @@ public class MicroBenchmarks {
           (message, handle) -> Optional.empty(),
           16);
 
-  /** They are not ours any more when their turn comes, so that nothing is done with them. */
+  /** Deliveries with a lost lease, which pass through a lane without being processed. */
   private final List<Delivered> lost =
       IntStream.range(0, MESSAGES)
           .mapToObj(i -> new Delivered(message("order-" + i), () -> false))
@@ -131,7 +131,7 @@ public class MicroBenchmarks {
     return decoder.decode(raw.withBody(BODY)).message();
   }
 
-  /** Brings a body into canonical JSON and hashes it. */
+  /** Converts a body to canonical JSON and hashes it. */
   @Benchmark
   public Fingerprint fingerprint() {
     return Fingerprint.of(MessageAttributes.JSON, BODY);
