@@ -25,7 +25,7 @@ import org.jdbi.v3.core.statement.SqlStatements;
 public final class Database implements AutoCloseable {
   private static final Duration CONNECTION_TIMEOUT = Duration.ofSeconds(5);
 
-  /** Remembers what it parsed, which takes longer than many a statement. */
+  /** Shared for its cache, because parsing can take longer than executing a statement. */
   private static final SqlParser PARSER = new ColonPrefixSqlParser();
 
   private final Engine engine;
@@ -54,10 +54,10 @@ public final class Database implements AutoCloseable {
   }
 
   /**
-   * Opens the database beside whoever has it open: an embedded one through the server of its
-   * worker, where one runs. Never creates one.
+   * Opens an existing database that another process may be using. An embedded database is reached
+   * through its worker's server, if a worker is running.
    *
-   * @throws ProgramException when there is none, or it cannot be reached, with what to do
+   * @throws ProgramException if the database does not exist or cannot be reached
    */
   public static Database openShared(DatabaseSettings settings) {
     if (isYetToBeMade(settings.url())) {
@@ -70,12 +70,12 @@ public final class Database implements AutoCloseable {
     return open(engine(settings.url()).connector().shared(settings));
   }
 
-  /** Names a database for people, an embedded one by its file, without a password. */
+  /** Returns a display name without passwords: the URL, or the file of an embedded database. */
   public static String nameOf(String url) {
     return file(url).map(Path::toString).orElseGet(() -> Passwords.masked(url));
   }
 
-  /** Whether this is an embedded database whose file is not there, so that opening makes it. */
+  /** Returns whether the URL names an embedded database whose file does not exist yet. */
   public static boolean isYetToBeMade(String url) {
     return file(url).filter(file -> !Files.exists(file)).isPresent();
   }
@@ -85,9 +85,9 @@ public final class Database implements AutoCloseable {
   }
 
   /**
-   * Opens the database; an embedded one for this process alone.
+   * Opens the database. An embedded database is opened exclusively.
    *
-   * @throws ProgramException when it cannot be reached, with what to do
+   * @throws ProgramException if the database cannot be reached
    */
   public static Database open(DatabaseSettings settings) {
     Engine engine = engine(settings.url());
@@ -126,7 +126,7 @@ public final class Database implements AutoCloseable {
     } catch (ProgramException refusal) {
       throw refusal;
     } catch (RuntimeException refusal) {
-      throw DatabaseFailure.notUnderstood(settings, refusal);
+      throw DatabaseFailure.invalidUrl(settings, refusal);
     }
   }
 
@@ -141,9 +141,10 @@ public final class Database implements AutoCloseable {
   }
 
   /**
-   * Lets other processes of this machine into an embedded database; empty for other databases.
+   * Starts serving an embedded database to other local processes; returns empty for other
+   * databases.
    *
-   * @throws ProgramException when the port or the file cannot be had
+   * @throws ProgramException if the port or the access file cannot be opened
    */
   public Optional<EmbeddedServer> startServer() {
     return transactions
@@ -156,7 +157,7 @@ public final class Database implements AutoCloseable {
     return engine;
   }
 
-  /** Whether it is a part of this process, or of another one, and all of it is for Lanekeeper. */
+  /** Returns whether the database runs inside this or another Lanekeeper process. */
   public boolean isEmbedded() {
     return engine.connector().isEmbedded();
   }
@@ -165,29 +166,29 @@ public final class Database implements AutoCloseable {
     return jdbi;
   }
 
-  /** For whoever only reads, and locks nothing: on H2 that waits for no transaction. */
+  /** Returns access for queries that take no locks. On H2, they do not wait for transactions. */
   public Jdbi reading() {
     return reading;
   }
 
-  /** The schema that was asked for; empty for the first one of the user's search path. */
+  /** Returns the configured schema, or empty for the first schema in the user's search path. */
   public Optional<SchemaName> schema() {
     return schema;
   }
 
-  /** For metrics, and for looking at the schema. */
+  /** Returns the pool, for metrics and schema inspection. */
   public HikariDataSource dataSource() {
     return pool;
   }
 
-  /** For migrations, whose statements may take as long as they need. */
+  /** Returns connections without a statement timeout, for migrations. */
   public DataSource migrating() {
     return migrating;
   }
 
   /**
-   * Closes the connections that nobody uses, and opens new ones only when they are needed. The last
-   * connection of an embedded database stays open: it is the database.
+   * Closes idle connections, and opens new ones only on demand. Has no effect on an embedded
+   * database, which would close with its last connection.
    */
   public void closeIdleConnections() {
     if (!isEmbedded()) {
@@ -196,12 +197,12 @@ public final class Database implements AutoCloseable {
     }
   }
 
-  /** Keeps connections open again for whoever needs one next. */
+  /** Keeps the pool filled again after {@link #closeIdleConnections}. */
   public void keepConnections() {
     pool.getHikariConfigMXBean().setMinimumIdle(pool.getMaximumPoolSize());
   }
 
-  /** Closes it at once: a transaction that is still at work rolls back. */
+  /** Closes the database immediately, rolling back open transactions. */
   public void abort() {
     engine.connector().abortTransactions(pool);
     close();

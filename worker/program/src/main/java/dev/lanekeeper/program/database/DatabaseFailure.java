@@ -59,7 +59,7 @@ public final class DatabaseFailure {
   }
 
   /** Returns the error for a URL that no driver accepts. */
-  static ProgramException notUnderstood(DatabaseSettings settings, RuntimeException refusal) {
+  static ProgramException invalidUrl(DatabaseSettings settings, RuntimeException refusal) {
     return new ProgramException(
         ExitCode.CONFIGURATION,
         "the database "
