@@ -54,7 +54,7 @@ final class ExpiredDeadLetters {
             .createQuery(FIND)
             .bind("consumer_group", consumerGroup)
             .bind("before", Timestamp.from(before))
-            .bind("batch", ExpiredRows.BATCH)
+            .bind("batch", ExpiredRows.BATCH_SIZE)
             .mapToMap()
             .list();
     for (String delete : List.of(DELETE, DELETE_INBOX_ROW)) {

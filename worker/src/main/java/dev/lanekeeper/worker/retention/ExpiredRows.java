@@ -18,11 +18,11 @@ import org.jdbi.v3.core.statement.Query;
  */
 final class ExpiredRows {
 
-  /** Rows of one batch at most, so that its transaction stays short. */
-  static final int BATCH = 500;
+  /** The maximum number of rows in a batch, which keeps its transaction short. */
+  static final int BATCH_SIZE = 500;
 
-  /** Groups of one batch at most; each takes three statements. */
-  private static final int GROUP_BATCH = 100;
+  /** The maximum number of groups in a batch. Each group takes three statements. */
+  private static final int GROUP_BATCH_SIZE = 100;
 
   /**
    * A row stays while a held message or a dead letter has its dedup key or its sequence: it is the
@@ -64,10 +64,7 @@ final class ExpiredRows {
          and fate in ('applied', 'stale', 'ignored')
       """;
 
-  /**
-   * A record stays while its message is held or a dead letter: it is what keeps the effect from
-   * being made again.
-   */
+  /** Keeps the effects of held messages and dead letters, so that their calls are not repeated. */
   static final String FIND_EFFECTS =
       """
       select source, event_id, name
@@ -94,7 +91,7 @@ final class ExpiredRows {
          and state = 'done'
       """;
 
-  /** What explains a held message or a dead letter stays as long as that. */
+  /** Keeps a group's history while it is needed to explain a held message or a dead letter. */
   private static final String FIND_HISTORY =
       """
       select number
@@ -114,7 +111,7 @@ final class ExpiredRows {
   private static final String DELETE_HISTORY =
       "delete from group_history where consumer_group = :consumer_group and number = :number";
 
-  /** The rows of skipped gaps go with their group: until then they tell late messages apart. */
+  /** Rows of skipped gaps identify late messages, so they are deleted only with their group. */
   private static final String ENDED_AND_EMPTY =
       """
          and state = 'ended'
@@ -176,14 +173,14 @@ final class ExpiredRows {
     purge(handle, FIND_HISTORY, DELETE_HISTORY, consumerGroup, before);
     int removed = 0;
     for (String find : List.of(FIND_MESSAGES, FIND_STALE, FIND_IGNORED)) {
-      if (removed < BATCH) {
+      if (removed < BATCH_SIZE) {
         removed += purge(handle, find, DELETE_MESSAGE, consumerGroup, before);
       }
     }
     return removed;
   }
 
-  /** Removes records of effects outside the database that were done before. */
+  /** Deletes the records of external effects that were completed before the cutoff. */
   int purgeEffects(Handle handle, String consumerGroup, Instant before) {
     return purge(handle, FIND_EFFECTS, DELETE_EFFECT, consumerGroup, before);
   }
@@ -191,7 +188,7 @@ final class ExpiredRows {
   private static int purge(
       Handle handle, String find, String delete, String consumerGroup, Instant before) {
     List<Map<String, Object>> keys =
-        find(handle, find, consumerGroup, before, BATCH).mapToMap().list();
+        find(handle, find, consumerGroup, before, BATCH_SIZE).mapToMap().list();
     if (keys.isEmpty()) {
       return 0;
     }
@@ -201,11 +198,11 @@ final class ExpiredRows {
   }
 
   /**
-   * Removes the rows of groups that ended before, once nothing of them is left in the inbox or
-   * among the held messages. Waits for nobody who has a group locked.
+   * Deletes groups that ended before the cutoff and have no inbox rows or held messages left. Skips
+   * locked groups.
    */
   int purgeGroups(Handle handle, String consumerGroup, Instant before) {
-    return find(handle, FIND_GROUPS, consumerGroup, before, GROUP_BATCH)
+    return find(handle, FIND_GROUPS, consumerGroup, before, GROUP_BATCH_SIZE)
         .map(
             (row, context) ->
                 new GroupKey(consumerGroup, row.getString("topic"), row.getString("name")))
@@ -215,7 +212,9 @@ final class ExpiredRows {
         .sum();
   }
 
-  /** What was found may have changed by the time that its lock is had: it is judged again. */
+  /**
+   * Locks a group, and deletes it if it still qualifies. It may have changed since it was found.
+   */
   private static int purgeGroup(Handle handle, GroupKey key, Instant before) {
     boolean locked =
         Columns.bindGroup(handle.createQuery(LOCK_GROUP), key)

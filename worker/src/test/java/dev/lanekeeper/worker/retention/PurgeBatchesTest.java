@@ -36,15 +36,15 @@ class PurgeBatchesTest {
 
   @Test
   void batchesAreSmallAndEachIsCommitted() {
-    for (int sequence = 1; sequence <= 2 * ExpiredRows.BATCH + 1; sequence++) {
+    for (int sequence = 1; sequence <= 2 * ExpiredRows.BATCH_SIZE + 1; sequence++) {
       fixture.process(sequenced("A", sequence));
     }
     daysPass(8);
 
-    assertThat(purge.next().inboxRows()).isEqualTo(ExpiredRows.BATCH);
+    assertThat(purge.next().inboxRows()).isEqualTo(ExpiredRows.BATCH_SIZE);
     assertThat(fixture.query("select count(*) from inbox"))
-        .containsExactly(String.valueOf(ExpiredRows.BATCH + 1));
-    assertThat(purge.next().inboxRows()).isEqualTo(ExpiredRows.BATCH);
+        .containsExactly(String.valueOf(ExpiredRows.BATCH_SIZE + 1));
+    assertThat(purge.next().inboxRows()).isEqualTo(ExpiredRows.BATCH_SIZE);
     assertThat(purge.next().inboxRows()).isEqualTo(1);
   }
 

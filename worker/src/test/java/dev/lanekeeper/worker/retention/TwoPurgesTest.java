@@ -32,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 @UsualDatabases
 class TwoPurgesTest {
   private static final Duration SOON = Duration.ofSeconds(30);
-  private static final int OLD = 4 * ExpiredRows.BATCH;
+  private static final int OLD = 4 * ExpiredRows.BATCH_SIZE;
   private static final int GROUPS = 8;
   private static final int MESSAGES = 25;
   private static final Retention RETENTION = new Retention(Duration.ofDays(7), Duration.ofDays(90));
@@ -108,7 +108,7 @@ class TwoPurgesTest {
     assertThat(batch.isAlive()).isFalse();
 
     int left = rows();
-    assertThat(left).isIn(OLD, OLD - ExpiredRows.BATCH);
+    assertThat(left).isIn(OLD, OLD - ExpiredRows.BATCH_SIZE);
     assertThat(purgeAll(purge)).isEqualTo(left);
     assertThat(rows()).isZero();
   }
