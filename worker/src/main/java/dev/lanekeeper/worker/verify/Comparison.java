@@ -4,79 +4,83 @@ import dev.lanekeeper.api.Receipt;
 import dev.lanekeeper.worker.message.ErrorText;
 import dev.lanekeeper.worker.store.Fate;
 import dev.lanekeeper.worker.verify.Finding.Kind;
-import dev.lanekeeper.worker.verify.OnRecord.Kept;
-import dev.lanekeeper.worker.verify.OnRecord.Settled;
+import dev.lanekeeper.worker.verify.MessageRecord.HeldEntry;
+import dev.lanekeeper.worker.verify.MessageRecord.InboxEntry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Holds one receipt against what is recorded about it. Stateless. */
+/** Compares one receipt with the database's records of its message. Stateless. */
 final class Comparison {
   private Comparison() {}
 
   /**
-   * Compares.
+   * Returns the discrepancies; none if the message was applied once, in order and unchanged.
    *
-   * @param answers at least one; the inbox row is the same in all of them
-   * @return what is off; empty when it was applied once, in order, with its content
+   * @param records at least one record; all have the same inbox row
    */
-  static List<Finding> of(Receipt receipt, List<OnRecord> answers) {
-    OnRecord first = answers.get(0);
-    Optional<Kept> discarded = discarded(answers);
+  static List<Finding> of(Receipt receipt, List<MessageRecord> records) {
+    MessageRecord first = records.get(0);
+    Optional<HeldEntry> discarded = discarded(records);
     boolean isApplied = first.inbox().filter(known -> known.fate() == Fate.APPLIED).isPresent();
     if (discarded.isPresent() && !isApplied) {
       return List.of(new Finding(Kind.DISCARDED, receipt, reason(discarded.get())));
     }
     if (first.inbox().isPresent()) {
-      Settled settled = first.inbox().get();
+      InboxEntry settled = first.inbox().get();
       return switch (settled.fate()) {
-        case APPLIED -> applied(receipt, settled, isReplaced(receipt, answers));
+        case APPLIED -> checkApplied(receipt, settled, isReplaced(receipt, records));
         case IGNORED ->
             List.of(new Finding(Kind.IGNORED, receipt, "its type is in --ignore-types"));
         case STALE ->
             List.of(new Finding(Kind.STALE, receipt, "its group had passed its sequence"));
         case DUPLICATE, CONFLICT, REJECTED, HELD, DEAD_LETTERED ->
-            List.of(new Finding(Kind.DEAD_LETTERED, receipt, givenUp(settled, kept(answers))));
+            List.of(
+                new Finding(
+                    Kind.DEAD_LETTERED, receipt, describeDeadLetter(settled, kept(records))));
       };
     }
-    // A held row comes before a dead one: its turn may still come.
-    Optional<Kept> held = first.held();
+    // Held rows sort before dead letters, because they may still be applied.
+    Optional<HeldEntry> held = first.held();
     if (held.isEmpty()) {
-      return List.of(new Finding(Kind.MISSING, receipt, missing(receipt, first)));
+      return List.of(new Finding(Kind.MISSING, receipt, describeMissing(receipt, first)));
     }
-    return held.get().isHistory()
-        ? inPlaceOf(receipt, first)
-        : List.of(kept(receipt, held.get(), answers));
+    return held.get().isReplaced()
+        ? checkReplaced(receipt, first)
+        : List.of(kept(receipt, held.get(), records));
   }
 
   /** The dead letter that was discarded, unless another one with its dedup key is still open. */
-  private static Optional<Kept> discarded(List<OnRecord> answers) {
-    List<Kept> rows =
-        answers.stream()
-            .flatMap(answer -> answer.held().stream())
-            .filter(kept -> !kept.isHistory())
+  private static Optional<HeldEntry> discarded(List<MessageRecord> records) {
+    List<HeldEntry> rows =
+        records.stream()
+            .flatMap(record -> record.held().stream())
+            .filter(kept -> !kept.isReplaced())
             .toList();
-    return rows.stream().allMatch(Kept::isDiscarded) ? rows.stream().findFirst() : Optional.empty();
+    return rows.stream().allMatch(HeldEntry::isDiscarded)
+        ? rows.stream().findFirst()
+        : Optional.empty();
   }
 
-  /** An operator has accepted a message with another id in its place. */
-  private static List<Finding> inPlaceOf(Receipt receipt, OnRecord answer) {
+  /** Checks a message that an operator has replaced by one with another ID. */
+  private static List<Finding> checkReplaced(Receipt receipt, MessageRecord record) {
     boolean isPassed =
-        answer.group().filter(group -> group.lastSequence() >= receipt.sequence()).isPresent();
+        record.group().filter(group -> group.lastSequence() >= receipt.sequence()).isPresent();
     return isPassed
         ? List.of()
         : List.of(new Finding(Kind.HELD, receipt, "another message was accepted in its place"));
   }
 
   /** Whether an operator has put a corrected payload in the place of the one that was sent. */
-  private static boolean isReplaced(Receipt receipt, List<OnRecord> answers) {
-    return answers.stream()
-        .flatMap(answer -> answer.held().stream())
-        .anyMatch(kept -> kept.isHistory() && kept.fingerprint().equals(receipt.fingerprint()));
+  private static boolean isReplaced(Receipt receipt, List<MessageRecord> records) {
+    return records.stream()
+        .flatMap(record -> record.held().stream())
+        .anyMatch(kept -> kept.isReplaced() && kept.fingerprint().equals(receipt.fingerprint()));
   }
 
-  private static List<Finding> applied(Receipt receipt, Settled settled, boolean isReplaced) {
+  private static List<Finding> checkApplied(
+      Receipt receipt, InboxEntry settled, boolean isReplaced) {
     List<Finding> findings = new ArrayList<>();
     boolean elsewhere =
         !settled.messageGroup().equals(receipt.messageGroup())
@@ -117,18 +121,18 @@ final class Comparison {
     return findings;
   }
 
-  private static Optional<Kept> kept(List<OnRecord> answers) {
-    return answers.stream().flatMap(answer -> answer.held().stream()).findFirst();
+  private static Optional<HeldEntry> kept(List<MessageRecord> records) {
+    return records.stream().flatMap(record -> record.held().stream()).findFirst();
   }
 
-  private static String givenUp(Settled settled, Optional<Kept> kept) {
+  private static String describeDeadLetter(InboxEntry settled, Optional<HeldEntry> kept) {
     return settled.fate().label() + kept.map(row -> ": " + reason(row)).orElse("");
   }
 
-  private static Finding kept(Receipt receipt, Kept kept, List<OnRecord> answers) {
+  private static Finding kept(Receipt receipt, HeldEntry kept, List<MessageRecord> records) {
     boolean isCorrected =
-        answers.stream()
-            .flatMap(answer -> answer.held().stream())
+        records.stream()
+            .flatMap(record -> record.held().stream())
             .anyMatch(kept::isUntriedCorrectionOf);
     if (isCorrected) {
       return new Finding(Kind.HELD, receipt, "corrected, and not processed since");
@@ -138,12 +142,12 @@ final class Comparison {
     return new Finding(kind, receipt, reason(kept) + other);
   }
 
-  private static String reason(Kept kept) {
+  private static String reason(HeldEntry kept) {
     return kept.reason() + kept.lastError().map(error -> ": " + ErrorText.brief(error)).orElse("");
   }
 
-  private static String missing(Receipt receipt, OnRecord answer) {
-    return answer
+  private static String describeMissing(Receipt receipt, MessageRecord record) {
+    return record
         .group()
         .map(
             group ->

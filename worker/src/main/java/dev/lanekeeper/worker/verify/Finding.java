@@ -6,45 +6,45 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What is off about one sent message. Immutable.
+ * A discrepancy between a sent message and the database. Immutable.
  *
- * @param detail what was found in its place, in words
+ * @param detail a description of what the database contains
  */
 public record Finding(Kind kind, Receipt receipt, String detail) {
 
-  /** In how many ways a sent message can be off. */
+  /** The kinds of discrepancy. */
   public enum Kind {
-    /** Nothing is recorded about it. */
+    /** The database has no record of the message. */
     MISSING,
-    /** It was applied before a message that stands before it in its group. */
+    /** The message was applied before an earlier message of its group. */
     OUT_OF_ORDER,
-    /** Another message was applied under its sequence too. */
+    /** Another message was applied with the same sequence number. */
     TWICE,
-    /** What was applied under its dedup key is something else. */
+    /** Different content was applied under the message's dedup key. */
     OTHER_CONTENT,
-    /** It waits in the database for its group to move. */
+    /** The message is held in the database until its group continues. */
     HELD,
-    /** It was given up: a dead letter. */
+    /** The message is a dead letter. */
     DEAD_LETTERED,
-    /** It was a dead letter, and an operator decided that it need not be applied. */
+    /** The message was a dead letter, and an operator discarded it. */
     DISCARDED,
     /** A newer event of its group came first, so it was not applied. */
     STALE,
     /** The consumer group ignores its type. */
     IGNORED;
 
-    /** The word in JSON. */
+    /** Returns the name used in JSON. */
     public String label() {
       return name().toLowerCase(Locale.ROOT);
     }
 
-    /** The words for people. */
+    /** Returns the name used in text output. */
     public String words() {
       return label().replace('_', ' ').replace("dead lettered", "dead-lettered");
     }
   }
 
-  /** For programs, with all that the receipt says. */
+  /** Returns the finding as JSON, including the fields of the receipt. */
   public ObjectNode json() {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("finding", kind.label());
@@ -58,7 +58,7 @@ public record Finding(Kind kind, Receipt receipt, String detail) {
     return json;
   }
 
-  /** For people, in one line. */
+  /** Returns a one-line description. */
   @Override
   public String toString() {
     String message =

@@ -93,7 +93,7 @@ final class ReceiptLookup {
    * Returns at least one record per receipt, in the order of the receipts. There are more if
    * several held messages or dead letters share a dedup key.
    */
-  List<OnRecord> find(List<Receipt> receipts) {
+  List<MessageRecord> find(List<Receipt> receipts) {
     String rows =
         IntStream.range(0, receipts.size())
             .mapToObj(
@@ -116,7 +116,7 @@ final class ReceiptLookup {
           return query
               .bind("consumer_group", consumerGroup)
               .bind("topic", topic)
-              .map((row, context) -> OnRecord.read(row))
+              .map((row, context) -> MessageRecord.read(row))
               .list();
         });
   }

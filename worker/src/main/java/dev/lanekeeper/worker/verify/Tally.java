@@ -7,16 +7,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How many messages are right and how many are off. Immutable.
+ * The totals of a verification. Immutable.
  *
- * @param receipts lines that were read; more than messages where one was sent again
- * @param sent messages: different dedup keys
- * @param right those applied once, in order, with their content
- * @param off the others by what is off; one message may be off in several ways
+ * @param receipts the lines read, including those of messages that were sent again
+ * @param sent the number of distinct dedup keys
+ * @param right the messages that were applied once, in order and unchanged
+ * @param discrepancies the other messages by kind of discrepancy; a message may count under several
  */
-public record Tally(long receipts, long sent, long right, Map<Kind, Long> off) {
+public record Tally(long receipts, long sent, long right, Map<Kind, Long> discrepancies) {
   public Tally {
-    off = Map.copyOf(off);
+    discrepancies = Map.copyOf(discrepancies);
   }
 
   /**
@@ -28,7 +28,7 @@ public record Tally(long receipts, long sent, long right, Map<Kind, Long> off) {
   }
 
   public long of(Kind kind) {
-    return off.getOrDefault(kind, 0L);
+    return discrepancies.getOrDefault(kind, 0L);
   }
 
   static long bits(List<Finding> findings) {
@@ -39,16 +39,16 @@ public record Tally(long receipts, long sent, long right, Map<Kind, Long> off) {
     return bits;
   }
 
-  /** Counts rows of two numbers for the message and one for what is off about it. */
+  /** Counts sorted rows, each with a two-value hash of the dedup key and a bit set of findings. */
   static Tally of(SortedRows rows) {
     Counter counter = new Counter();
     rows.forEach(counter::take);
     counter.endMessage();
-    return new Tally(rows.size(), counter.sent, counter.right, counter.off);
+    return new Tally(rows.size(), counter.sent, counter.right, counter.discrepancies);
   }
 
   private static final class Counter {
-    private final Map<Kind, Long> off = new EnumMap<>(Kind.class);
+    private final Map<Kind, Long> discrepancies = new EnumMap<>(Kind.class);
     private long[] message = new long[0];
     private long bits;
     private long sent;
@@ -74,7 +74,7 @@ public record Tally(long receipts, long sent, long right, Map<Kind, Long> off) {
       }
       for (Kind kind : Kind.values()) {
         if ((bits & 1L << kind.ordinal()) != 0) {
-          off.merge(kind, 1L, Long::sum);
+          discrepancies.merge(kind, 1L, Long::sum);
         }
       }
     }

@@ -56,8 +56,8 @@ public final class Verification {
   }
 
   private void compareBatch(SortedRows messages) {
-    List<List<OnRecord>> records = new ArrayList<>();
-    for (OnRecord record : lookup.find(batch)) {
+    List<List<MessageRecord>> records = new ArrayList<>();
+    for (MessageRecord record : lookup.find(batch)) {
       if (record.number() == records.size()) {
         records.add(new ArrayList<>());
       }

@@ -104,7 +104,8 @@ class VerificationTest {
     fixture.process(sequenced("A", 2));
     execute("delete from inbox where event_id = '1'");
 
-    assertThat(verify(sequenced("A", 1), sequenced("A", 2)).off()).containsOnlyKeys(Kind.MISSING);
+    assertThat(verify(sequenced("A", 1), sequenced("A", 2)).discrepancies())
+        .containsOnlyKeys(Kind.MISSING);
     assertThat(findings.get(0).detail()).contains("its group has passed it, and is at 2");
   }
 
@@ -116,7 +117,7 @@ class VerificationTest {
     new GroupOperations(fixture.database().jdbi()).skipHead(ProcessingFixture.key("A"), OPERATOR);
     fixture.process(sequenced("A", 2));
     fixture.process(sequenced("A", 3));
-    assertThat(verify(sequenced("A", 1), sequenced("A", 2)).off())
+    assertThat(verify(sequenced("A", 1), sequenced("A", 2)).discrepancies())
         .containsOnly(Map.entry(Kind.DEAD_LETTERED, 1L));
     assertThat(findings.get(0).detail()).contains("dead-lettered: attempts", "handler is broken");
 
@@ -158,7 +159,7 @@ class VerificationTest {
 
     assertThat(verify(sequenced("A", 2)).isRight()).isTrue();
     Tally tally = verify(sequenced("A", 9, new String(sequenced("A", 1).body(), UTF_8)));
-    assertThat(tally.off()).containsOnlyKeys(Kind.OUT_OF_ORDER);
+    assertThat(tally.discrepancies()).containsOnlyKeys(Kind.OUT_OF_ORDER);
   }
 
   @Test
@@ -174,7 +175,7 @@ class VerificationTest {
           from inbox
         """);
 
-    assertThat(verify(sequenced("A", 1)).off()).containsOnly(Map.entry(Kind.TWICE, 1L));
+    assertThat(verify(sequenced("A", 1)).discrepancies()).containsOnly(Map.entry(Kind.TWICE, 1L));
     assertThat(findings.get(0).detail()).isEqualTo("2 messages were applied under its sequence");
   }
 
@@ -184,7 +185,7 @@ class VerificationTest {
     fixture.process(sequenced("A", 2));
     execute("update inbox set message_group = 'elsewhere' where event_id = '2'");
 
-    assertThat(verify(sequenced("A", 1, "{\"other\":true}"), sequenced("A", 2)).off())
+    assertThat(verify(sequenced("A", 1, "{\"other\":true}"), sequenced("A", 2)).discrepancies())
         .containsOnly(Map.entry(Kind.OTHER_CONTENT, 2L));
     assertThat(findings.get(0).detail())
         .isEqualTo("applied with the fingerprint " + Receipts.fingerprint(sequenced("A", 1)));
@@ -205,7 +206,7 @@ class VerificationTest {
     fixture.processToTheEnd(sequenced("B", 1));
     fixture.process(sequenced("B", 2));
 
-    assertThat(verify(sequenced("A", 2), sequenced("B", 1), sequenced("B", 2)).off())
+    assertThat(verify(sequenced("A", 2), sequenced("B", 1), sequenced("B", 2)).discrepancies())
         .containsOnly(Map.entry(Kind.HELD, 3L));
     assertThat(findings)
         .extracting(Finding::detail)
@@ -217,7 +218,7 @@ class VerificationTest {
     fixture.process(last("A", 1));
     fixture.process(sequenced("A", 2));
 
-    assertThat(verify(last("A", 1), sequenced("A", 2)).off())
+    assertThat(verify(last("A", 1), sequenced("A", 2)).discrepancies())
         .containsOnly(Map.entry(Kind.DEAD_LETTERED, 1L));
     assertThat(findings.get(0).detail()).startsWith("rejected: ended");
   }
@@ -230,7 +231,7 @@ class VerificationTest {
     fixture.process(other);
 
     assertThat(verify(sequenced("A", 1)).isRight()).isTrue();
-    assertThat(verify(other).off()).containsOnlyKeys(Kind.OTHER_CONTENT);
+    assertThat(verify(other).discrepancies()).containsOnlyKeys(Kind.OTHER_CONTENT);
   }
 
   @Test
@@ -243,13 +244,13 @@ class VerificationTest {
             ProcessingFixture.key("A"),
             new Payload("{\"corrected\":true}".getBytes(java.nio.charset.StandardCharsets.UTF_8)),
             OPERATOR);
-    assertThat(verify(sequenced("A", 1)).off()).containsOnly(Map.entry(Kind.HELD, 1L));
+    assertThat(verify(sequenced("A", 1)).discrepancies()).containsOnly(Map.entry(Kind.HELD, 1L));
     assertThat(findings.get(0).detail()).isEqualTo("corrected, and not processed since");
 
     fixture.redrive("A");
     assertThat(verify(sequenced("A", 1)).isRight()).isTrue();
     assertThat(verify(sequenced("A", 1, "{\"corrected\":true}")).isRight()).isTrue();
-    assertThat(verify(sequenced("A", 1, "{\"other\":true}")).off())
+    assertThat(verify(sequenced("A", 1, "{\"other\":true}")).discrepancies())
         .containsOnlyKeys(Kind.OTHER_CONTENT);
   }
 

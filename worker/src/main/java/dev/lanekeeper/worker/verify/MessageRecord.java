@@ -16,7 +16,8 @@ import java.util.Optional;
  * @param held its row among the held messages and dead letters
  * @param group its message group
  */
-record OnRecord(int number, Optional<Settled> inbox, Optional<Kept> held, Optional<Group> group) {
+record MessageRecord(
+    int number, Optional<InboxEntry> inbox, Optional<HeldEntry> held, Optional<Group> group) {
 
   /**
    * A row of the inbox.
@@ -25,7 +26,7 @@ record OnRecord(int number, Optional<Settled> inbox, Optional<Kept> held, Option
    * @param times how many messages were applied with this sequence number
    * @param overtaken the preceding sequence number if that was applied later; otherwise 0
    */
-  record Settled(
+  record InboxEntry(
       Fate fate,
       String messageGroup,
       long sequence,
@@ -34,7 +35,7 @@ record OnRecord(int number, Optional<Settled> inbox, Optional<Kept> held, Option
       long overtaken) {}
 
   /** A row of a held message or dead letter. */
-  record Kept(
+  record HeldEntry(
       String status,
       String reason,
       String fingerprint,
@@ -47,14 +48,14 @@ record OnRecord(int number, Optional<Settled> inbox, Optional<Kept> held, Option
     }
 
     /** Returns whether a corrected message has replaced this one. */
-    boolean isHistory() {
+    boolean isReplaced() {
       return reason.equals(Reason.REPLACED.label());
     }
 
     /** Returns whether this row corrects the other one and has not been attempted since. */
-    boolean isUntriedCorrectionOf(Kept other) {
-      return !isHistory()
-          && other.isHistory()
+    boolean isUntriedCorrectionOf(HeldEntry other) {
+      return !isReplaced()
+          && other.isReplaced()
           && messageId.equals(other.messageId)
           && attempts == other.attempts;
     }
@@ -63,16 +64,17 @@ record OnRecord(int number, Optional<Settled> inbox, Optional<Kept> held, Option
   /** A row of a message group. */
   record Group(GroupState state, long lastSequence) {}
 
-  static OnRecord read(ResultSet row) throws SQLException {
-    return new OnRecord(row.getInt("number"), readInboxEntry(row), readHeldEntry(row), group(row));
+  static MessageRecord read(ResultSet row) throws SQLException {
+    return new MessageRecord(
+        row.getInt("number"), readInboxEntry(row), readHeldEntry(row), group(row));
   }
 
-  private static Optional<Settled> readInboxEntry(ResultSet row) throws SQLException {
+  private static Optional<InboxEntry> readInboxEntry(ResultSet row) throws SQLException {
     String fate = row.getString("fate");
     return fate == null
         ? Optional.empty()
         : Optional.of(
-            new Settled(
+            new InboxEntry(
                 Fate.ofLabel(fate),
                 row.getString("message_group"),
                 row.getLong("sequence"),
@@ -81,12 +83,12 @@ record OnRecord(int number, Optional<Settled> inbox, Optional<Kept> held, Option
                 row.getLong("overtaken")));
   }
 
-  private static Optional<Kept> readHeldEntry(ResultSet row) throws SQLException {
+  private static Optional<HeldEntry> readHeldEntry(ResultSet row) throws SQLException {
     String status = row.getString("status");
     return status == null
         ? Optional.empty()
         : Optional.of(
-            new Kept(
+            new HeldEntry(
                 status,
                 row.getString("why"),
                 row.getString("held_fingerprint"),
