@@ -16,21 +16,21 @@ import java.util.List;
  * @param settings the consumer group's settings from the proxy that the route names, which is also
  *     where the client reads them
  */
-record BrokerAnswers(List<AtAddress> routes, Answer<GroupSettings> settings) {
+record BrokerAnswers(List<ProxyResponse> routes, Answer<GroupSettings> settings) {
   BrokerAnswers {
     routes = List.copyOf(routes);
   }
 
   /** The answer of one proxy. */
-  record AtAddress(String address, Answer<TopicRoute> route) {}
+  record ProxyResponse(String address, Answer<TopicRoute> route) {}
 
   static BrokerAnswers ask(BrokerOptions broker, String topic, String consumerGroup) {
     BrokerProbe probe = new BrokerProbe(broker.clientConfiguration(), broker.requestTimeout());
-    List<AtAddress> routes = new ArrayList<>();
+    List<ProxyResponse> routes = new ArrayList<>();
     for (Endpoints.Address address : broker.endpoints().addresses()) {
-      routes.add(new AtAddress(address.toString(), probe.route(address.toString(), topic)));
+      routes.add(new ProxyResponse(address.toString(), probe.route(address.toString(), topic)));
     }
-    AtAddress best = best(routes);
+    ProxyResponse best = best(routes);
     if (best.route() instanceof Answer.Failed<TopicRoute> failed && failed.isInconclusive()) {
       return new BrokerAnswers(routes, new Answer.Failed<>(failed.kind(), failed.reason()));
     }
@@ -46,7 +46,7 @@ record BrokerAnswers(List<AtAddress> routes, Answer<GroupSettings> settings) {
     return best(routes).route();
   }
 
-  private static AtAddress best(List<AtAddress> routes) {
+  private static ProxyResponse best(List<ProxyResponse> routes) {
     return routes.stream()
         .filter(at -> at.route() instanceof Answer.Given<TopicRoute>)
         .findFirst()
@@ -54,7 +54,7 @@ record BrokerAnswers(List<AtAddress> routes, Answer<GroupSettings> settings) {
         .orElse(routes.get(0));
   }
 
-  static boolean isInconclusive(AtAddress at) {
+  static boolean isInconclusive(ProxyResponse at) {
     return at.route() instanceof Answer.Failed<TopicRoute> failed && failed.isInconclusive();
   }
 }

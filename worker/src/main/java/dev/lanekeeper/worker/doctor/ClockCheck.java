@@ -35,11 +35,11 @@ final class ClockCheck implements Check {
     Instant before = Instant.now();
     Instant databaseTime =
         handle.createQuery("select current_timestamp").mapTo(Instant.class).one();
-    return judge(before, databaseTime, Instant.now());
+    return evaluate(before, databaseTime, Instant.now());
   }
 
   /** Evaluates the skew, allowing for the duration of the query. */
-  static Finding judge(Instant before, Instant databaseTime, Instant after) {
+  static Finding evaluate(Instant before, Instant databaseTime, Instant after) {
     Duration early = Duration.between(databaseTime, before);
     Duration late = Duration.between(after, databaseTime);
     Duration skew = early.compareTo(late) > 0 ? early : late;

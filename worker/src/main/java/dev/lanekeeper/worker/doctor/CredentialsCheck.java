@@ -10,12 +10,12 @@ import java.util.stream.Stream;
 /** Whether the proxy accepts the credentials, for the topic and for the group. */
 final class CredentialsCheck implements Check {
   private final BrokerAnswers answers;
-  private final Needs needs;
+  private final Needs context;
   private final boolean hasCredentials;
 
-  CredentialsCheck(BrokerAnswers answers, Needs needs, boolean hasCredentials) {
+  CredentialsCheck(BrokerAnswers answers, Needs context, boolean hasCredentials) {
     this.answers = answers;
-    this.needs = needs;
+    this.context = context;
     this.hasCredentials = hasCredentials;
   }
 
@@ -51,8 +51,8 @@ final class CredentialsCheck implements Check {
                 Locale.ROOT,
                 " NAMESERVER:9876 -c CLUSTER -s User:ACCESS_KEY -r Topic:%s,Group:%s -a Sub -d"
                     + " Allow",
-                needs.topic(),
-                needs.consumerGroup()));
+                context.topic(),
+                context.consumerGroup()));
   }
 
   private Finding missing() {

@@ -9,9 +9,8 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * Looks at everything that a worker rests on, and hides nothing: a check that fails is a finding,
- * and the others are made all the same. It changes nothing, at the broker or in the database. Not
- * thread-safe.
+ * Checks everything that a worker depends on. A check that throws becomes a finding, and the
+ * remaining checks still run. Changes nothing in the broker or the database. Not thread-safe.
  */
 public final class Doctor {
   private final List<Check> checks;
@@ -25,80 +24,81 @@ public final class Doctor {
    *
    * @param database open, and left open
    */
-  public static Diagnosis examine(BrokerOptions broker, Database database, Needs needs) {
-    return examine(ask(broker, needs), broker, database, needs);
+  public static Diagnosis examine(BrokerOptions broker, Database database, Needs context) {
+    return examine(ask(broker, context), broker, database, context);
   }
 
-  /** The same for a worker that starts: a consumer group that is missing is waited for. */
-  public static Diagnosis examineForStart(BrokerOptions broker, Database database, Needs needs) {
-    return examine(GroupWait.await(() -> ask(broker, needs), needs), broker, database, needs);
+  /** Runs the checks for a starting worker, which waits briefly for a missing consumer group. */
+  public static Diagnosis examineForStart(BrokerOptions broker, Database database, Needs context) {
+    return examine(GroupWait.await(() -> ask(broker, context), context), broker, database, context);
   }
 
   private static Diagnosis examine(
-      BrokerAnswers answers, BrokerOptions broker, Database database, Needs needs) {
-    BooleanSupplier receivedBefore = new ReceivedBefore(database, needs);
-    List<Check> checks = brokerChecks(answers, broker, needs, receivedBefore);
-    checks.addAll(databaseChecks(database, needs, receivedBefore));
-    checks.addAll(settingChecks(needs));
+      BrokerAnswers answers, BrokerOptions broker, Database database, Needs context) {
+    BooleanSupplier receivedBefore = new ReceiveHistory(database, context);
+    List<Check> checks = brokerChecks(answers, broker, context, receivedBefore);
+    checks.addAll(databaseChecks(database, context, receivedBefore));
+    checks.addAll(settingChecks(context));
     return new Doctor(checks).examine();
   }
 
-  /** The same where the database could not be opened, which becomes a finding. */
+  /** Runs the checks that need no database, and reports the failure to open it as a finding. */
   public static Diagnosis examine(
-      BrokerOptions broker, ProgramException databaseFailure, Needs needs) {
-    List<Check> checks = brokerChecks(ask(broker, needs), broker, needs, () -> false);
+      BrokerOptions broker, ProgramException databaseFailure, Needs context) {
+    List<Check> checks = brokerChecks(ask(broker, context), broker, context, () -> false);
     checks.add(new ClosedDatabaseCheck(databaseFailure));
-    checks.addAll(settingChecks(needs));
+    checks.addAll(settingChecks(context));
     return new Doctor(checks).examine();
   }
 
-  /** The same where the database is a file that is yet to be made. */
-  public static Diagnosis examineWithoutDatabase(BrokerOptions broker, Needs needs) {
-    List<Check> checks = brokerChecks(ask(broker, needs), broker, needs, () -> false);
-    checks.add(new MissingDatabaseCheck(needs));
-    checks.addAll(settingChecks(needs));
+  /** Runs the checks that apply if the embedded database's file does not exist yet. */
+  public static Diagnosis examineWithoutDatabase(BrokerOptions broker, Needs context) {
+    List<Check> checks = brokerChecks(ask(broker, context), broker, context, () -> false);
+    checks.add(new MissingDatabaseCheck(context));
+    checks.addAll(settingChecks(context));
     return new Doctor(checks).examine();
   }
 
-  private static BrokerAnswers ask(BrokerOptions broker, Needs needs) {
-    return BrokerAnswers.ask(broker, needs.topic(), needs.consumerGroup());
+  private static BrokerAnswers ask(BrokerOptions broker, Needs context) {
+    return BrokerAnswers.ask(broker, context.topic(), context.consumerGroup());
   }
 
   private static List<Check> brokerChecks(
-      BrokerAnswers answers, BrokerOptions broker, Needs needs, BooleanSupplier receivedBefore) {
+      BrokerAnswers answers, BrokerOptions broker, Needs context, BooleanSupplier receivedBefore) {
     return new ArrayList<>(
         List.of(
             new EndpointsCheck(answers, broker.tls()),
-            new CredentialsCheck(answers, needs, BrokerOptions.haveCredentials()),
-            new TopicCheck(answers, needs),
-            new GroupCheck(answers, needs, receivedBefore),
-            new RetriesCheck(answers, needs)));
+            new CredentialsCheck(answers, context, BrokerOptions.haveCredentials()),
+            new TopicCheck(answers, context),
+            new GroupCheck(answers, context, receivedBefore),
+            new RetriesCheck(answers, context)));
   }
 
   private static List<Check> databaseChecks(
-      Database database, Needs needs, BooleanSupplier receivedBefore) {
+      Database database, Needs context, BooleanSupplier receivedBefore) {
     List<Check> checks =
         new ArrayList<>(
             List.of(
-                new SchemaCheck(database, needs),
+                new SchemaCheck(database, context),
                 new SessionCheck(database),
                 new DurabilityCheck(database),
                 new PacketSizeCheck(database),
                 new ClockCheck(database),
-                new PoolCheck(database, needs),
-                new InboxCheck(database, needs)));
-    if (needs.nameServers().isEmpty()) { // Else the brokers are asked, who know.
-      checks.add(new StartOffsetCheck(receivedBefore, needs));
+                new PoolCheck(database, context),
+                new InboxCheck(database, context)));
+    if (context.nameServers().isEmpty()) { // Otherwise SkippedMessagesCheck asks the brokers.
+      checks.add(new StartOffsetCheck(receivedBefore, context));
     }
     return checks;
   }
 
-  private static List<Check> settingChecks(Needs needs) {
+  private static List<Check> settingChecks(Needs context) {
     List<Check> checks =
         new ArrayList<>(
-            List.of(new InvisibleTimeCheck(needs), new RetentionCheck(needs), new VersionsCheck()));
-    needs.nameServers().ifPresent(at -> checks.add(new SkippedMessagesCheck(at, needs)));
-    checks.add(new RetryTopicCheck(needs));
+            List.of(
+                new InvisibleTimeCheck(context), new RetentionCheck(context), new VersionsCheck()));
+    context.nameServers().ifPresent(at -> checks.add(new SkippedMessagesCheck(at, context)));
+    checks.add(new RetryTopicCheck(context));
     return checks;
   }
 
@@ -109,7 +109,7 @@ public final class Doctor {
         findings.addAll(check.examine());
       } catch (ProgramException failure) {
         findings.add(failed(check, failure));
-      } catch (RuntimeException failure) { // Whatever it is must not hide the other findings.
+      } catch (RuntimeException failure) { // One failed check must not hide the others.
         findings.add(
             Finding.unknown(check.name(), "the check failed: " + failure, "it may be wrong"));
       }

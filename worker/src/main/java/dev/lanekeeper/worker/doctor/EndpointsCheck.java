@@ -28,7 +28,7 @@ final class EndpointsCheck implements Check {
     return answers.routes().stream().map(at -> examine(at, anyReachable)).toList();
   }
 
-  private Finding examine(BrokerAnswers.AtAddress at, boolean anyReachable) {
+  private Finding examine(BrokerAnswers.ProxyResponse at, boolean anyReachable) {
     if (!(at.route() instanceof Failed<TopicRoute> failed) || !failed.isInconclusive()) {
       return Finding.ok(
           name(),

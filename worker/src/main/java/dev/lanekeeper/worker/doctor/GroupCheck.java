@@ -19,7 +19,7 @@ import java.util.function.BooleanSupplier;
  */
 final class GroupCheck implements Check {
   private final BrokerAnswers answers;
-  private final Needs needs;
+  private final Needs context;
   private final BooleanSupplier receivedBefore;
 
   /**
@@ -28,9 +28,9 @@ final class GroupCheck implements Check {
    * @param receivedBefore whether the group has received messages before, in which case it may be
    *     unreachable rather than missing
    */
-  GroupCheck(BrokerAnswers answers, Needs needs, BooleanSupplier receivedBefore) {
+  GroupCheck(BrokerAnswers answers, Needs context, BooleanSupplier receivedBefore) {
     this.answers = answers;
-    this.needs = needs;
+    this.context = context;
     this.receivedBefore = receivedBefore;
   }
 
@@ -42,7 +42,7 @@ final class GroupCheck implements Check {
   @Override
   public List<Finding> examine() {
     List<Finding> findings = new ArrayList<>(List.of(state()));
-    if (Names.needNewServer(needs.topic(), needs.consumerGroup())) {
+    if (Names.needNewServer(context.topic(), context.consumerGroup())) {
       findings.add(
           Finding.warning(
               name(),
@@ -54,7 +54,7 @@ final class GroupCheck implements Check {
   }
 
   private Finding state() {
-    String group = needs.consumerGroup();
+    String group = context.consumerGroup();
     Answer<GroupSettings> settings = answers.settings();
     if (settings instanceof Given<GroupSettings> given) {
       return given.value().orderly()
@@ -77,17 +77,17 @@ final class GroupCheck implements Check {
           String.format(
               Locale.ROOT,
               "consumer group '%s' does not exist, or the proxy reaches no broker",
-              needs.consumerGroup()),
+              context.consumerGroup()),
           "nothing can be received",
           "start the broker, or create the group if it never existed: "
-              + Mqadmin.newGroup(needs.consumerGroup(), needs.topic()));
+              + Mqadmin.newGroup(context.consumerGroup(), context.topic()));
     }
     if (missing) {
       return Finding.error(
           name(),
-          String.format(Locale.ROOT, "consumer group '%s' does not exist", needs.consumerGroup()),
+          String.format(Locale.ROOT, "consumer group '%s' does not exist", context.consumerGroup()),
           "nothing can be received",
-          Mqadmin.newGroup(needs.consumerGroup(), needs.topic()));
+          Mqadmin.newGroup(context.consumerGroup(), context.topic()));
     }
     if (answers.route() instanceof Given<TopicRoute> route && failed.isInconclusive()) {
       return Finding.unreachable(

@@ -25,16 +25,16 @@ final class GroupWait {
 
   private GroupWait() {}
 
-  static BrokerAnswers await(Supplier<BrokerAnswers> probe, Needs needs) {
+  static BrokerAnswers await(Supplier<BrokerAnswers> probe, Needs context) {
     long deadline = System.nanoTime() + TIMEOUT.toNanos();
     BrokerAnswers answers = probe.get();
     if (lacksOnlyTheGroup(answers)) {
       log.warn(
           "consumer group '{}' does not exist; waiting {} s for it, in case the broker has just"
               + " started. To create it: {}",
-          needs.consumerGroup(),
+          context.consumerGroup(),
           TIMEOUT.toSeconds(),
-          Mqadmin.newGroup(needs.consumerGroup(), needs.topic()));
+          Mqadmin.newGroup(context.consumerGroup(), context.topic()));
     }
     while (lacksOnlyTheGroup(answers) && System.nanoTime() < deadline && pause()) {
       answers = probe.get();

@@ -8,11 +8,11 @@ import java.util.List;
 /** Reports the size and growth rate of the inbox. */
 final class InboxCheck implements Check {
   private final Database database;
-  private final Needs needs;
+  private final Needs context;
 
-  InboxCheck(Database database, Needs needs) {
+  InboxCheck(Database database, Needs context) {
     this.database = database;
-    this.needs = needs;
+    this.context = context;
   }
 
   @Override
@@ -26,7 +26,7 @@ final class InboxCheck implements Check {
       return List.of(Finding.ok(name(), "nothing yet"));
     }
     InboxSize size =
-        database.reading().withHandle(handle -> InboxSize.read(handle, needs.consumerGroup()));
+        database.reading().withHandle(handle -> InboxSize.read(handle, context.consumerGroup()));
     return List.of(Finding.ok(name(), text(size)));
   }
 

@@ -6,10 +6,10 @@ import java.util.Locale;
 
 /** Checks that a message's lease lasts at least as long as one statement may take. */
 final class InvisibleTimeCheck implements Check {
-  private final Needs needs;
+  private final Needs context;
 
-  InvisibleTimeCheck(Needs needs) {
-    this.needs = needs;
+  InvisibleTimeCheck(Needs context) {
+    this.context = context;
   }
 
   @Override
@@ -19,21 +19,21 @@ final class InvisibleTimeCheck implements Check {
 
   @Override
   public List<Finding> examine() {
-    if (!needs.simple()) {
+    if (!context.simple()) {
       return List.of(Finding.ok(name(), "the proxy renews it in push mode"));
     }
     Duration longest =
-        needs.statementTimeout().compareTo(needs.lockTimeout()) > 0
-            ? needs.statementTimeout()
-            : needs.lockTimeout();
-    if (needs.invisibleTime().compareTo(longest) < 0) {
+        context.statementTimeout().compareTo(context.lockTimeout()) > 0
+            ? context.statementTimeout()
+            : context.lockTimeout();
+    if (context.invisibleTime().compareTo(longest) < 0) {
       return List.of(
           Finding.warning(
               name(),
               String.format(
                   Locale.ROOT,
                   "--invisible-time %ds is shorter than a statement may take, %ds",
-                  needs.invisibleTime().toSeconds(),
+                  context.invisibleTime().toSeconds(),
                   longest.toSeconds()),
               "when one lease extension fails, the message goes to a second worker, which then waits"
                   + " for the first one's row",
@@ -45,7 +45,7 @@ final class InvisibleTimeCheck implements Check {
             String.format(
                 Locale.ROOT,
                 "%ds, extended while a message is processed; a statement takes %ds at most",
-                needs.invisibleTime().toSeconds(),
+                context.invisibleTime().toSeconds(),
                 longest.toSeconds())));
   }
 }

@@ -4,10 +4,10 @@ import java.util.List;
 
 /** Reports that the embedded database's file does not exist yet. */
 final class MissingDatabaseCheck implements Check {
-  private final Needs needs;
+  private final Needs context;
 
-  MissingDatabaseCheck(Needs needs) {
-    this.needs = needs;
+  MissingDatabaseCheck(Needs context) {
+    this.context = context;
   }
 
   @Override
@@ -22,6 +22,6 @@ final class MissingDatabaseCheck implements Check {
             name(),
             "the database file does not exist yet; 'run' creates it",
             "if it existed before, every message that the broker still has is applied again",
-            "restore it from a backup, or check " + needs.databaseFlags()));
+            "restore it from a backup, or check " + context.databaseFlags()));
   }
 }

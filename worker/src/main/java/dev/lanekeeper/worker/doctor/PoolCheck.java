@@ -9,11 +9,11 @@ import java.util.Locale;
 /** Checks that both the pool and the server allow enough connections for all handlers. */
 final class PoolCheck implements Check {
   private final Database database;
-  private final Needs needs;
+  private final Needs context;
 
-  PoolCheck(Database database, Needs needs) {
+  PoolCheck(Database database, Needs context) {
     this.database = database;
-    this.needs = needs;
+    this.context = context;
   }
 
   @Override
@@ -26,22 +26,22 @@ final class PoolCheck implements Check {
     Dialect dialect = Dialect.of(database.engine());
     List<Finding> findings = new ArrayList<>();
     if (dialect.hasOneTransactionAtATime()) {
-      if (needs.concurrency() > 1) {
+      if (context.concurrency() > 1) {
         findings.add(oneHandler());
       }
-    } else if (needs.poolSize() <= needs.concurrency()) {
+    } else if (context.poolSize() <= context.concurrency()) {
       findings.add(smallPool());
     }
     database
         .reading()
-        .withHandle(handle -> dialect.connectionProblems(handle, needs.poolSize()))
+        .withHandle(handle -> dialect.connectionProblems(handle, context.poolSize()))
         .forEach(problem -> findings.add(Finding.warning(name(), problem)));
     return findings.isEmpty()
         ? List.of(
             Finding.ok(
                 name(),
                 String.format(
-                    Locale.ROOT, "%d for %d handlers", needs.poolSize(), needs.concurrency())))
+                    Locale.ROOT, "%d for %d handlers", context.poolSize(), context.concurrency())))
         : findings;
   }
 
@@ -51,7 +51,7 @@ final class PoolCheck implements Check {
         String.format(
             Locale.ROOT,
             "the embedded H2 runs one transaction at a time, so one handler runs and not %d",
-            needs.concurrency()),
+            context.concurrency()),
         "a handler that waits delays all groups",
         "--db jdbc:postgresql://HOST/DATABASE");
   }
@@ -62,13 +62,13 @@ final class PoolCheck implements Check {
         String.format(
             Locale.ROOT,
             "%d connections for --concurrency %d",
-            needs.poolSize(),
-            needs.concurrency()),
+            context.poolSize(),
+            context.concurrency()),
         "the number of handlers that run at the same time is one less than the connections",
         String.format(
             Locale.ROOT,
             "--db-pool-size %d or more, or --concurrency %d",
-            needs.concurrency() + 1,
-            needs.poolSize() - 1));
+            context.concurrency() + 1,
+            context.poolSize() - 1));
   }
 }

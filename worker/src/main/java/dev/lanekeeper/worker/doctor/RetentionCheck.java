@@ -21,10 +21,10 @@ final class RetentionCheck implements Check {
   private static final String WHY =
       "the broker deletes messages after this time, and a message can arrive again until then";
 
-  private final Needs needs;
+  private final Needs context;
 
-  RetentionCheck(Needs needs) {
-    this.needs = needs;
+  RetentionCheck(Needs context) {
+    this.context = context;
   }
 
   @Override
@@ -35,7 +35,7 @@ final class RetentionCheck implements Check {
   @Override
   public List<Finding> examine() {
     return List.of(
-        needs
+        context
             .nameServers()
             .map(this::queryBrokers)
             .orElseGet(
@@ -51,21 +51,21 @@ final class RetentionCheck implements Check {
 
   private Finding queryBrokers(Endpoints nameServers) {
     try {
-      return new TopicReader(nameServers, needs.topic(), needs.consumerGroup())
+      return new TopicReader(nameServers, context.topic(), context.consumerGroup())
           .kept().stream()
               .max(Comparator.comparing(Kept::time))
-              .map(this::judge)
+              .map(this::evaluate)
               .orElseGet(() -> unknown("no broker has the topic"));
     } catch (IOException failure) {
       return unknown(String.valueOf(failure.getMessage()));
     }
   }
 
-  Finding judge(Kept longest) {
+  Finding evaluate(Kept longest) {
     Duration latest = longest.time().plus(DELETION_INTERVAL);
     long hours = longest.time().toHours();
     boolean outlasts =
-        needs.redeliveryHorizon().filter(horizon -> horizon.compareTo(latest) < 0).isEmpty();
+        context.redeliveryHorizon().filter(horizon -> horizon.compareTo(latest) < 0).isEmpty();
     if (outlasts) {
       return Finding.ok(
           name(),

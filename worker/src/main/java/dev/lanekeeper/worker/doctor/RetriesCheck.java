@@ -16,11 +16,11 @@ import java.util.Locale;
  */
 final class RetriesCheck implements Check {
   private final BrokerAnswers answers;
-  private final Needs needs;
+  private final Needs context;
 
-  RetriesCheck(BrokerAnswers answers, Needs needs) {
+  RetriesCheck(BrokerAnswers answers, Needs context) {
     this.answers = answers;
-    this.needs = needs;
+    this.context = context;
   }
 
   @Override
@@ -39,7 +39,7 @@ final class RetriesCheck implements Check {
 
   private Finding examine(GroupSettings settings) {
     int retries = settings.retryMaxTimes();
-    String group = needs.consumerGroup();
+    String group = context.consumerGroup();
     String what =
         String.format(Locale.ROOT, "consumer group '%s' has retryMaxTimes %d", group, retries);
     // A group that is not orderly needs the same command.
@@ -53,10 +53,10 @@ final class RetriesCheck implements Check {
               + " it",
           remedy);
     }
-    if (retries < needs.maxAttempts()) {
+    if (retries < context.maxAttempts()) {
       return Finding.error(
           name(),
-          what + String.format(Locale.ROOT, ", less than --max-attempts %d", needs.maxAttempts()),
+          what + String.format(Locale.ROOT, ", less than --max-attempts %d", context.maxAttempts()),
           "the proxy moves a message to the dead-letter queue, without notice and out of order,"
               + " before the worker has made its attempts",
           remedy);

@@ -11,11 +11,11 @@ import java.util.stream.Collectors;
 /** Checks that the schema is current and complete. */
 final class SchemaCheck implements Check {
   private final Database database;
-  private final Needs needs;
+  private final Needs context;
 
-  SchemaCheck(Database database, Needs needs) {
+  SchemaCheck(Database database, Needs context) {
     this.database = database;
-    this.needs = needs;
+    this.context = context;
   }
 
   @Override
@@ -58,9 +58,10 @@ final class SchemaCheck implements Check {
           why,
           "add --schema " + others.get(0));
     }
-    return needs.migrates()
+    return context.migrates()
         ? Finding.note(name(), what, why, "'run' applies them automatically here")
-        : Finding.error(name(), what, why, "java -jar worker.jar migrate " + needs.databaseFlags());
+        : Finding.error(
+            name(), what, why, "java -jar worker.jar migrate " + context.databaseFlags());
   }
 
   private Finding incomplete(Schema schema, List<SchemaPart> missing) {

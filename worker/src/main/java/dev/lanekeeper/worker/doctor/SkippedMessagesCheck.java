@@ -14,11 +14,11 @@ import java.util.Locale;
  */
 final class SkippedMessagesCheck implements Check {
   private final Endpoints nameServers;
-  private final Needs needs;
+  private final Needs context;
 
-  SkippedMessagesCheck(Endpoints nameServers, Needs needs) {
+  SkippedMessagesCheck(Endpoints nameServers, Needs context) {
     this.nameServers = nameServers;
-    this.needs = needs;
+    this.context = context;
   }
 
   @Override
@@ -29,8 +29,8 @@ final class SkippedMessagesCheck implements Check {
   @Override
   public List<Finding> examine() {
     try {
-      TopicReader reader = new TopicReader(nameServers, needs.topic(), needs.consumerGroup());
-      return List.of(judge(reader.skipped()));
+      TopicReader reader = new TopicReader(nameServers, context.topic(), context.consumerGroup());
+      return List.of(evaluate(reader.skipped()));
     } catch (IOException failure) {
       return List.of(
           Finding.warning(
@@ -41,8 +41,8 @@ final class SkippedMessagesCheck implements Check {
     }
   }
 
-  Finding judge(long skipped) {
-    String group = needs.consumerGroup();
+  Finding evaluate(long skipped) {
+    String group = context.consumerGroup();
     return skipped == 0
         ? Finding.ok(name(), String.format(Locale.ROOT, "'%s' skips no message", group))
         : Finding.note(
@@ -52,10 +52,10 @@ final class SkippedMessagesCheck implements Check {
                 "consumer group '%s' is new, and would skip %s of topic '%s'",
                 group,
                 CountText.of(skipped, "message"),
-                needs.topic()),
+                context.topic()),
             "it starts near the end of queues whose first message is not in the broker's memory",
             "run with --admin-endpoint starts it at the first message; for workers without, before"
                 + " any of them runs: "
-                + Mqadmin.fromTheBeginning(group, needs.topic()));
+                + Mqadmin.fromTheBeginning(group, context.topic()));
   }
 }

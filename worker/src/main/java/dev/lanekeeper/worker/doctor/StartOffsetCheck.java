@@ -12,11 +12,11 @@ import java.util.function.BooleanSupplier;
  */
 final class StartOffsetCheck implements Check {
   private final BooleanSupplier receivedBefore;
-  private final Needs needs;
+  private final Needs context;
 
-  StartOffsetCheck(BooleanSupplier receivedBefore, Needs needs) {
+  StartOffsetCheck(BooleanSupplier receivedBefore, Needs context) {
     this.receivedBefore = receivedBefore;
-    this.needs = needs;
+    this.context = context;
   }
 
   @Override
@@ -30,7 +30,7 @@ final class StartOffsetCheck implements Check {
       return List.of(
           Finding.ok(
               name(),
-              String.format(Locale.ROOT, "'%s' has received before", needs.consumerGroup())));
+              String.format(Locale.ROOT, "'%s' has received before", context.consumerGroup())));
     }
     return List.of(
         Finding.note(
@@ -38,12 +38,12 @@ final class StartOffsetCheck implements Check {
             String.format(
                 Locale.ROOT,
                 "nothing of topic '%s' is recorded for consumer group '%s'",
-                needs.topic(),
-                needs.consumerGroup()),
+                context.topic(),
+                context.consumerGroup()),
             "a new group starts near the end of the topic, so it may skip messages that were sent"
                 + " before its first receive",
             "run a worker once before the first message is sent; or run it with --admin-endpoint, to"
                 + " start at the first message; or, before any worker runs: "
-                + Mqadmin.fromTheBeginning(needs.consumerGroup(), needs.topic())));
+                + Mqadmin.fromTheBeginning(context.consumerGroup(), context.topic())));
   }
 }

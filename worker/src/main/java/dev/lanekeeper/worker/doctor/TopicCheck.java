@@ -19,11 +19,11 @@ final class TopicCheck implements Check {
   private static final String NORMAL = "NORMAL";
 
   private final BrokerAnswers answers;
-  private final Needs needs;
+  private final Needs context;
 
-  TopicCheck(BrokerAnswers answers, Needs needs) {
+  TopicCheck(BrokerAnswers answers, Needs context) {
     this.answers = answers;
-    this.needs = needs;
+    this.context = context;
   }
 
   @Override
@@ -48,7 +48,7 @@ final class TopicCheck implements Check {
           String.format(
               Locale.ROOT,
               "topic '%s' takes %s messages, not FIFO or NORMAL",
-              needs.topic(),
+              context.topic(),
               String.join(", ", route.types())),
           "the broker does not keep the order of its messages",
           "send the messages to a new topic: " + Mqadmin.createTopic("NEW_TOPIC"));
@@ -56,16 +56,16 @@ final class TopicCheck implements Check {
     if (route.queues() == 0) {
       return Finding.unreachable(
           name(),
-          String.format(Locale.ROOT, "topic '%s' has no queue that can be read", needs.topic()),
+          String.format(Locale.ROOT, "topic '%s' has no queue that can be read", context.topic()),
           "nothing can be received, as during a failover",
-          "if this lasts, open the topic: " + Mqadmin.openTopic(needs.topic()));
+          "if this lasts, open the topic: " + Mqadmin.openTopic(context.topic()));
     }
     return Finding.ok(
         name(),
         String.format(
             Locale.ROOT,
             "'%s' is %s, %s",
-            needs.topic(),
+            context.topic(),
             type,
             CountText.of(route.queues(), "queue")));
   }
@@ -77,10 +77,10 @@ final class TopicCheck implements Check {
           String.format(
               Locale.ROOT,
               "topic '%s' does not exist, or no broker that has it is running",
-              needs.topic()),
+              context.topic()),
           "nothing can be received",
           "start its broker, or create the topic if it never existed: "
-              + Mqadmin.createTopic(needs.topic()));
+              + Mqadmin.createTopic(context.topic()));
     }
     return failed.isInconclusive() || failed.kind() == ClientFailure.UNAUTHORIZED
         ? Finding.notChecked(name(), failed.reason())

@@ -67,7 +67,7 @@ class DoctorTest {
   void orderThatNobodyVouchesForIsNoReasonToStart(ClientFailure kind, Severity severity) {
     BrokerAnswers answers =
         new BrokerAnswers(
-            List.of(new BrokerAnswers.AtAddress("h:1", new Answer.Failed<>(kind, "no"))),
+            List.of(new BrokerAnswers.ProxyResponse("h:1", new Answer.Failed<>(kind, "no"))),
             new Answer.Failed<>(kind, "no"));
     assertThat(new TopicCheck(answers, NEEDS).examine())
         .singleElement()
@@ -84,7 +84,7 @@ class DoctorTest {
     BrokerAnswers answers =
         new BrokerAnswers(
             List.of(
-                new BrokerAnswers.AtAddress(
+                new BrokerAnswers.ProxyResponse(
                     "h:1", new Answer.Failed<>(ClientFailure.UNAUTHORIZED, "no"))),
             new Answer.Failed<>(ClientFailure.UNAUTHORIZED, "no"));
     assertThat(new CredentialsCheck(answers, NEEDS, true).examine())
@@ -110,7 +110,7 @@ class DoctorTest {
     BrokerAnswers answers =
         new BrokerAnswers(
             List.of(
-                new BrokerAnswers.AtAddress(
+                new BrokerAnswers.ProxyResponse(
                     "h:1", new Answer.Failed<>(ClientFailure.TOPIC_NOT_FOUND, "no"))),
             new Answer.Failed<>(ClientFailure.STREAM_COMPLETED, "no"));
     assertThat(
@@ -130,7 +130,7 @@ class DoctorTest {
     TopicRoute route = new TopicRoute(16, Set.of("FIFO"), "h:1");
     BrokerAnswers answers =
         new BrokerAnswers(
-            List.of(new BrokerAnswers.AtAddress("h:1", new Answer.Given<>(route))),
+            List.of(new BrokerAnswers.ProxyResponse("h:1", new Answer.Given<>(route))),
             new Answer.Failed<>(ClientFailure.CONSUMER_GROUP_NOT_FOUND, "no"));
     assertThat(new GroupCheck(answers, NEEDS, () -> receivedBefore).examine())
         .singleElement()
@@ -146,7 +146,7 @@ class DoctorTest {
     TopicRoute route = new TopicRoute(48, Set.of("DELAY"), "h:1");
     BrokerAnswers answers =
         new BrokerAnswers(
-            List.of(new BrokerAnswers.AtAddress("h:1", new Answer.Given<>(route))),
+            List.of(new BrokerAnswers.ProxyResponse("h:1", new Answer.Given<>(route))),
             new Answer.Given<>(new GroupSettings(true, 10_000)));
     assertThat(new TopicCheck(answers, NEEDS).examine())
         .singleElement()
@@ -161,7 +161,7 @@ class DoctorTest {
     BrokerAnswers answers =
         new BrokerAnswers(
             List.of(
-                new BrokerAnswers.AtAddress(
+                new BrokerAnswers.ProxyResponse(
                     "h:1", new Answer.Failed<>(ClientFailure.TOPIC_NOT_FOUND, "no"))),
             new Answer.Failed<>(ClientFailure.TOPIC_NOT_FOUND, "no"));
     assertThat(new EndpointsCheck(answers, true).examine())
@@ -178,7 +178,7 @@ class DoctorTest {
       ClientFailure kind, boolean tls, Severity severity, String mend) {
     BrokerAnswers answers =
         new BrokerAnswers(
-            List.of(new BrokerAnswers.AtAddress("h:1", new Answer.Failed<>(kind, "no"))),
+            List.of(new BrokerAnswers.ProxyResponse("h:1", new Answer.Failed<>(kind, "no"))),
             new Answer.Failed<>(kind, "no"));
     assertThat(new EndpointsCheck(answers, tls).examine())
         .singleElement()
@@ -206,7 +206,7 @@ class DoctorTest {
   @CsvSource({"0,OK", "1,OK", "-1,OK", "4,WARNING", "-4,WARNING", "3600,WARNING"})
   void clockThatIsOffIsTold(long seconds, Severity severity) {
     Instant now = Instant.parse("2026-11-30T08:00:00Z");
-    assertThat(ClockCheck.judge(now, now.plusSeconds(seconds), now.plusMillis(5)).severity())
+    assertThat(ClockCheck.evaluate(now, now.plusSeconds(seconds), now.plusMillis(5)).severity())
         .isEqualTo(severity);
   }
 
@@ -240,7 +240,8 @@ class DoctorTest {
   @ParameterizedTest
   @CsvSource({"72,OK,''", "48,OK,''", "73,WARNING,--redelivery-horizon 97h --inbox-retention 97h"})
   void messagesThatOutlastTheirRecordsAreTold(int hours, Severity severity, String mend) {
-    Finding found = new RetentionCheck(NEEDS).judge(new Kept("broker-a", Duration.ofHours(hours)));
+    Finding found =
+        new RetentionCheck(NEEDS).evaluate(new Kept("broker-a", Duration.ofHours(hours)));
     assertThat(found.severity()).isEqualTo(severity);
     assertThat(found.what()).contains("broker-a keeps messages for " + hours + " h");
     assertThat(found.mend()).startsWith(mend);
@@ -249,8 +250,8 @@ class DoctorTest {
   @Test
   void messagesThatAGroupWouldSkipAreTold() {
     SkippedMessagesCheck check = new SkippedMessagesCheck(Endpoints.parse("127.0.0.1:9876"), NEEDS);
-    assertThat(check.judge(0).severity()).isEqualTo(Severity.OK);
-    Finding found = check.judge(7);
+    assertThat(check.evaluate(0).severity()).isEqualTo(Severity.OK);
+    Finding found = check.evaluate(7);
     assertThat(found.severity()).isEqualTo(Severity.NOTE);
     assertThat(found.what()).contains("would skip 7 messages");
     assertThat(found.mend()).contains("resetOffsetByTime", "-g group -t topic -s 0");

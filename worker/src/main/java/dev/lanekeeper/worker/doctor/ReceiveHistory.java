@@ -5,13 +5,13 @@ import dev.lanekeeper.worker.database.Schema;
 import java.util.function.BooleanSupplier;
 
 /** Whether the database has anything that the consumer group received from the topic. */
-final class ReceivedBefore implements BooleanSupplier {
+final class ReceiveHistory implements BooleanSupplier {
   private final Database database;
-  private final Needs needs;
+  private final Needs context;
 
-  ReceivedBefore(Database database, Needs needs) {
+  ReceiveHistory(Database database, Needs context) {
     this.database = database;
-    this.needs = needs;
+    this.context = context;
   }
 
   @Override
@@ -34,8 +34,8 @@ final class ReceivedBefore implements BooleanSupplier {
                                     and topic = :topic
                                   limit 1) known
                             """)
-                        .bind("consumer_group", needs.consumerGroup())
-                        .bind("topic", needs.topic())
+                        .bind("consumer_group", context.consumerGroup())
+                        .bind("topic", context.topic())
                         .mapTo(Integer.class)
                         .one())
         > 0;
