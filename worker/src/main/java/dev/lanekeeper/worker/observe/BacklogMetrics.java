@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.function.LongSupplier;
 
-/** Shows the backlog, where it is known. */
+/** Registers the gauges of the broker's backlog. */
 public final class BacklogMetrics {
   private BacklogMetrics() {}
 
@@ -23,7 +23,9 @@ public final class BacklogMetrics {
     Metric.QUEUES_BLOCKED.gauge(registry, queues::blocked, consumerGroup, topic);
   }
 
-  /** Its age now, also where the brokers could not be asked since. */
+  /**
+   * Returns the oldest message's age in seconds, which keeps growing while brokers are unreachable.
+   */
   private static double oldest(BlockedQueues queues) {
     return queues
         .oldest()

@@ -8,9 +8,7 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 import org.slf4j.spi.LoggingEventBuilder;
 
-/**
- * The events of a worker that its log names; worker/reference.md lists them. Names never change.
- */
+/** The named events in a worker's log, as listed in worker/reference.md. Names never change. */
 public enum LogEvent {
   RECEIVING(Level.INFO, "the worker starts to receive messages"),
   STOPPING(Level.INFO, "the worker was idle for `--until-idle`, and stops"),
@@ -84,17 +82,17 @@ public enum LogEvent {
     this.meaning = meaning;
   }
 
-  /** Its name in the log. */
+  /** Returns the event's name in the log. */
   public String label() {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** How bad it is, unless it says otherwise itself. */
+  /** Returns the default log level. */
   public Level level() {
     return level;
   }
 
-  /** What it tells, for people. */
+  /** Returns the description for the reference page. */
   public String meaning() {
     return meaning;
   }

@@ -145,7 +145,7 @@ public enum Metric {
       "mode",
       "version");
 
-  /** What a metric is, and how Prometheus spells it. */
+  /** A metric type, with its name and suffix in Prometheus. */
   private enum Type {
     COUNTER("counter", "_total"),
     GAUGE("gauge", ""),
@@ -189,7 +189,7 @@ public enum Metric {
     this.labels = List.of(labels);
   }
 
-  /** Its name in Prometheus. */
+  /** Returns the metric's name in Prometheus. */
   public String prometheusName() {
     return meter.replace('.', '_') + type.suffix;
   }
@@ -204,25 +204,17 @@ public enum Metric {
     return labels;
   }
 
-  /** What it tells, for people. */
+  /** Returns the metric's description. */
   public String meaning() {
     return meaning;
   }
 
-  /**
-   * Makes the counter.
-   *
-   * @param values of the labels, in their order
-   */
+  /** Registers a counter with the given values of {@link #labels}. */
   Counter counter(MeterRegistry registry, String... values) {
     return Counter.builder(meter).description(meaning).tags(tags(values)).register(registry);
   }
 
-  /**
-   * Makes the gauge.
-   *
-   * @param values of the labels, in their order
-   */
+  /** Registers a gauge with the given values of {@link #labels}. */
   void gauge(MeterRegistry registry, Supplier<Number> value, String... values) {
     Gauge.builder(meter, value)
         .description(meaning)
@@ -231,7 +223,7 @@ public enum Metric {
         .register(registry);
   }
 
-  /** Makes the histogram. */
+  /** Registers a histogram. */
   Timer timer(MeterRegistry registry) {
     return Timer.builder(meter)
         .description(meaning)
