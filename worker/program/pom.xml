@@ -24,6 +24,10 @@
   </dependencyManagement>
   <dependencies>
     <dependency>
+      <groupId>dev.lanekeeper</groupId>
+      <artifactId>lanekeeper-api</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.cloudevents</groupId>
       <artifactId>cloudevents-core</artifactId>
     </dependency>
