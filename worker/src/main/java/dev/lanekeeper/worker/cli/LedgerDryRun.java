@@ -33,6 +33,8 @@ final class LedgerDryRun implements AutoCloseable {
           "DATE_FORMAT",
           "TIME_ZONE",
           "ID_SPACES",
+          "BACKTICKS",
+          "NULLS",
           "NEWEST_FIRST",
           "CONTINUE_FROM",
           "STRICT",

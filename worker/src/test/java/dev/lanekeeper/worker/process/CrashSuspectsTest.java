@@ -3,14 +3,18 @@ package dev.lanekeeper.worker.process;
 import static dev.lanekeeper.worker.testing.Messages.sequenced;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.worker.message.RawMessage;
+import dev.lanekeeper.worker.store.Dialect;
 import dev.lanekeeper.worker.store.FirstSequence;
 import dev.lanekeeper.worker.testing.EachDatabase;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -32,14 +36,15 @@ class CrashSuspectsTest {
 
   @Test
   void suspectsRunOneAfterTheOther() {
+    assumeThat(Dialect.of(fixture.database().engine()).hasOneTransactionAtATime()).isFalse();
     List<Outcome> besideA = new ArrayList<>();
     startedBySomebodyWhoDied("A", "B");
     ProcessingState runOfB = new ProcessingState(true);
     fixture.handlerDoes(
         (message, handle) -> {
           if (message.messageGroup().equals("A")) {
-            besideA.add(fixture.process(sequenced("B", 1), runOfB));
-            besideA.add(fixture.process(sequenced("C", 1), new ProcessingState(true)));
+            besideA.add(processInAnotherThread(sequenced("B", 1), runOfB));
+            besideA.add(processInAnotherThread(sequenced("C", 1), new ProcessingState(true)));
           }
           return Optional.empty();
         });
@@ -65,6 +70,10 @@ class CrashSuspectsTest {
     fixture.handlerSucceeds();
     assertThat(fixture.process(sequenced("B", 1), new ProcessingState(true)))
         .isInstanceOf(Outcome.Applied.class);
+  }
+
+  private Outcome processInAnotherThread(RawMessage message, ProcessingState state) {
+    return CompletableFuture.supplyAsync(() -> fixture.process(message, state)).join();
   }
 
   private void startedBySomebodyWhoDied(String... groups) {
