@@ -26,7 +26,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @ExtendWith(BrokerExtension.class)
 class EffectsIT {
   private static final int GROUPS = 10;
-  private static final Duration LIFE = Duration.ofMinutes(1);
+  private static final Duration LIFE = Duration.ofMinutes(3);
 
   @TempDir Path folder = Path.of("");
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** Processes that die around a call outside the database for a held message. */
 @ExtendWith(BrokerExtension.class)
 class HeldEffectsIT {
-  private static final Duration LIFE = Duration.ofMinutes(1);
+  private static final Duration LIFE = Duration.ofMinutes(3);
 
   /** No call is under way as far as anybody knows, and no start on record is recent. */
   private static final String UNDER_WAY =

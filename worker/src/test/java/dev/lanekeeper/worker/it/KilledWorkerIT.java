@@ -65,8 +65,8 @@ class KilledWorkerIT {
 
     try (JavaProcess one = programs.faultyWorker(database, arguments);
         JavaProcess other = programs.faultyWorker(database, arguments)) {
-      await().atMost(Duration.ofMinutes(1)).until(() -> isReceiving(one));
-      await().atMost(Duration.ofMinutes(1)).until(() -> isReceiving(other));
+      await().atMost(Duration.ofMinutes(3)).until(() -> isReceiving(one));
+      await().atMost(Duration.ofMinutes(3)).until(() -> isReceiving(other));
       await().atMost(Duration.ofMinutes(1)).until(() -> database.applied() > 20);
       boolean otherDies = mode.equals("simple") && !isTheOneThatShares(one, other);
       JavaProcess victim = otherDies ? other : one;
@@ -107,7 +107,7 @@ class KilledWorkerIT {
     programs.replay(ledger);
 
     try (JavaProcess victim = programs.faultyWorker(database, "--invisible-time", "10s")) {
-      await().atMost(Duration.ofMinutes(1)).until(() -> isReceiving(victim));
+      await().atMost(Duration.ofMinutes(3)).until(() -> isReceiving(victim));
       try (HealthWatch health = HealthWatch.of(victim)) { // Nobody else may open its database.
         await().atMost(Duration.ofMinutes(1)).until(() -> health.metric(APPLIED) > 10);
       }

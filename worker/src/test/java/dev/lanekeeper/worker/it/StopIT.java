@@ -83,7 +83,7 @@ class StopIT {
             "2",
             "--preflight", // It warns of a database for tests, and no line but these is wanted.
             "off")) {
-      await().atMost(Duration.ofMinutes(1)).until(() -> !database.query(IN_WORK).isEmpty());
+      await().atMost(Duration.ofMinutes(3)).until(() -> !database.query(IN_WORK).isEmpty());
       URI readiness = readiness(worker);
       assertThat(status(readiness)).isEqualTo(200);
       worker.terminate();
@@ -126,7 +126,7 @@ class StopIT {
 
     try (JavaProcess worker =
         programs.faultyWorker(database, "--invisible-time", "10s", "--drain-timeout", "7s")) {
-      await().atMost(Duration.ofMinutes(1)).until(() -> !database.query(IN_WORK).isEmpty());
+      await().atMost(Duration.ofMinutes(3)).until(() -> !database.query(IN_WORK).isEmpty());
       long begun = System.nanoTime();
       worker.terminate();
       JavaProcess.Result result = worker.await(Duration.ofSeconds(20));
@@ -137,7 +137,7 @@ class StopIT {
     assertThat(database.applied()).isZero();
 
     try (JavaProcess worker = programs.faultyWorker(database, "--invisible-time", "10s")) {
-      await().atMost(Duration.ofMinutes(1)).until(() -> !database.query(IN_WORK).isEmpty());
+      await().atMost(Duration.ofMinutes(3)).until(() -> !database.query(IN_WORK).isEmpty());
       worker.terminate();
       await().atMost(Duration.ofSeconds(5)).until(() -> worker.stderr().contains("SIGTERM:"));
       long begun = System.nanoTime();
@@ -162,7 +162,7 @@ class StopIT {
     programs.replay(new TestLedger().add("create", "A", "t1", 1, 100, "pause:15000"));
 
     try (JavaProcess worker = programs.faultyWorker(database, "--mode", "push")) {
-      await().atMost(Duration.ofMinutes(1)).until(() -> !database.query(IN_WORK).isEmpty());
+      await().atMost(Duration.ofMinutes(3)).until(() -> !database.query(IN_WORK).isEmpty());
       worker.terminate();
       await().atMost(Duration.ofSeconds(5)).until(() -> worker.stderr().contains("SIGTERM:"));
       long begun = System.nanoTime();
@@ -194,7 +194,7 @@ class StopIT {
     };
 
     try (JavaProcess worker = programs.faultyWorker(database, options)) {
-      await().atMost(Duration.ofMinutes(1)).until(() -> !database.query(IN_WORK).isEmpty());
+      await().atMost(Duration.ofMinutes(3)).until(() -> !database.query(IN_WORK).isEmpty());
       long begun = System.nanoTime();
       worker.terminate();
       JavaProcess.Result result = worker.await(Duration.ofSeconds(60));

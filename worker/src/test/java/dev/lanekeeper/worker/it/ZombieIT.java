@@ -65,7 +65,7 @@ class ZombieIT {
     programs.replay(ledger.only(entry -> entry.sequence() < LAST));
 
     try (JavaProcess zombie = programs.faultyWorker(database, arguments)) {
-      await().atMost(Duration.ofMinutes(1)).until(() -> database.applied() > 0);
+      await().atMost(Duration.ofMinutes(3)).until(() -> database.applied() > 0);
       stopInMidHandler(zombie, database);
       long stopped = System.nanoTime();
       try (JavaProcess other = programs.faultyWorker(database, arguments)) {

@@ -26,7 +26,7 @@ public final class EffectWorkers {
   /** With what the http handler signs. */
   public static final String SECRET = "TGFuZWtlZXBlciBzaWducyB3aXRoIHRoaXMgc2VjcmV0";
 
-  private static final Duration LIFE = Duration.ofMinutes(1);
+  private static final Duration LIFE = Duration.ofMinutes(3);
   private static final Duration LONGEST_CALL = Duration.ofSeconds(1);
   private static final int SIGKILL = 128 + 9;
 

@@ -18,10 +18,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * What lets a child JVM start quickly, since the tests start hundreds that live for seconds: one
- * quick compiler, no collector that would only pay later, and an archive of the classes of its jar
- * (JEP 350). The archives are made in the background, once for a build; who starts before them
- * starts without. Thread-safe.
+ * JVM options that shorten the start of the hundreds of child processes in the tests: the quick
+ * compiler, the serial collector and a class archive for each jar (JEP 350). The first caller
+ * creates the archives while others wait. In the background, running tests would starve that work.
+ * Thread-safe.
  */
 final class QuickStart {
   private static final List<String> SHORT_LIFE =
@@ -54,11 +54,9 @@ final class QuickStart {
     return options;
   }
 
-  private static List<String> withArchive(Path jar) {
+  private static synchronized List<String> withArchive(Path jar) {
     if (!BEGUN.getAndSet(true) && isFirst()) {
-      Thread thread = new Thread(QuickStart::makeArchives, "class-archives");
-      thread.setDaemon(true);
-      thread.start();
+      makeArchives();
     }
     if (!Files.exists(archive(jar))) {
       return List.of();
