@@ -26,7 +26,7 @@ class BenchmarkIT {
         "--databases=postgresql",
         "--pauses=0",
         "--distributions=uniform",
-        "--variants=b,d",
+        "--variants=b,f",
         "--warm-up=100",
         "--groups=100",
         "--rounds=1",
@@ -36,9 +36,11 @@ class BenchmarkIT {
     JsonNode runs =
         JsonMapper.shared().readTree(folder.resolve("results.json")).path(0).path("runs");
     assertThat(runs.at("/B/0/perSecond").asDouble()).isPositive();
-    assertThat(runs.at("/D/0/perSecond").asDouble()).isPositive();
+    assertThat(runs.at("/F/0/perSecond").asDouble()).isPositive();
     assertThat(runs.at("/B/0/statements").asDouble()).isZero();
-    assertThat(runs.at("/D/0/statements").asDouble()).isEqualTo(1);
+    // One statement records the message, and one verifies its transaction.
+    // On a slow machine, background tasks can add a fraction.
+    assertThat(runs.at("/F/0/statements").asDouble()).isGreaterThanOrEqualTo(2).isLessThan(3);
   }
 
   @Test

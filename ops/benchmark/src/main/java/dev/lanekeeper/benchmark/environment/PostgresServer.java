@@ -18,7 +18,7 @@ public final class PostgresServer implements DatabaseServer {
 
   /**
    * Sums up Lanekeeper's own statements. Excludes the ledger's statements, transaction control, and
-   * rare statements, which are background polls.
+   * background tasks, which are recognized by their tables or by being rare.
    */
   private static final String SELECT_STATISTICS =
       """
@@ -29,6 +29,7 @@ public final class PostgresServer implements DatabaseServer {
        where datname = :database
          and calls > :messages * 0.05
          and query not ilike '%ledger\\_%'
+         and query !~* '\\y(queue_position|operator_request|consumer_pause)\\y'
          and query !~* '^\\s*(begin|commit|rollback|savepoint|release|set|show)\\y'
       """;
 
