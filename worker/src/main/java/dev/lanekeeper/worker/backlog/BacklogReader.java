@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.backlog;
 
-import dev.lanekeeper.program.broker.Endpoints;
+import dev.lanekeeper.program.broker.NameServers;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -17,7 +17,7 @@ public final class BacklogReader {
   private final Offsets offsets;
   private final RetryTopicReader retryTopics;
 
-  public BacklogReader(Endpoints nameServers, String topic, String consumerGroup) {
+  public BacklogReader(NameServers nameServers, String topic, String consumerGroup) {
     this.brokers = new Brokers(nameServers, topic);
     this.offsets = new Offsets(topic, consumerGroup);
     this.retryTopics = new RetryTopicReader(nameServers, topic, consumerGroup);

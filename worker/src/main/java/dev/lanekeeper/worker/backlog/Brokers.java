@@ -1,6 +1,7 @@
 package dev.lanekeeper.worker.backlog;
 
 import dev.lanekeeper.program.broker.Endpoints;
+import dev.lanekeeper.program.broker.NameServers;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,10 +16,10 @@ final class Brokers {
   private static final String MASTER = "0";
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(3);
 
-  private final Endpoints nameServers;
+  private final NameServers nameServers;
   private final String topic;
 
-  Brokers(Endpoints nameServers, String topic) {
+  Brokers(NameServers nameServers, String topic) {
     this.nameServers = nameServers;
     this.topic = topic;
   }
@@ -67,7 +68,7 @@ final class Brokers {
 
   private JsonNode route() throws IOException {
     IOException failure = new IOException("no NameServer is configured");
-    for (Endpoints.Address nameServer : nameServers.addresses()) {
+    for (Endpoints.Address nameServer : nameServers.endpoints().addresses()) {
       try (RemotingConnection connection = new RemotingConnection(nameServer, REQUEST_TIMEOUT)) {
         return requireSuccess(
                 connection.request(

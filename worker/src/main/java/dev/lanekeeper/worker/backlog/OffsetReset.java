@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.backlog;
 
-import dev.lanekeeper.program.broker.Endpoints;
+import dev.lanekeeper.program.broker.NameServers;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -16,7 +16,7 @@ public final class OffsetReset {
   private final Brokers brokers;
   private final Offsets offsets;
 
-  public OffsetReset(Endpoints nameServers, String topic, String consumerGroup) {
+  public OffsetReset(NameServers nameServers, String topic, String consumerGroup) {
     this.brokers = new Brokers(nameServers, topic);
     this.offsets = new Offsets(topic, consumerGroup);
   }

@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.backlog;
 
-import dev.lanekeeper.program.broker.Endpoints;
+import dev.lanekeeper.program.broker.NameServers;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -17,7 +17,7 @@ public final class RetryTopicReader {
   private final Brokers brokers;
   private final List<Offsets> retryTopics;
 
-  public RetryTopicReader(Endpoints nameServers, String topic, String consumerGroup) {
+  public RetryTopicReader(NameServers nameServers, String topic, String consumerGroup) {
     this.brokers = new Brokers(nameServers, topic);
     // Brokers with enableRetryTopicV2 use the second separator.
     this.retryTopics =

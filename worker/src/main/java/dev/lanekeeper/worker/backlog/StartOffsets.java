@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.backlog;
 
-import dev.lanekeeper.program.broker.Endpoints;
+import dev.lanekeeper.program.broker.NameServers;
 import dev.lanekeeper.program.output.CountText;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -19,7 +19,7 @@ public final class StartOffsets {
   private final Brokers brokers;
   private final Offsets offsets;
 
-  public StartOffsets(Endpoints nameServers, String topic, String consumerGroup) {
+  public StartOffsets(NameServers nameServers, String topic, String consumerGroup) {
     this.brokers = new Brokers(nameServers, topic);
     this.offsets = new Offsets(topic, consumerGroup);
   }

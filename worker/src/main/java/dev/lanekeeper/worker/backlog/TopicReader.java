@@ -2,7 +2,7 @@ package dev.lanekeeper.worker.backlog;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.lanekeeper.program.broker.Endpoints;
+import dev.lanekeeper.program.broker.NameServers;
 import java.io.IOException;
 import java.io.StringReader;
 import java.time.Duration;
@@ -23,7 +23,7 @@ public final class TopicReader {
   private final Brokers brokers;
   private final Offsets offsets;
 
-  public TopicReader(Endpoints nameServers, String topic, String consumerGroup) {
+  public TopicReader(NameServers nameServers, String topic, String consumerGroup) {
     this.brokers = new Brokers(nameServers, topic);
     this.offsets = new Offsets(topic, consumerGroup);
   }

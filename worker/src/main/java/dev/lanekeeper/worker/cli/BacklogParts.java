@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.cli;
 
-import dev.lanekeeper.program.broker.Endpoints;
+import dev.lanekeeper.program.broker.NameServers;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.worker.backlog.BacklogReader;
 import dev.lanekeeper.worker.backlog.BacklogWatch;
@@ -22,7 +22,7 @@ final class BacklogParts {
    * @param isOutage whether messages cannot move, or the database is not to be used
    */
   static BacklogWatch create(
-      Endpoints nameServers,
+      NameServers nameServers,
       ReceiveSettings settings,
       Database database,
       MeterRegistry registry,

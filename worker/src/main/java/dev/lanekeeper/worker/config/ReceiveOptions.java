@@ -3,6 +3,7 @@ package dev.lanekeeper.worker.config;
 import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.broker.Endpoints;
 import dev.lanekeeper.program.broker.EndpointsConverter;
+import dev.lanekeeper.program.broker.NameServers;
 import dev.lanekeeper.program.broker.Names;
 import dev.lanekeeper.program.help.InSection;
 import dev.lanekeeper.program.help.Section;
@@ -78,9 +79,9 @@ public final class ReceiveOptions {
   @Option(
       names = "--admin-endpoint",
       paramLabel = "HOST:PORT",
-      converter = EndpointsConverter.class,
+      converter = EndpointsConverter.Hosts.class,
       description =
-          "The address of a RocketMQ NameServer, or several as IP:PORT;IP:PORT. With it, the worker reports the backlog, and queues without an acknowledgement for longer than --invisible-time and 3 minutes. A new consumer group then starts at the first message, not near the end of the topic. The connection uses no TLS and no credentials.")
+          "The address of a RocketMQ NameServer, or several as HOST:PORT;HOST:PORT. With it, the worker reports the backlog, and queues without an acknowledgement for longer than --invisible-time and 3 minutes. A new consumer group then starts at the first message, not near the end of the topic. Requests are signed with the credentials for the proxy, and use no TLS.")
   private @Nullable Endpoints adminEndpoint;
 
   @Option(
@@ -109,8 +110,9 @@ public final class ReceiveOptions {
   private Duration watchdog = Duration.ofSeconds(45);
 
   /** Returns the NameServers from which the backlog is read, if any are configured. */
-  public Optional<Endpoints> adminEndpoint() {
-    return Optional.ofNullable(adminEndpoint);
+  public Optional<NameServers> adminEndpoint() {
+    return Optional.ofNullable(adminEndpoint)
+        .map(endpoints -> NameServers.of(endpoints, System.getenv()));
   }
 
   /**

@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.doctor;
 
-import dev.lanekeeper.program.broker.Endpoints;
+import dev.lanekeeper.program.broker.NameServers;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -34,4 +34,4 @@ public record Needs(
     boolean migrates,
     String databaseFlags,
     Optional<Duration> redeliveryHorizon,
-    Optional<Endpoints> nameServers) {}
+    Optional<NameServers> nameServers) {}

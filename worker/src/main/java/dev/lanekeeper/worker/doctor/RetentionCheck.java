@@ -1,7 +1,7 @@
 package dev.lanekeeper.worker.doctor;
 
-import dev.lanekeeper.program.broker.Endpoints;
 import dev.lanekeeper.program.broker.Mqadmin;
+import dev.lanekeeper.program.broker.NameServers;
 import dev.lanekeeper.worker.backlog.TopicReader;
 import dev.lanekeeper.worker.backlog.TopicReader.Kept;
 import java.io.IOException;
@@ -49,7 +49,7 @@ final class RetentionCheck implements Check {
                             + " | grep fileReservedTime; or --admin-endpoint NAMESERVER:9876")));
   }
 
-  private Finding queryBrokers(Endpoints nameServers) {
+  private Finding queryBrokers(NameServers nameServers) {
     try {
       return new TopicReader(nameServers, context.topic(), context.consumerGroup())
           .kept().stream()

@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.doctor;
 
-import dev.lanekeeper.program.broker.Endpoints;
+import dev.lanekeeper.program.broker.NameServers;
 import dev.lanekeeper.program.output.CountText;
 import dev.lanekeeper.worker.backlog.RetryTopicReader;
 import dev.lanekeeper.worker.backlog.RetryTopicReader.RetryQueue;
@@ -34,7 +34,7 @@ final class RetryTopicCheck implements Check {
     return needs.nameServers().map(this::examine).stream().toList();
   }
 
-  private Finding examine(Endpoints nameServers) {
+  private Finding examine(NameServers nameServers) {
     try {
       List<RetryQueue> queues =
           new RetryTopicReader(nameServers, needs.topic(), needs.consumerGroup())

@@ -1,7 +1,7 @@
 package dev.lanekeeper.worker.doctor;
 
-import dev.lanekeeper.program.broker.Endpoints;
 import dev.lanekeeper.program.broker.Mqadmin;
+import dev.lanekeeper.program.broker.NameServers;
 import dev.lanekeeper.program.output.CountText;
 import dev.lanekeeper.worker.backlog.TopicReader;
 import java.io.IOException;
@@ -13,10 +13,10 @@ import java.util.Locale;
  * near their ends; asks the brokers. See {@link StartOffsetCheck}.
  */
 final class SkippedMessagesCheck implements Check {
-  private final Endpoints nameServers;
+  private final NameServers nameServers;
   private final Needs context;
 
-  SkippedMessagesCheck(Endpoints nameServers, Needs context) {
+  SkippedMessagesCheck(NameServers nameServers, Needs context) {
     this.nameServers = nameServers;
     this.context = context;
   }

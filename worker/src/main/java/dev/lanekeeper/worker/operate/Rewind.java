@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.operate;
 
-import dev.lanekeeper.program.broker.Endpoints;
+import dev.lanekeeper.program.broker.NameServers;
 import dev.lanekeeper.worker.backlog.OffsetReset;
 import dev.lanekeeper.worker.consumer.QueueProgress;
 import dev.lanekeeper.worker.store.GroupKey;
@@ -25,7 +25,7 @@ public final class Rewind {
   private final QueueProgress progress = new QueueProgress();
   private final OperatorActions actions = new OperatorActions();
 
-  public Rewind(Jdbi jdbi, Endpoints nameServers, String topic, String consumerGroup) {
+  public Rewind(Jdbi jdbi, NameServers nameServers, String topic, String consumerGroup) {
     this.jdbi = jdbi;
     this.broker = new OffsetReset(nameServers, topic, consumerGroup);
     this.topic = topic;

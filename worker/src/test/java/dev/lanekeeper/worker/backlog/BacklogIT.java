@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import dev.lanekeeper.program.broker.Endpoints;
+import dev.lanekeeper.program.broker.NameServers;
 import dev.lanekeeper.program.database.Engine;
 import dev.lanekeeper.worker.observe.BacklogLog;
 import dev.lanekeeper.worker.testing.BrokerExtension;
@@ -61,7 +61,7 @@ class BacklogIT {
             .add("create", "A", "t1", 1, 100, "wait:go-on")
             .add("add", "A", "t2", 2, 1, "")
             .add("add", "A", "t3", 3, 1, ""));
-    BacklogReader reader = new BacklogReader(Endpoints.parse(broker.nameServer()), NAME, NAME);
+    BacklogReader reader = new BacklogReader(NameServers.parse(broker.nameServer()), NAME, NAME);
     BlockedQueues queues = new BlockedQueues(INVISIBLE, () -> now, new BacklogLog(NAME));
     ListAppender<ILoggingEvent> lines = new ListAppender<>();
     lines.start();
@@ -118,7 +118,7 @@ class BacklogIT {
       sender.send("A", 2, "test.v1", "{}");
     }
     broker.createGroup(name, true);
-    Endpoints nameServer = Endpoints.parse(broker.nameServer());
+    NameServers nameServer = NameServers.parse(broker.nameServer());
     Brokers brokers = new Brokers(nameServer, name);
     Offsets offsets = new Offsets(name, name);
     Brokers.BrokerQuery<OptionalLong> stored =
@@ -160,7 +160,7 @@ class BacklogIT {
   }
 
   private static BacklogReader reader(String nameServer) {
-    return new BacklogReader(Endpoints.parse(nameServer), NAME, NAME);
+    return new BacklogReader(NameServers.parse(nameServer), NAME, NAME);
   }
 
   private static long backlog(BacklogReader reader) throws IOException {

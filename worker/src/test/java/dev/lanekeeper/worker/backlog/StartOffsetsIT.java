@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.backlog;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.lanekeeper.program.broker.Endpoints;
+import dev.lanekeeper.program.broker.NameServers;
 import dev.lanekeeper.worker.testing.LocalTestBroker;
 import dev.lanekeeper.worker.testing.Sender;
 import java.time.Duration;
@@ -38,7 +38,7 @@ class StartOffsetsIT {
       }
       broker.createGroup("without", true);
       broker.createGroup("with", true);
-      new StartOffsets(Endpoints.parse(broker.nameServer()), TOPIC, "with").storeAndTell();
+      new StartOffsets(NameServers.parse(broker.nameServer()), TOPIC, "with").storeAndTell();
 
       assertThat(firstReceived(broker, "without")).as("what RocketMQ does").isEqualTo("3");
       assertThat(firstReceived(broker, "with")).isEqualTo("1");

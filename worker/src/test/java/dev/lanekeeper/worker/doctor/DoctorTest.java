@@ -6,8 +6,8 @@ import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.broker.Answer;
 import dev.lanekeeper.program.broker.ClientFailure;
-import dev.lanekeeper.program.broker.Endpoints;
 import dev.lanekeeper.program.broker.GroupSettings;
+import dev.lanekeeper.program.broker.NameServers;
 import dev.lanekeeper.program.broker.TopicRoute;
 import dev.lanekeeper.worker.backlog.TopicReader.Kept;
 import java.time.Duration;
@@ -249,7 +249,8 @@ class DoctorTest {
 
   @Test
   void messagesThatAGroupWouldSkipAreTold() {
-    SkippedMessagesCheck check = new SkippedMessagesCheck(Endpoints.parse("127.0.0.1:9876"), NEEDS);
+    SkippedMessagesCheck check =
+        new SkippedMessagesCheck(NameServers.parse("127.0.0.1:9876"), NEEDS);
     assertThat(check.evaluate(0).severity()).isEqualTo(Severity.OK);
     Finding found = check.evaluate(7);
     assertThat(found.severity()).isEqualTo(Severity.NOTE);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.lanekeeper.program.broker.Endpoints;
+import dev.lanekeeper.program.broker.NameServers;
 import dev.lanekeeper.program.database.Engine;
 import dev.lanekeeper.worker.backlog.RetryTopicReader;
 import dev.lanekeeper.worker.receive.SimpleReceiver;
@@ -133,7 +133,7 @@ class UnusualDeliveriesIT {
     String nameServer = ((LocalTestBroker) broker).nameServer();
     String admin = "--admin-endpoint=" + nameServer;
     String retryTopic = "%RETRY%" + name + "_" + name;
-    RetryTopicReader reader = new RetryTopicReader(Endpoints.parse(nameServer), name, name);
+    RetryTopicReader reader = new RetryTopicReader(NameServers.parse(nameServer), name, name);
     Instant before = Instant.now().minusSeconds(60);
     returnAnUnorderedDelivery("lost");
     await().atMost(TIMEOUT).until(() -> reader.count() == 1);

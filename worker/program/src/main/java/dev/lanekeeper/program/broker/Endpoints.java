@@ -10,12 +10,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Where the RocketMQ proxies listen. Immutable.
- *
- * @param addresses one or more; several only as IP addresses, since the client resolves one host
- *     name at most
- */
+/** The addresses of one or more proxies or NameServers. Immutable. */
 public record Endpoints(List<Address> addresses) {
   private static final Pattern ADDRESS =
       Pattern.compile("(\\[[0-9a-fA-F:.]+]|[^:\\[\\]]+):(\\d{1,5})");
@@ -27,13 +22,13 @@ public record Endpoints(List<Address> addresses) {
   }
 
   /**
-   * Parses {@code host:port[;host:port]}. An IPv6 address must be in brackets.
+   * Parses the addresses of proxies. Several must be IP addresses, because the RocketMQ client
+   * resolves one host name at most.
    *
    * @throws IllegalArgumentException if the text has another format
    */
   public static Endpoints parse(String text) {
-    List<Address> addresses =
-        Arrays.stream(text.split(";", -1)).map(String::strip).map(Endpoints::address).toList();
+    List<Address> addresses = parseHosts(text).addresses();
     boolean names = addresses.stream().anyMatch(address -> !IP.matcher(address.host()).matches());
     if (addresses.size() > 1 && names) {
       throw new IllegalArgumentException(
@@ -42,6 +37,16 @@ public record Endpoints(List<Address> addresses) {
               + "': several endpoints must be IP addresses; write one host name or only IPs");
     }
     return new Endpoints(addresses);
+  }
+
+  /**
+   * Parses {@code host:port[;host:port]}. An IPv6 address must be in brackets.
+   *
+   * @throws IllegalArgumentException if the text has another format
+   */
+  public static Endpoints parseHosts(String text) {
+    return new Endpoints(
+        Arrays.stream(text.split(";", -1)).map(String::strip).map(Endpoints::address).toList());
   }
 
   private static Address address(String text) {
@@ -88,7 +93,7 @@ public record Endpoints(List<Address> addresses) {
         String bare = host.replaceAll("[\\[\\]]", "");
         socket.connect(new InetSocketAddress(bare, port), (int) CONNECT.toMillis());
         return true;
-      } catch (IOException away) {
+      } catch (IOException unreachable) {
         return false;
       }
     }

@@ -1,5 +1,6 @@
 package dev.lanekeeper.program.broker;
 
+import java.util.function.Function;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
@@ -7,8 +8,20 @@ import picocli.CommandLine.TypeConversionException;
 public final class EndpointsConverter implements ITypeConverter<Endpoints> {
   @Override
   public Endpoints convert(String text) {
+    return convert(text, Endpoints::parse);
+  }
+
+  /** Also accepts several host names, as for NameServers. */
+  public static final class Hosts implements ITypeConverter<Endpoints> {
+    @Override
+    public Endpoints convert(String text) {
+      return EndpointsConverter.convert(text, Endpoints::parseHosts);
+    }
+  }
+
+  private static Endpoints convert(String text, Function<String, Endpoints> parser) {
     try {
-      return Endpoints.parse(text);
+      return parser.apply(text);
     } catch (IllegalArgumentException malformed) {
       throw new TypeConversionException(String.valueOf(malformed.getMessage()));
     }

@@ -5,6 +5,7 @@ import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.broker.Endpoints;
 import dev.lanekeeper.program.broker.EndpointsConverter;
+import dev.lanekeeper.program.broker.NameServers;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
@@ -55,7 +56,7 @@ public final class RewindConsumer implements Callable<Integer> {
       names = "--admin-endpoint",
       paramLabel = "HOST:PORT",
       required = true,
-      converter = EndpointsConverter.class,
+      converter = EndpointsConverter.Hosts.class,
       description = "The address of a RocketMQ NameServer.")
   private @Nullable Endpoints nameServers;
 
@@ -108,7 +109,11 @@ public final class RewindConsumer implements Callable<Integer> {
       throw new IllegalStateException("picocli requires --admin-endpoint");
     }
     Rewind rewind =
-        new Rewind(database.jdbi(), nameServers, session.topic(), session.consumerGroup());
+        new Rewind(
+            database.jdbi(),
+            NameServers.of(nameServers, System.getenv()),
+            session.topic(),
+            session.consumerGroup());
     try {
       List<Rewind.Step> steps =
           target.time == null
