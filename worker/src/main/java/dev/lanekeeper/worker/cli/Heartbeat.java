@@ -1,17 +1,21 @@
 package dev.lanekeeper.worker.cli;
 
+import dev.lanekeeper.worker.consumer.Condition;
 import dev.lanekeeper.worker.consumer.WorkerCrashes;
+import dev.lanekeeper.worker.consumer.WorkerHealth;
 import dev.lanekeeper.worker.consumer.WorkerRow;
 import dev.lanekeeper.worker.consumer.WorkerRows;
 import dev.lanekeeper.worker.consumer.WorkerState;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jdbi.v3.core.Jdbi;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +32,7 @@ final class Heartbeat implements Runnable {
   private final WorkerRow.Identity worker;
   private final BooleanSupplier isPaused;
   private final IntSupplier running;
+  private final Supplier<WorkerHealth> health;
   private final LongSupplier nanoTime;
   private final Consumer<Optional<Instant>> onRestored;
   private final Duration cautiousStart;
@@ -39,6 +44,7 @@ final class Heartbeat implements Runnable {
   private boolean hasRow;
   private WorkerState reportedState = WorkerState.RECEIVING;
   private int reportedRunning;
+  private List<Condition> reportedConditions = List.of();
   private long confirmed;
   private long lastAt;
 
@@ -53,6 +59,7 @@ final class Heartbeat implements Runnable {
       WorkerRow.Identity worker,
       BooleanSupplier isPaused,
       IntSupplier running,
+      Supplier<WorkerHealth> health,
       LongSupplier nanoTime,
       Consumer<Optional<Instant>> onRestored,
       Duration cautiousStart) {
@@ -60,6 +67,7 @@ final class Heartbeat implements Runnable {
     this.worker = worker;
     this.isPaused = isPaused;
     this.running = running;
+    this.health = health;
     this.nanoTime = nanoTime;
     this.onRestored = onRestored;
     this.cautiousStart = cautiousStart;
@@ -71,31 +79,41 @@ final class Heartbeat implements Runnable {
     return mayHaveCrashed;
   }
 
-  /** Writes a heartbeat if one is due, or if a pause has begun, ended or completed. */
+  /** Writes a heartbeat if one is due, or if a pause or an incident has changed. */
   @Override
   public void run() {
     WorkerState state = isPaused.getAsBoolean() ? WorkerState.PAUSED : WorkerState.RECEIVING;
     int runs = running.getAsInt();
-    boolean isNews =
-        state != reportedState || (state == WorkerState.PAUSED && runs != reportedRunning);
-    if (hasRow && !isNews && nanoTime.getAsLong() - lastAt < INTERVAL.toNanos()) {
+    WorkerHealth current = health.get();
+    boolean hasChanged =
+        !current.conditions().equals(reportedConditions)
+            || state != reportedState
+            || (state == WorkerState.PAUSED && runs != reportedRunning);
+    if (hasRow && !hasChanged && nanoTime.getAsLong() - lastAt < INTERVAL.toNanos()) {
       return;
     }
     try {
-      report(state, runs);
+      report(state, runs, current);
       checkForCrashes();
       reportedState = state;
       reportedRunning = runs;
+      reportedConditions = current.conditions();
       lastAt = nanoTime.getAsLong();
     } catch (RuntimeException unavailable) {
       log.debug("cannot report to the database that this worker runs", unavailable);
     }
   }
 
-  private void report(WorkerState state, int runs) {
+  private void report(WorkerState state, int runs, WorkerHealth current) {
     String group = worker.consumerGroup();
     if (hasRow) {
-      if (jdbi.inTransaction(handle -> rows.beat(handle, group, id, state, runs, confirmed))) {
+      boolean isKnown =
+          jdbi.inTransaction(
+              handle -> {
+                rows.reportHealth(handle, group, id, current);
+                return rows.beat(handle, group, id, state, runs, confirmed);
+              });
+      if (isKnown) {
         confirmed++;
         return;
       }
@@ -107,6 +125,7 @@ final class Heartbeat implements Runnable {
         handle -> {
           hasUnknownPast |= crashes.hasUnknownPast(handle, group);
           rows.insert(handle, id, worker, state);
+          rows.reportHealth(handle, group, id, current);
         });
     hasRow = true;
     confirmed = 0;

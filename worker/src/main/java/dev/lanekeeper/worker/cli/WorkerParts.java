@@ -24,6 +24,7 @@ import dev.lanekeeper.worker.message.Decoder;
 import dev.lanekeeper.worker.observe.EventLog;
 import dev.lanekeeper.worker.observe.GroupMetrics;
 import dev.lanekeeper.worker.observe.Health;
+import dev.lanekeeper.worker.observe.HealthReport;
 import dev.lanekeeper.worker.observe.OutageLog;
 import dev.lanekeeper.worker.observe.PauseLog;
 import dev.lanekeeper.worker.observe.PurgeMetrics;
@@ -172,6 +173,7 @@ final class WorkerParts {
                 handlers),
             pause::isPaused,
             this::busy,
+            new HealthReport(outageLog, pause::isPaused),
             System::nanoTime,
             restored,
             process.cautiousStart());

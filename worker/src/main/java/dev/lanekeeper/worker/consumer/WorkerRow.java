@@ -2,12 +2,14 @@ package dev.lanekeeper.worker.consumer;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A worker as it last reported. Immutable.
  *
  * @param running how many messages it was processing
  * @param isAlive whether it has reported lately, by the database's clock
+ * @param health empty if the worker's version does not report it
  */
 public record WorkerRow(
     Identity identity,
@@ -15,7 +17,8 @@ public record WorkerRow(
     int running,
     Instant startedAt,
     Instant heartbeatAt,
-    boolean isAlive) {
+    boolean isAlive,
+    Optional<WorkerHealth> health) {
 
   /**
    * The fixed attributes of a worker. Immutable.

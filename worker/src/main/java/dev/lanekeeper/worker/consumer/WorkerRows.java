@@ -37,6 +37,11 @@ public final class WorkerRows {
          and heartbeats >= :confirmed
       """;
 
+  private static final String REPORT_HEALTH =
+      """
+      update worker set health = :health where consumer_group = :consumer_group and id = :id
+      """;
+
   private static final String LAST_HEARTBEAT =
       """
       select max(heartbeat_at)
@@ -86,7 +91,7 @@ public final class WorkerRows {
   private static final String LIST =
       """
       select topic, host, process_id, version, mode, handlers, state, running, started_at,
-             heartbeat_at,
+             heartbeat_at, health,
              case when state <> 'lost'
                    and heartbeat_at > current_timestamp - interval '30' second
                   then 1 else 0 end as alive
@@ -143,7 +148,17 @@ public final class WorkerRows {
         == 1;
   }
 
-  /** When a worker of the consumer group last reported. */
+  /** Stores a worker's health. Call this in the transaction of its heartbeat. */
+  public void reportHealth(Handle handle, String consumerGroup, String id, WorkerHealth health) {
+    handle
+        .createUpdate(REPORT_HEALTH)
+        .bind("consumer_group", consumerGroup)
+        .bind("id", id)
+        .bind("health", health.toJson())
+        .execute();
+  }
+
+  /** Returns the time of the consumer group's latest heartbeat. */
   public Optional<Instant> lastHeartbeat(Handle handle, String consumerGroup) {
     return handle
         .createQuery(LAST_HEARTBEAT)
@@ -204,6 +219,7 @@ public final class WorkerRows {
         row.getInt("running"),
         row.getTimestamp("started_at").toInstant(),
         row.getTimestamp("heartbeat_at").toInstant(),
-        row.getInt("alive") == 1);
+        row.getInt("alive") == 1,
+        Optional.ofNullable(row.getString("health")).map(WorkerHealth::fromJson));
   }
 }

@@ -2,16 +2,30 @@ package dev.lanekeeper.worker.observe;
 
 import dev.lanekeeper.program.database.DatabaseFailure;
 import dev.lanekeeper.program.output.DurationText;
+import dev.lanekeeper.program.settings.Passwords;
 import dev.lanekeeper.worker.failure.UnusableTablesException;
 import dev.lanekeeper.worker.message.ErrorText;
 import dev.lanekeeper.worker.receive.CircuitBreaker;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
-/** Logs the start and the end of each outage. Thread-safe. */
+/**
+ * Logs the start and the end of each outage, and keeps the causes of the open ones. Thread-safe.
+ */
 public final class OutageLog implements CircuitBreaker.Listener {
+  private final Map<CircuitBreaker.Side, String> causes = new ConcurrentHashMap<>();
+
+  /** Returns the cause of the open outage of a side, if it has one. */
+  Optional<String> cause(CircuitBreaker.Side side) {
+    return Optional.ofNullable(causes.get(side));
+  }
+
   @Override
   public void began(CircuitBreaker.Side side, Duration failing, Throwable cause) {
+    causes.put(side, Passwords.masked(line(cause)));
     LogEvent.OUTAGE_BEGAN
         .line()
         .addKeyValue("side", lower(side))
@@ -36,6 +50,7 @@ public final class OutageLog implements CircuitBreaker.Listener {
 
   @Override
   public void ended(CircuitBreaker.Side side, Duration length) {
+    causes.remove(side);
     LogEvent.OUTAGE_ENDED
         .line()
         .addKeyValue("side", lower(side))

@@ -53,7 +53,7 @@ public final class BodyText {
   }
 
   /** Escapes control characters, and those that change the direction of the text after them. */
-  static String escape(String text) {
+  public static String escape(String text) {
     StringBuilder escaped = new StringBuilder(text.length());
     text.codePoints()
         .forEach(

@@ -2,8 +2,11 @@ package dev.lanekeeper.worker.operate;
 
 import dev.lanekeeper.worker.consumer.ConsumerPauses;
 import dev.lanekeeper.worker.consumer.WorkerRows;
+import dev.lanekeeper.worker.store.ConsumerGroups;
+import dev.lanekeeper.worker.store.Dialect;
 import dev.lanekeeper.worker.store.GroupKey;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.jdbi.v3.core.Jdbi;
 
@@ -47,14 +50,26 @@ public final class ConsumerOperations {
         });
   }
 
-  /** Returns the pause and the workers of a consumer group. */
+  /** Returns the names of all consumer groups, including those that only have a pause. */
+  public List<String> names() {
+    return jdbi.withHandle(new ConsumerGroups()::usedOrPaused);
+  }
+
+  /** Returns the states of several consumer groups, the worst first. */
+  public List<ConsumerStatus> statuses(List<String> consumerGroups) {
+    return consumerGroups.stream().map(this::status).sorted(ConsumerStatus.WORST_FIRST).toList();
+  }
+
+  /** Returns the state of a consumer group. */
   public ConsumerStatus status(String consumerGroup) {
     return jdbi.inTransaction(
         handle ->
             new ConsumerStatus(
                 consumerGroup,
                 pauses.current(handle, consumerGroup),
-                workers.list(handle, consumerGroup)));
+                workers.list(handle, consumerGroup),
+                new ConsumerGroups().parkedGroups(handle, consumerGroup),
+                Dialect.of(handle).now(handle)));
   }
 
   /** An action on a whole consumer group is recorded without a topic and a message group. */

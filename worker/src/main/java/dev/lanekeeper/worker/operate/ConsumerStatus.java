@@ -1,14 +1,47 @@
 package dev.lanekeeper.worker.operate;
 
+import dev.lanekeeper.program.output.CountText;
+import dev.lanekeeper.worker.consumer.Condition;
 import dev.lanekeeper.worker.consumer.ConsumerPause;
 import dev.lanekeeper.worker.consumer.WorkerRow;
 import dev.lanekeeper.worker.consumer.WorkerState;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
-/** The pause and the workers of a consumer group. Immutable. */
+/**
+ * The state of a consumer group, from its workers' heartbeats and its tables. Commands and the
+ * console both take their headline from here. Immutable.
+ *
+ * @param workers the workers that have not stopped cleanly, latest heartbeat first
+ * @param parked the number of parked groups
+ * @param now the database's time
+ */
 public record ConsumerStatus(
-    String consumerGroup, Optional<ConsumerPause> pause, List<WorkerRow> workers) {
+    String consumerGroup,
+    Optional<ConsumerPause> pause,
+    List<WorkerRow> workers,
+    long parked,
+    Instant now) {
+
+  /** Orders consumer groups by their most urgent condition. */
+  public static final Comparator<ConsumerStatus> WORST_FIRST =
+      Comparator.comparing((ConsumerStatus status) -> status.headline().kind())
+          .thenComparing(ConsumerStatus::parked, Comparator.reverseOrder())
+          .thenComparing(ConsumerStatus::consumerGroup);
+
+  /** Allows for two missed heartbeats. */
+  private static final Duration MAX_HEARTBEAT_AGE = Duration.ofSeconds(20);
+
+  private static final String UNKNOWN = "The state is unknown";
 
   /** Returns the live workers that have not finished pausing. */
   public List<WorkerRow> stillBusy() {
@@ -16,5 +49,96 @@ public record ConsumerStatus(
         .filter(WorkerRow::isAlive)
         .filter(worker -> worker.state() != WorkerState.PAUSED || worker.running() > 0)
         .toList();
+  }
+
+  /** Returns the workers whose last heartbeat is recent enough to describe the present. */
+  public List<WorkerRow> reporting() {
+    Instant oldest = now.minus(MAX_HEARTBEAT_AGE);
+    return workers.stream()
+        .filter(worker -> worker.isAlive() && worker.heartbeatAt().isAfter(oldest))
+        .toList();
+  }
+
+  /** Returns the most urgent condition. */
+  public Condition headline() {
+    return conditions().get(0);
+  }
+
+  /** Returns one condition of each kind that applies, the most urgent first. Never empty. */
+  public List<Condition> conditions() {
+    Map<Condition.Kind, Condition> byKind = new EnumMap<>(Condition.Kind.class);
+    Stream.of(
+            reporting().stream().flatMap(ConsumerStatus::reportedBy),
+            missingWorkers().stream(),
+            parkedGroups().stream(),
+            pause.map(ConsumerStatus::paused).stream())
+        .flatMap(Function.identity())
+        .forEach(condition -> byKind.putIfAbsent(condition.kind(), condition));
+    return byKind.isEmpty()
+        ? List.of(new Condition(Condition.Kind.OK, "Nothing is stuck", ""))
+        : List.copyOf(byKind.values());
+  }
+
+  /** Returns the latest reported number of unacknowledged messages in the broker. */
+  public OptionalLong backlog() {
+    return reporting().stream()
+        .flatMap(worker -> worker.health().stream())
+        .flatMapToLong(health -> health.backlog().stream())
+        .findFirst();
+  }
+
+  private static Stream<Condition> reportedBy(WorkerRow worker) {
+    return worker
+        .health()
+        .map(health -> health.conditions().stream())
+        .orElseGet(
+            () ->
+                Stream.of(
+                    new Condition(
+                        Condition.Kind.UNKNOWN,
+                        UNKNOWN,
+                        "The worker on "
+                            + worker.identity().host()
+                            + " has an older version, which does not report outages.")));
+  }
+
+  private Optional<Condition> missingWorkers() {
+    if (pause.isPresent() || !reporting().isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        workers.stream()
+            .filter(worker -> worker.state() != WorkerState.LOST)
+            .findFirst()
+            .map(ConsumerStatus::silent)
+            .orElseGet(
+                () ->
+                    new Condition(
+                        Condition.Kind.NO_WORKER,
+                        "No worker is running",
+                        "Messages wait in the broker until a worker starts.")));
+  }
+
+  private static Condition silent(WorkerRow worker) {
+    return new Condition(
+        Condition.Kind.UNKNOWN,
+        UNKNOWN,
+        "The last heartbeat came from "
+            + worker.identity().host()
+            + " at "
+            + worker.heartbeatAt().truncatedTo(ChronoUnit.SECONDS)
+            + ". The workers have crashed, or cannot reach the database.");
+  }
+
+  private Optional<Condition> parkedGroups() {
+    String summary = CountText.of(parked, "group") + (parked == 1 ? " is parked" : " are parked");
+    return parked == 0
+        ? Optional.empty()
+        : Optional.of(new Condition(Condition.Kind.PARKED, summary, ""));
+  }
+
+  private static Condition paused(ConsumerPause pause) {
+    return new Condition(
+        Condition.Kind.PAUSED, "Processing is paused", "Messages wait in the broker.");
   }
 }

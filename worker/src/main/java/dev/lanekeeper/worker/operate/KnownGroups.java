@@ -1,10 +1,11 @@
 package dev.lanekeeper.worker.operate;
 
+import dev.lanekeeper.worker.store.ConsumerGroups;
 import dev.lanekeeper.worker.store.GroupKey;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
@@ -14,16 +15,6 @@ import org.jdbi.v3.core.Jdbi;
  */
 public final class KnownGroups {
   private static final int MAX_SUGGESTIONS = 20;
-
-  /** Skips to the next distinct value in the primary key, without scanning rows. */
-  private static final String NEXT_CONSUMER_GROUP =
-      """
-      select consumer_group
-        from message_group
-       where consumer_group > :consumer_group
-       order by consumer_group
-       fetch first 1 row only
-      """;
 
   private static final String HAS_ROWS =
       """
@@ -60,6 +51,21 @@ public final class KnownGroups {
     this.jdbi = jdbi;
   }
 
+  /** Returns a warning if no worker of the consumer group has used this database. */
+  public Optional<String> warningAbout(String consumerGroup) {
+    List<String> used = jdbi.withHandle(new ConsumerGroups()::used);
+    if (used.contains(consumerGroup)) {
+      return Optional.empty();
+    }
+    String advice =
+        used.isEmpty()
+            ? "check --db"
+            : "choose one with --group: "
+                + used.stream().limit(MAX_SUGGESTIONS).collect(Collectors.joining(", "));
+    return Optional.of(
+        "warning: the database does not know the consumer group " + consumerGroup + "; " + advice);
+  }
+
   /** Returns a note that lists other consumer groups, if this one has no message groups. */
   public Optional<String> remarkAbout(String consumerGroup) {
     return jdbi.withHandle(
@@ -67,7 +73,8 @@ public final class KnownGroups {
           if (queryBoolean(handle, HAS_ROWS, consumerGroup)) {
             return Optional.empty();
           }
-          List<String> others = consumerGroups(handle);
+          List<String> others =
+              new ConsumerGroups().withMessages(handle).stream().limit(MAX_SUGGESTIONS).toList();
           List<String> parked =
               others.stream().filter(other -> queryBoolean(handle, HAS_PARKED, other)).toList();
           String nothing = "no groups for " + consumerGroup;
@@ -145,24 +152,6 @@ public final class KnownGroups {
                 .stream()
                 .filter(Objects::nonNull)
                 .findFirst());
-  }
-
-  private static List<String> consumerGroups(Handle handle) {
-    List<String> found = new ArrayList<>();
-    Optional<String> next = next(handle, "");
-    while (next.isPresent() && found.size() < MAX_SUGGESTIONS) {
-      found.add(next.get());
-      next = next(handle, next.get());
-    }
-    return found;
-  }
-
-  private static Optional<String> next(Handle handle, String consumerGroup) {
-    return handle
-        .createQuery(NEXT_CONSUMER_GROUP)
-        .bind("consumer_group", consumerGroup)
-        .mapTo(String.class)
-        .findOne();
   }
 
   private static boolean queryBoolean(Handle handle, String query, String consumerGroup) {

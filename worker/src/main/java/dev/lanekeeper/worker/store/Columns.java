@@ -53,6 +53,7 @@ public final class Columns {
         .bind("sequence", message.sequence())
         .bind("fingerprint", incoming.fingerprint())
         .bind("json_fingerprint", incoming.storedJsonFingerprint().orElse(null))
+        .bind("message_keys", incoming.searchableKeys().orElse(null))
         .bind("attempts", attempts)
         .bind("received_at", incoming.receivedAt().map(Timestamp::from))
         .bind("seconds_here", incoming.sinceDelivery().toNanos() / 1e9)

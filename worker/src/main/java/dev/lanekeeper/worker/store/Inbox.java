@@ -37,15 +37,14 @@ public final class Inbox {
       """
       insert into inbox
         (consumer_group, source, event_id, type, topic, message_group, sequence, fingerprint,
-         fate, attempts, received_at, settled_at, message_id, delivery_attempt, body, attempt_id,
-         json_fingerprint)
+         fate, attempts, received_at, settled_at, message_id, delivery_attempt, body, attempt_id, json_fingerprint, message_keys)
       values
         (:consumer_group, :source, :event_id, :type, :topic, :message_group, :sequence,
          :fingerprint, :fate, :attempts,
          coalesce(
            cast(:received_at as timestamp with time zone),
            current_timestamp - cast(:seconds_here as double precision) * interval '1' second),
-         current_timestamp, :message_id, :delivery_attempt, :body, :attempt_id, :json_fingerprint)
+         current_timestamp, :message_id, :delivery_attempt, :body, :attempt_id, :json_fingerprint, :message_keys)
       """;
 
   private static final String SKIP_GAP =

@@ -27,6 +27,8 @@ public record IncomingMessage(
     boolean keepsBody,
     long attemptId) {
 
+  private static final int MAX_KEYS_LENGTH = 512;
+
   /** A message that the broker delivered. */
   public static IncomingMessage of(DecodedMessage decoded, Duration sinceDelivery) {
     return new IncomingMessage(
@@ -68,6 +70,16 @@ public record IncomingMessage(
   /** Returns the JSON fingerprint if the inbox must store it, because it does not keep the body. */
   Optional<String> storedJsonFingerprint() {
     return keepsBody ? Optional.empty() : decoded.jsonFingerprint();
+  }
+
+  /** Returns the RocketMQ keys that fit into the inbox, unless they repeat the event id. */
+  Optional<String> searchableKeys() {
+    String keys = raw().keys().replace('\0', ' ');
+    int end =
+        keys.length() <= MAX_KEYS_LENGTH ? keys.length() : keys.lastIndexOf(' ', MAX_KEYS_LENGTH);
+    return end <= 0 || keys.equals(message().dedupKey().id())
+        ? Optional.empty()
+        : Optional.of(keys.substring(0, end));
   }
 
   public GroupKey key() {

@@ -26,13 +26,12 @@ final class MariaDbFastPath implements FastPath {
       """
       insert into inbox
         (consumer_group, source, event_id, type, topic, message_group, sequence, fingerprint,
-         fate, attempts, received_at, settled_at, message_id, delivery_attempt, body, attempt_id,
-         json_fingerprint)
+         fate, attempts, received_at, settled_at, message_id, delivery_attempt, body, attempt_id, json_fingerprint, message_keys)
       values
         (<consumer_group>, <source>, <event_id>, <type>, <topic>, <message_group>, <sequence>,
          <fingerprint>, 'applied', <attempts>,
          current_timestamp - interval <micros_here> microsecond, current_timestamp,
-         <message_id>, <delivery_attempt>, <body>, <attempt_id>, <json_fingerprint>)
+         <message_id>, <delivery_attempt>, <body>, <attempt_id>, <json_fingerprint>, <message_keys>)
       """;
 
   private final SequencePolicy sequences;
@@ -88,6 +87,7 @@ final class MariaDbFastPath implements FastPath {
         Map.entry("attempts", Integer.toString(attempt)),
         Map.entry("attempt_id", Long.toString(incoming.attemptId())),
         Map.entry("micros_here", Long.toString(incoming.sinceDelivery().toNanos() / 1000)),
+        Map.entry("message_keys", text(incoming.searchableKeys().orElse(null))),
         Map.entry("message_id", text(raw.messageId())),
         Map.entry("delivery_attempt", Integer.toString(raw.deliveryAttempt())),
         Map.entry("body", incoming.keepsBody() ? bytes(raw.body()) : "null"));

@@ -12,6 +12,7 @@ import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** What a command of operators said and how it ended, over a fixture's database. */
 record CommandRun(int exitCode, String out, String err) {
@@ -36,6 +37,13 @@ record CommandRun(int exitCode, String out, String err) {
     all.addAll(List.of("--db", fixture.url(), "--group", ProcessingFixture.CONSUMER_GROUP));
     all.addAll(List.of("--topic", "test"));
     return run(handler, all);
+  }
+
+  /** Runs a command without adding a consumer group or a topic. */
+  static CommandRun onDatabase(ProcessingFixture fixture, String... arguments) {
+    List<String> all = new ArrayList<>(List.of(arguments));
+    all.addAll(List.of("--db", fixture.url()));
+    return run((message, handle) -> Optional.empty(), all);
   }
 
   private static CommandRun run(MessageHandler handler, List<String> all) {

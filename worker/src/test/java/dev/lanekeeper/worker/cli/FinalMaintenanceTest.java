@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.worker.consumer.WorkerHealth;
 import dev.lanekeeper.worker.consumer.WorkerRow;
 import dev.lanekeeper.worker.process.OnExhausted;
 import dev.lanekeeper.worker.process.Outcome;
@@ -39,6 +40,7 @@ class FinalMaintenanceTest {
               new WorkerRow.Identity("group", "topic", "host", 1, "1", "simple", List.of()),
               () -> false,
               () -> 0,
+              () -> WorkerHealth.GOOD,
               System::nanoTime,
               restored -> {},
               Duration.ZERO));

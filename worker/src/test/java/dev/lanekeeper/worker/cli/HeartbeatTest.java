@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.worker.consumer.Condition;
+import dev.lanekeeper.worker.consumer.WorkerHealth;
 import dev.lanekeeper.worker.consumer.WorkerRow;
+import dev.lanekeeper.worker.operate.ConsumerOperations;
 import dev.lanekeeper.worker.testing.EachDatabase;
 import dev.lanekeeper.worker.testing.TestDatabases;
 import java.time.Duration;
@@ -12,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -27,6 +31,7 @@ class HeartbeatTest {
   private long now;
   private boolean paused;
   private int running = 3;
+  private WorkerHealth health = WorkerHealth.GOOD;
 
   HeartbeatTest(Engine engine) {
     database = TestDatabases.create(engine);
@@ -36,6 +41,7 @@ class HeartbeatTest {
             new WorkerRow.Identity("shop", "orders", "host", 17, "1.0", "simple", List.of()),
             () -> paused,
             () -> running,
+            () -> health,
             () -> now,
             restored::add,
             WINDOW);
@@ -44,6 +50,38 @@ class HeartbeatTest {
   @AfterEach
   void close() {
     database.close();
+  }
+
+  @Test
+  void incidentIsReportedAtOnceAndEndsWithItsCause() {
+    ConsumerOperations consumers = new ConsumerOperations(database.jdbi());
+    Condition outage = new Condition(Condition.Kind.BROKER_OUTAGE, "Down", "refused: \"é\"");
+    heartbeat.run();
+
+    health = new WorkerHealth(List.of(outage), OptionalLong.of(7));
+    heartbeat.run();
+    assertThat(consumers.status("shop").conditions()).containsExactly(outage);
+    assertThat(consumers.status("shop").backlog()).hasValue(7);
+
+    health = WorkerHealth.GOOD;
+    heartbeat.run();
+    assertThat(consumers.status("shop").headline().kind()).isEqualTo(Condition.Kind.OK);
+    assertThat(consumers.status("shop").backlog()).isEmpty();
+  }
+
+  @Test
+  void stateIsUnknownIfTheHeartbeatIsOldOrFromAnOlderVersion() {
+    ConsumerOperations consumers = new ConsumerOperations(database.jdbi());
+    heartbeat.run();
+
+    hoursPass("none");
+    assertThat(consumers.status("shop").headline().kind()).isEqualTo(Condition.Kind.UNKNOWN);
+
+    heartbeat.end();
+    assertThat(consumers.status("shop").headline().kind()).isEqualTo(Condition.Kind.NO_WORKER);
+
+    addAnother("older", "receiving", "0");
+    assertThat(consumers.status("shop").headline().detail()).contains("older version");
   }
 
   @Test

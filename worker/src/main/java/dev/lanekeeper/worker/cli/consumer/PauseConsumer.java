@@ -3,11 +3,9 @@ package dev.lanekeeper.worker.cli.consumer;
 import dev.lanekeeper.program.CommonOptions;
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.settings.DurationConverter;
 import dev.lanekeeper.worker.cli.groups.OperatorOptions;
-import dev.lanekeeper.worker.cli.groups.Session;
 import dev.lanekeeper.worker.config.PointInTime;
 import dev.lanekeeper.worker.operate.ConsumerOperations;
 import dev.lanekeeper.worker.operate.ConsumerStatus;
@@ -15,15 +13,14 @@ import dev.lanekeeper.worker.operate.Operator;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZonedDateTime;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Pauses all workers of a consumer group. */
 @Command(
@@ -44,9 +41,8 @@ import picocli.CommandLine.Spec;
 public final class PauseConsumer implements Callable<Integer> {
   private static final long POLL_MILLIS = 200;
 
-  @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private CommonOptions common = new CommonOptions();
-  @Mixin private Session session = new Session();
+  @Mixin private ConsumerSelection selection = new ConsumerSelection();
   @Mixin private OperatorOptions operator = new OperatorOptions();
   @Mixin private OutputOptions output = new OutputOptions();
 
@@ -94,21 +90,29 @@ public final class PauseConsumer implements Callable<Integer> {
     if (until.filter(time -> !time.isAfter(now.toInstant())).isPresent()) {
       throw new ProgramException(ExitCode.USAGE, "--until " + until.get() + " is in the past");
     }
-    ConsumerStatus status = session.run(database -> pause(database, author, until));
-    StatusView.print(spec.commandLine().getOut(), status, output.format());
-    return (status.stillBusy().isEmpty() ? ExitCode.OK : ExitCode.TEMPORARY).code();
+    return selection.run(
+        database -> {
+          ConsumerOperations consumers = new ConsumerOperations(database.jdbi());
+          List<String> names = selection.names(consumers);
+          names.forEach(name -> consumers.pause(name, author, until));
+          List<ConsumerStatus> statuses = awaitIdle(consumers, names);
+          selection.print(database, statuses, output.format());
+          return (areIdle(statuses) ? ExitCode.OK : ExitCode.TEMPORARY).code();
+        });
   }
 
-  private ConsumerStatus pause(Database database, Operator author, Optional<Instant> until)
+  private List<ConsumerStatus> awaitIdle(ConsumerOperations consumers, List<String> names)
       throws InterruptedException {
-    ConsumerOperations consumer = new ConsumerOperations(database.jdbi());
-    consumer.pause(session.consumerGroup(), author, until);
     long start = System.nanoTime();
-    ConsumerStatus status = consumer.status(session.consumerGroup());
-    while (!status.stillBusy().isEmpty() && System.nanoTime() - start < wait.toNanos()) {
+    List<ConsumerStatus> statuses = consumers.statuses(names);
+    while (!areIdle(statuses) && System.nanoTime() - start < wait.toNanos()) {
       Thread.sleep(POLL_MILLIS);
-      status = consumer.status(session.consumerGroup());
+      statuses = consumers.statuses(names);
     }
-    return status;
+    return statuses;
+  }
+
+  private static boolean areIdle(List<ConsumerStatus> statuses) {
+    return statuses.stream().allMatch(status -> status.stillBusy().isEmpty());
   }
 }

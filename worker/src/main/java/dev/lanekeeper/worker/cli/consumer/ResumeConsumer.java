@@ -4,14 +4,12 @@ import dev.lanekeeper.program.CommonOptions;
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.worker.cli.groups.OperatorOptions;
-import dev.lanekeeper.worker.cli.groups.Session;
 import dev.lanekeeper.worker.operate.ConsumerOperations;
 import dev.lanekeeper.worker.operate.ConsumerStatus;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** Ends the pause of a consumer group. */
 @Command(
@@ -22,22 +20,25 @@ import picocli.CommandLine.Spec;
       "  java -jar worker.jar resume --group shop --reason \"update is done\""
     })
 public final class ResumeConsumer implements Callable<Integer> {
-  @Spec private CommandSpec spec = CommandSpec.create();
+
   @Mixin private CommonOptions common = new CommonOptions();
-  @Mixin private Session session = new Session();
+  @Mixin private ConsumerSelection selection = new ConsumerSelection();
   @Mixin private OperatorOptions operator = new OperatorOptions();
   @Mixin private OutputOptions output = new OutputOptions();
 
   @Override
   public Integer call() throws Exception {
-    ConsumerStatus status =
-        session.run(
-            database -> {
-              ConsumerOperations consumer = new ConsumerOperations(database.jdbi());
-              consumer.resume(session.consumerGroup(), operator.operator());
-              return consumer.status(session.consumerGroup());
-            });
-    StatusView.print(spec.commandLine().getOut(), status, output.format());
-    return ExitCode.OK.code();
+    return selection.run(
+        database -> {
+          ConsumerOperations consumers = new ConsumerOperations(database.jdbi());
+          List<String> names = selection.names(consumers);
+          for (ConsumerStatus status : consumers.statuses(names)) {
+            if (!selection.isAll() || status.pause().isPresent()) {
+              consumers.resume(status.consumerGroup(), operator.operator());
+            }
+          }
+          selection.print(database, consumers.statuses(names), output.format());
+          return ExitCode.OK.code();
+        });
   }
 }

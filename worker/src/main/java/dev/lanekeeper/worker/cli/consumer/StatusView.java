@@ -1,9 +1,12 @@
 package dev.lanekeeper.worker.cli.consumer;
 
+import dev.lanekeeper.program.output.CountText;
 import dev.lanekeeper.program.output.OutputFormat;
 import dev.lanekeeper.program.output.Table;
+import dev.lanekeeper.worker.consumer.Condition;
 import dev.lanekeeper.worker.consumer.ConsumerPause;
 import dev.lanekeeper.worker.consumer.WorkerRow;
+import dev.lanekeeper.worker.operate.BodyText;
 import dev.lanekeeper.worker.operate.ConsumerStatus;
 import dev.lanekeeper.worker.operate.request.Request;
 import dev.lanekeeper.worker.operate.request.RequestProgress;
@@ -15,32 +18,30 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Prints the status of a consumer group as text or JSON. */
 final class StatusView {
-  private StatusView() {}
+  private final ConsumerStatus status;
+  private final List<RequestProgress> requests;
 
-  static void print(PrintWriter out, ConsumerStatus status, OutputFormat format) {
-    switch (format) {
-      case TABLE -> text(out, status);
-      case JSON -> out.println(json(status));
-    }
+  StatusView(ConsumerStatus status, List<RequestProgress> requests) {
+    this.status = status;
+    this.requests = requests;
   }
 
-  /** Prints the status, followed by the open requests. */
-  static void print(
-      PrintWriter out, ConsumerStatus status, List<RequestProgress> requests, OutputFormat format) {
-    switch (format) {
-      case TABLE -> {
-        text(out, status);
-        if (!requests.isEmpty()) {
-          out.println();
-          requestTable(requests).print(out, format);
-        }
-      }
-      case JSON -> {
-        ObjectNode json = json(status);
-        ArrayNode rows = json.putArray("requests");
-        requests.forEach(progress -> putRequest(rows.addObject(), progress));
-        out.println(json);
-      }
+  /** Prints the conditions, the workers and the open requests as text. */
+  void print(PrintWriter out) {
+    out.println(
+        "consumer group "
+            + status.consumerGroup()
+            + status.pause().map(StatusView::describe).orElse(" is not paused"));
+    for (Condition condition : status.conditions()) {
+      out.println(BodyText.escape((condition.summary() + ". " + condition.detail()).strip()));
+    }
+    status
+        .backlog()
+        .ifPresent(backlog -> out.println("backlog: " + CountText.of(backlog, "message")));
+    printWorkers(out);
+    if (!requests.isEmpty()) {
+      out.println();
+      requestTable(requests).print(out, OutputFormat.TABLE);
     }
   }
 
@@ -86,11 +87,7 @@ final class StatusView {
     return progress.owner().isPresent() ? "running" : "waiting";
   }
 
-  private static void text(PrintWriter out, ConsumerStatus status) {
-    out.println(
-        "consumer group "
-            + status.consumerGroup()
-            + status.pause().map(StatusView::describe).orElse(" is not paused"));
+  private void printWorkers(PrintWriter out) {
     if (status.workers().isEmpty()) {
       out.println("no worker is running");
       return;
@@ -126,7 +123,7 @@ final class StatusView {
     return worker.isAlive() ? worker.state().label() : "lost";
   }
 
-  private static ObjectNode json(ConsumerStatus status) {
+  ObjectNode json() {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("consumer_group", status.consumerGroup());
     json.put("paused", status.pause().isPresent());
@@ -140,6 +137,11 @@ final class StatusView {
               detail.put("since", pause.since().toString());
               pause.until().ifPresent(until -> detail.put("until", until.toString()));
             });
+    json.put("state", status.headline().kind().label());
+    json.putArray("conditions")
+        .addAll(status.conditions().stream().map(Condition::toJson).toList());
+    json.put("parked", status.parked());
+    status.backlog().ifPresent(backlog -> json.put("backlog", backlog));
     ArrayNode workers = json.putArray("workers");
     for (WorkerRow worker : status.workers()) {
       ObjectNode row = workers.addObject();
@@ -153,6 +155,8 @@ final class StatusView {
       row.put("started", worker.startedAt().toString());
       row.put("last_heartbeat", worker.heartbeatAt().toString());
     }
+    ArrayNode rows = json.putArray("requests");
+    requests.forEach(progress -> putRequest(rows.addObject(), progress));
     return json;
   }
 }

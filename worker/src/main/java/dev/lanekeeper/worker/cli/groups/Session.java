@@ -10,20 +10,24 @@ import dev.lanekeeper.program.settings.Settings;
 import dev.lanekeeper.worker.database.Schema;
 import dev.lanekeeper.worker.message.ErrorText;
 import dev.lanekeeper.worker.operate.CommandHints;
+import dev.lanekeeper.worker.operate.KnownGroups;
 import dev.lanekeeper.worker.operate.NotPossibleException;
 import dev.lanekeeper.worker.store.GroupKey;
+import java.io.PrintWriter;
 import java.util.Optional;
 import org.jdbi.v3.core.JdbiException;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The database, consumer group and topic of an operator's command; a picocli mixin. */
 @InSection(Section.CONSUMER_GROUP)
 public final class Session {
   private static final int CONNECTIONS = 3;
 
+  @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private DatabaseOptions database = new DatabaseOptions();
 
   @Option(
@@ -51,6 +55,11 @@ public final class Session {
 
   public String topic() {
     return topic;
+  }
+
+  /** Returns whether the consumer group was set explicitly. */
+  public boolean namesConsumerGroup(CommandSpec command) {
+    return isNamed(command, "--group");
   }
 
   /** Returns the topic if it was set explicitly. */
@@ -82,7 +91,7 @@ public final class Session {
    * @throws ProgramException if the database fails or the operation is refused
    */
   public <T> T read(CommandSpec command, DatabaseCallback<T> callback) throws Exception {
-    return run(
+    return runForAll(
         open -> {
           ReportNotes.print(command, database, open, consumerGroup);
           return callback.apply(open);
@@ -100,6 +109,23 @@ public final class Session {
 
   /** Runs the callback with a connection pool of the given size. */
   public <T> T run(int connections, DatabaseCallback<T> callback) throws Exception {
+    return runForAll(
+        connections,
+        open -> {
+          PrintWriter err = spec.commandLine().getErr();
+          new KnownGroups(open.reading()).warningAbout(consumerGroup).ifPresent(err::println);
+          err.flush();
+          return callback.apply(open);
+        });
+  }
+
+  /** Runs a callback without warning about an unknown consumer group. */
+  public <T> T runForAll(DatabaseCallback<T> callback) throws Exception {
+    return runForAll(CONNECTIONS, callback);
+  }
+
+  /** Runs a callback for all consumer groups, with a connection pool of the given size. */
+  public <T> T runForAll(int connections, DatabaseCallback<T> callback) throws Exception {
     try (Database open = Database.openShared(database.settings(connections, System.getenv()))) {
       new Schema(open).requireCurrent();
       return callback.apply(open);

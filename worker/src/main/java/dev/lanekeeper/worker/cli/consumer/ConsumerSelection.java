@@ -1,0 +1,83 @@
+package dev.lanekeeper.worker.cli.consumer;
+
+import dev.lanekeeper.program.ExitCode;
+import dev.lanekeeper.program.ProgramException;
+import dev.lanekeeper.program.database.Database;
+import dev.lanekeeper.program.output.OutputFormat;
+import dev.lanekeeper.worker.cli.groups.Session;
+import dev.lanekeeper.worker.operate.ConsumerOperations;
+import dev.lanekeeper.worker.operate.ConsumerStatus;
+import dev.lanekeeper.worker.operate.request.Requests;
+import java.io.PrintWriter;
+import java.util.List;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+import tools.jackson.databind.node.JsonNodeFactory;
+
+/** One consumer group, or all of a database; a picocli mixin. */
+final class ConsumerSelection {
+  @Spec private CommandSpec spec = CommandSpec.create();
+  @Mixin private Session session = new Session();
+
+  @Option(
+      names = "--all",
+      fallbackValue = "true",
+      description = "Do this for all consumer groups of the database.")
+  private boolean all;
+
+  boolean isAll() {
+    if (all && spec.commandLine().getParseResult().hasMatchedOption("--group")) {
+      throw new ProgramException(ExitCode.USAGE, "use either --all or --group");
+    }
+    return all;
+  }
+
+  /** Runs a callback that changes the selected consumer groups. */
+  <T> T run(Session.DatabaseCallback<T> callback) throws Exception {
+    return isAll() ? session.runForAll(callback) : session.run(callback);
+  }
+
+  /** Runs a callback that reads the selected consumer groups. */
+  <T> T read(Session.DatabaseCallback<T> callback) throws Exception {
+    return isAll() ? session.runForAll(callback) : session.read(spec, callback);
+  }
+
+  List<String> names(ConsumerOperations consumers) {
+    return isAll() ? consumers.names() : List.of(session.consumerGroup());
+  }
+
+  /** Prints the states of consumer groups. With {@code --all}, JSON output is an array. */
+  void print(Database database, List<ConsumerStatus> statuses, OutputFormat format) {
+    PrintWriter out = spec.commandLine().getOut();
+    List<StatusView> views =
+        statuses.stream()
+            .map(
+                status ->
+                    new StatusView(status, new Requests(database, status.consumerGroup()).open()))
+            .toList();
+    if (views.isEmpty()) {
+      spec.commandLine()
+          .getErr()
+          .println("warning: the database has no consumer groups; check --db");
+    }
+    switch (format) {
+      case JSON ->
+          out.println(
+              isAll()
+                  ? JsonNodeFactory.instance
+                      .arrayNode()
+                      .addAll(views.stream().map(StatusView::json).toList())
+                  : views.get(0).json());
+      case TABLE -> {
+        for (int i = 0; i < views.size(); i++) {
+          if (i > 0) {
+            out.println();
+          }
+          views.get(i).print(out);
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,78 @@
+package dev.lanekeeper.worker.cli;
+
+import static dev.lanekeeper.worker.testing.Messages.sequenced;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.worker.operate.GroupOperations;
+import dev.lanekeeper.worker.operate.Operator;
+import dev.lanekeeper.worker.process.OnExhausted;
+import dev.lanekeeper.worker.store.FirstSequence;
+import dev.lanekeeper.worker.store.GroupKey;
+import dev.lanekeeper.worker.testing.EachDatabase;
+import dev.lanekeeper.worker.testing.ProcessingFixture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Commands on a database that several consumer groups share. */
+@ParameterizedClass
+@EachDatabase
+class AllConsumersTest {
+  @AutoClose private final ProcessingFixture fixture;
+
+  AllConsumersTest(Engine engine) {
+    fixture = new ProcessingFixture(engine, OnExhausted.PARK, FirstSequence.ONE);
+    fixture.handlerFails();
+    fixture.processToTheEnd(sequenced("A", 1));
+    new GroupOperations(fixture.database().jdbi())
+        .pause(new GroupKey("billing", "test", "B"), Operator.of("ada", ""));
+  }
+
+  @Test
+  void allConsumerGroupsAreListedPausedAndResumed() {
+    assertThat(json("status").findValuesAsString("consumer_group"))
+        .as("the worst first")
+        .containsExactly("tests", "billing");
+    assertThat(CommandRun.onDatabase(fixture, "status", "--all").out())
+        .containsSubsequence("tests", "1 group is parked", "billing");
+
+    assertThat(json("pause", "--reason", "update").findValuesAsString("state"))
+        .containsExactly("parked", "paused");
+    assertThat(fixture.query("select consumer_group from consumer_pause")).hasSize(2);
+
+    assertThat(CommandRun.onDatabase(fixture, "resume", "--group", "billing").err()).isEmpty();
+    assertThat(json("resume").findValuesAsString("paused")).containsExactly("false", "false");
+    assertThat(CommandRun.onDatabase(fixture, "status", "--all", "--group", "tests").err())
+        .contains("either --all or --group");
+  }
+
+  @Test
+  void unknownConsumerGroupCausesAWarning() {
+    String warning =
+        "does not know the consumer group TYPO; choose one with --group: billing, tests";
+
+    CommandRun pause = CommandRun.onDatabase(fixture, "pause", "--group", "TYPO", "--reason", "x");
+
+    assertThat(pause.exitCode()).isZero();
+    assertThat(pause.err()).contains(warning);
+    assertThat(CommandRun.onDatabase(fixture, "groups", "resume", "A", "--group", "TYPO").err())
+        .contains(warning);
+    json("resume");
+    assertThat(fixture.query("select consumer_group from consumer_pause")).isEmpty();
+  }
+
+  private JsonNode json(String... command) {
+    CommandRun run =
+        CommandRun.onDatabase(
+            fixture,
+            Stream.concat(Stream.of(command), Stream.of("--all", "--output", "json"))
+                .toArray(String[]::new));
+    assertThat(run.err()).isEmpty();
+    assertThat(run.exitCode()).isZero();
+    return JsonMapper.shared().readTree(run.out());
+  }
+}
