@@ -18,10 +18,10 @@ public final class WorkerRows {
       """
       insert into worker
         (consumer_group, id, topic, host, process_id, version, mode, state, running, started_at,
-         heartbeats, heartbeat_at, handlers)
+         heartbeats, heartbeat_at, handlers, records_offsets)
       values
         (:consumer_group, :id, :topic, :host, :process_id, :version, :mode, :state, 0,
-         current_timestamp, 0, current_timestamp, :handlers)
+         current_timestamp, 0, current_timestamp, :handlers, true)
       """;
 
   /** A row that is missing or older than the last heartbeat comes from a backup. */

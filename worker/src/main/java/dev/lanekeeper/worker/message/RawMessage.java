@@ -3,6 +3,7 @@ package dev.lanekeeper.worker.message;
 import dev.lanekeeper.api.DedupKey;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param messageId RocketMQ's id of this copy
  * @param deliveryAttempt the broker's count of deliveries, from 1; it can be too high or too low
  * @param bornAt when the producer's client built the message
+ * @param queueOffset the position of an ordered delivery; empty for a message from the database
  */
 public record RawMessage(
     String topic,
@@ -27,7 +29,8 @@ public record RawMessage(
     MessageBody content,
     String messageId,
     int deliveryAttempt,
-    Instant bornAt) {
+    Instant bornAt,
+    Optional<QueueOffset> queueOffset) {
 
   /**
    * The property that marks a body which does not match its checksum. It is stored with the
@@ -58,7 +61,8 @@ public record RawMessage(
         new MessageBody(body),
         messageId,
         deliveryAttempt,
-        bornAt);
+        bornAt,
+        Optional.empty());
   }
 
   /** Returns the body as it was sent. */
@@ -69,13 +73,46 @@ public record RawMessage(
   /** Returns a copy with another body. */
   public RawMessage withBody(byte[] body) {
     return new RawMessage(
-        topic, messageGroup, tag, keys, properties, body, messageId, deliveryAttempt, bornAt);
+        topic,
+        messageGroup,
+        tag,
+        keys,
+        properties,
+        new MessageBody(body),
+        messageId,
+        deliveryAttempt,
+        bornAt,
+        queueOffset);
+  }
+
+  /** Returns a copy with the position at which the broker delivered it. */
+  public RawMessage at(Optional<QueueOffset> position) {
+    return new RawMessage(
+        topic,
+        messageGroup,
+        tag,
+        keys,
+        properties,
+        content,
+        messageId,
+        deliveryAttempt,
+        bornAt,
+        position);
   }
 
   /** Returns a copy in another message group. */
   RawMessage inGroup(String group) {
     return new RawMessage(
-        topic, group, tag, keys, properties, content, messageId, deliveryAttempt, bornAt);
+        topic,
+        group,
+        tag,
+        keys,
+        properties,
+        content,
+        messageId,
+        deliveryAttempt,
+        bornAt,
+        queueOffset);
   }
 
   /** Returns whether the message is a group by itself, and therefore has no order. */

@@ -1,5 +1,6 @@
 package dev.lanekeeper.worker.operate;
 
+import dev.lanekeeper.worker.consumer.CommitLosses;
 import dev.lanekeeper.worker.consumer.ConsumerPauses;
 import dev.lanekeeper.worker.consumer.WorkerRows;
 import dev.lanekeeper.worker.store.ConsumerGroups;
@@ -68,6 +69,7 @@ public final class ConsumerOperations {
                 consumerGroup,
                 pauses.current(handle, consumerGroup),
                 workers.list(handle, consumerGroup),
+                new CommitLosses(consumerGroup).list(handle),
                 new ConsumerGroups().parkedGroups(handle, consumerGroup),
                 Dialect.of(handle).now(handle)));
   }

@@ -1,6 +1,7 @@
 package dev.lanekeeper.worker.operate;
 
 import dev.lanekeeper.program.output.CountText;
+import dev.lanekeeper.worker.consumer.CommitLoss;
 import dev.lanekeeper.worker.consumer.Condition;
 import dev.lanekeeper.worker.consumer.ConsumerPause;
 import dev.lanekeeper.worker.consumer.WorkerRow;
@@ -29,6 +30,7 @@ public record ConsumerStatus(
     String consumerGroup,
     Optional<ConsumerPause> pause,
     List<WorkerRow> workers,
+    List<CommitLoss> losses,
     long parked,
     Instant now) {
 
@@ -69,6 +71,7 @@ public record ConsumerStatus(
     Map<Condition.Kind, Condition> byKind = new EnumMap<>(Condition.Kind.class);
     Stream.of(
             reporting().stream().flatMap(ConsumerStatus::reportedBy),
+            losses.stream().map(CommitLoss::condition),
             missingWorkers().stream(),
             parkedGroups().stream(),
             pause.map(ConsumerStatus::paused).stream())

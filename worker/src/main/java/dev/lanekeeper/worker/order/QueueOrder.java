@@ -46,7 +46,7 @@ public final class QueueOrder {
   private final QueuePositions positions;
   private final UnorderedMessages messages;
   private final OrderListener listener;
-  private final SettledOffsets settled = new SettledOffsets();
+  private final BatchProgress settled = new BatchProgress();
   private final Map<QueueKey, Long> published = new ConcurrentHashMap<>();
   private final AtomicInteger unstoredBatches = new AtomicInteger();
   private final AtomicInteger storedCount = new AtomicInteger();

@@ -21,6 +21,7 @@ import dev.lanekeeper.worker.store.KnownMessage;
 import dev.lanekeeper.worker.store.MessageGroup;
 import dev.lanekeeper.worker.store.MessageGroups;
 import dev.lanekeeper.worker.store.Reason;
+import dev.lanekeeper.worker.store.SettledOffsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -147,6 +148,7 @@ final class InboxTransaction {
   }
 
   private void recordSkipped(Handle handle, IncomingMessage message, Fate fate) {
+    SettledOffsets.record(handle, message.message().consumerGroup(), message.raw());
     inbox.settle(handle, message, fate, 0);
     new Attempts(message.message()).forget(handle);
     message
@@ -179,6 +181,7 @@ final class InboxTransaction {
 
   private Outcome duplicate(
       Handle handle, IncomingMessage message, Optional<KnownMessage> known, boolean moreHeld) {
+    SettledOffsets.record(handle, message.message().consumerGroup(), message.raw());
     boolean isAnotherCopy = known.filter(copy -> copy.isAnotherCopy(message)).isPresent();
     history.record(
         handle,

@@ -2,11 +2,13 @@ package dev.lanekeeper.worker.receive;
 
 import dev.lanekeeper.program.broker.ReceiptHandle;
 import dev.lanekeeper.worker.message.QueueGroup;
+import dev.lanekeeper.worker.message.QueueOffset;
 import dev.lanekeeper.worker.message.RawMessage;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.rocketmq.client.apis.message.MessageView;
 import org.apache.rocketmq.client.java.message.MessageViewImpl;
 
@@ -19,15 +21,25 @@ final class Views {
     byte[] body = new byte[buffer.remaining()];
     buffer.get(body);
     return new RawMessage(
-        view.getTopic(),
-        view.getMessageGroup().filter(group -> !group.isEmpty()).orElseGet(() -> queueGroup(view)),
-        view.getTag().orElse(null),
-        String.join(" ", view.getKeys()),
-        properties(view),
-        body,
-        view.getMessageId().toString(),
-        view.getDeliveryAttempt(),
-        Instant.ofEpochMilli(view.getBornTimestamp()));
+            view.getTopic(),
+            view.getMessageGroup()
+                .filter(group -> !group.isEmpty())
+                .orElseGet(() -> queueGroup(view)),
+            view.getTag().orElse(null),
+            String.join(" ", view.getKeys()),
+            properties(view),
+            body,
+            view.getMessageId().toString(),
+            view.getDeliveryAttempt(),
+            Instant.ofEpochMilli(view.getBornTimestamp()))
+        .at(queueOffset(view));
+  }
+
+  /** Returns the position of an ordered delivery; empty for other deliveries. */
+  static Optional<QueueOffset> queueOffset(MessageView view) {
+    return ReceiptHandle.of(view)
+        .filter(handle -> handle.ordered() && !handle.fromRetryTopic())
+        .map(QueueOffset::of);
   }
 
   private static String queueGroup(MessageView view) {

@@ -2,6 +2,7 @@ package dev.lanekeeper.worker.store;
 
 import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.api.Message;
+import dev.lanekeeper.worker.message.QueueOffset;
 import dev.lanekeeper.worker.message.RawMessage;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -59,6 +60,8 @@ public final class Columns {
         .bind("seconds_here", incoming.sinceDelivery().toNanos() / 1e9)
         .bind("message_id", raw.messageId())
         .bind("delivery_attempt", raw.deliveryAttempt())
+        .bind("queue_name", raw.queueOffset().map(QueueOffset::queue).orElse(""))
+        .bind("queue_offset", raw.queueOffset().map(QueueOffset::offset).orElse(null))
         .bind("body", incoming.keepsBody() ? raw.body() : null);
   }
 

@@ -37,14 +37,16 @@ public final class Inbox {
       """
       insert into inbox
         (consumer_group, source, event_id, type, topic, message_group, sequence, fingerprint,
-         fate, attempts, received_at, settled_at, message_id, delivery_attempt, body, attempt_id, json_fingerprint, message_keys)
+         fate, attempts, received_at, settled_at, message_id, delivery_attempt, body, attempt_id,
+         json_fingerprint, message_keys, queue_name, queue_offset)
       values
         (:consumer_group, :source, :event_id, :type, :topic, :message_group, :sequence,
          :fingerprint, :fate, :attempts,
          coalesce(
            cast(:received_at as timestamp with time zone),
            current_timestamp - cast(:seconds_here as double precision) * interval '1' second),
-         current_timestamp, :message_id, :delivery_attempt, :body, :attempt_id, :json_fingerprint, :message_keys)
+         current_timestamp, :message_id, :delivery_attempt, :body, :attempt_id, :json_fingerprint,
+         :message_keys, :queue_name, :queue_offset)
       """;
 
   private static final String SKIP_GAP =

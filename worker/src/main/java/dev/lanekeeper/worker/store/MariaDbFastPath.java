@@ -3,6 +3,7 @@ package dev.lanekeeper.worker.store;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.lanekeeper.api.Message;
+import dev.lanekeeper.worker.message.QueueOffset;
 import dev.lanekeeper.worker.message.RawMessage;
 import java.util.HexFormat;
 import java.util.List;
@@ -26,12 +27,14 @@ final class MariaDbFastPath implements FastPath {
       """
       insert into inbox
         (consumer_group, source, event_id, type, topic, message_group, sequence, fingerprint,
-         fate, attempts, received_at, settled_at, message_id, delivery_attempt, body, attempt_id, json_fingerprint, message_keys)
+         fate, attempts, received_at, settled_at, message_id, delivery_attempt, body, attempt_id,
+         json_fingerprint, message_keys, queue_name, queue_offset)
       values
         (<consumer_group>, <source>, <event_id>, <type>, <topic>, <message_group>, <sequence>,
          <fingerprint>, 'applied', <attempts>,
          current_timestamp - interval <micros_here> microsecond, current_timestamp,
-         <message_id>, <delivery_attempt>, <body>, <attempt_id>, <json_fingerprint>, <message_keys>)
+         <message_id>, <delivery_attempt>, <body>, <attempt_id>, <json_fingerprint>,
+         <message_keys>, <queue_name>, <queue_offset>)
       """;
 
   private final SequencePolicy sequences;
@@ -90,6 +93,9 @@ final class MariaDbFastPath implements FastPath {
         Map.entry("message_keys", text(incoming.searchableKeys().orElse(null))),
         Map.entry("message_id", text(raw.messageId())),
         Map.entry("delivery_attempt", Integer.toString(raw.deliveryAttempt())),
+        Map.entry("queue_name", text(raw.queueOffset().map(QueueOffset::queue).orElse(""))),
+        Map.entry(
+            "queue_offset", raw.queueOffset().map(at -> Long.toString(at.offset())).orElse("null")),
         Map.entry("body", incoming.keepsBody() ? bytes(raw.body()) : "null"));
   }
 

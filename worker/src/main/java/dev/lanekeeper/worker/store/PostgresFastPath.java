@@ -23,12 +23,13 @@ final class PostgresFastPath implements FastPath {
       """
       insert into inbox
         (consumer_group, source, event_id, type, topic, message_group, sequence, fingerprint,
-         fate, attempts, received_at, settled_at, message_id, delivery_attempt, body, attempt_id, json_fingerprint, message_keys)
+         fate, attempts, received_at, settled_at, message_id, delivery_attempt, body, attempt_id,
+         json_fingerprint, message_keys, queue_name, queue_offset)
       select consumer_group, :source, :event_id, :type, topic, name, :sequence, :fingerprint,
              'applied', :attempts,
              current_timestamp - cast(:seconds_here as double precision) * interval '1' second,
              current_timestamp, :message_id, :delivery_attempt, :body, :attempt_id,
-             :json_fingerprint, :message_keys
+             :json_fingerprint, :message_keys, :queue_name, :queue_offset
         from advanced
       on conflict do nothing
       """;

@@ -3,6 +3,7 @@ package dev.lanekeeper.worker.transaction;
 import dev.lanekeeper.program.database.GuardedConnection;
 import dev.lanekeeper.program.settings.Passwords;
 import dev.lanekeeper.worker.message.ErrorText;
+import dev.lanekeeper.worker.store.CommitGuard;
 import dev.lanekeeper.worker.store.IncomingMessage;
 import dev.lanekeeper.worker.store.TransactionCheck;
 import java.sql.Connection;
@@ -95,6 +96,7 @@ public final class MessageTransaction {
       HandleConsumer<Exception> handlers,
       Consumer<Throwable> onUnverified)
       throws Exception {
+    CommitGuard.of(handle).ifPresent(guard -> guard.expectApplied(handle, first));
     check.mark(handle);
     this.onUnverified = onUnverified;
     try {
@@ -128,6 +130,7 @@ public final class MessageTransaction {
   private <T, X extends Exception> T execute(Work<T, X> work) throws X {
     try {
       begin();
+      CommitGuard.of(handle).ifPresent(guard -> guard.requireNoLoss(handle));
       T result = work.in(this);
       if (rollbackOnly) {
         rollBack();

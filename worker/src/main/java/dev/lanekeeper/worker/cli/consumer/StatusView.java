@@ -3,6 +3,7 @@ package dev.lanekeeper.worker.cli.consumer;
 import dev.lanekeeper.program.output.CountText;
 import dev.lanekeeper.program.output.OutputFormat;
 import dev.lanekeeper.program.output.Table;
+import dev.lanekeeper.worker.consumer.CommitLoss;
 import dev.lanekeeper.worker.consumer.Condition;
 import dev.lanekeeper.worker.consumer.ConsumerPause;
 import dev.lanekeeper.worker.consumer.WorkerRow;
@@ -142,6 +143,15 @@ final class StatusView {
         .addAll(status.conditions().stream().map(Condition::toJson).toList());
     json.put("parked", status.parked());
     status.backlog().ifPresent(backlog -> json.put("backlog", backlog));
+    ArrayNode losses = json.putArray("lost_commits");
+    for (CommitLoss loss : status.losses()) {
+      losses
+          .addObject()
+          .put("topic", loss.topic())
+          .put("evidence", loss.evidence())
+          .put("detected", loss.detectedAt().toString())
+          .put("reset_to", loss.resetTo().toString());
+    }
     ArrayNode workers = json.putArray("workers");
     for (WorkerRow worker : status.workers()) {
       ObjectNode row = workers.addObject();

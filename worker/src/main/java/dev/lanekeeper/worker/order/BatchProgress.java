@@ -11,7 +11,7 @@ import java.util.TreeSet;
  * Tracks how far this process has settled the latest ordered batch of each queue. The messages of a
  * batch may settle in any order. Thread-safe.
  */
-final class SettledOffsets {
+final class BatchProgress {
   private final Map<QueueKey, Batch> batches = new HashMap<>();
 
   private record Batch(NavigableSet<Long> unsettled, long end) {

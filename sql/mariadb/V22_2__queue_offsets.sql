@@ -1,0 +1,2 @@
+-- Where the broker stores the message. queue_name is empty if that is unknown, and null in rows of older workers.
+alter table inbox add column queue_name varchar(140), add column queue_offset bigint;

@@ -1,0 +1,15 @@
+-- As for every other key (V8.1).
+alter table queue_checkpoint
+  alter column consumer_group type varchar(255) collate "C",
+  alter column topic type varchar(127) collate "C",
+  alter column queue_name type varchar(140) collate "C";
+alter table settled_offset
+  alter column consumer_group type varchar(255) collate "C",
+  alter column topic type varchar(127) collate "C",
+  alter column queue_name type varchar(140) collate "C";
+alter table topic_checkpoint
+  alter column consumer_group type varchar(255) collate "C",
+  alter column topic type varchar(127) collate "C";
+alter table commit_loss
+  alter column consumer_group type varchar(255) collate "C",
+  alter column topic type varchar(127) collate "C";

@@ -1,0 +1,36 @@
+package dev.lanekeeper.worker.consumer;
+
+import java.time.Instant;
+
+/**
+ * Commits that the database has lost, and that are neither rewound nor accepted. Immutable.
+ *
+ * @param evidence what a worker found missing; more may be lost
+ * @param resetTo a time before the broker stored the first lost message
+ */
+public record CommitLoss(String topic, String evidence, Instant detectedAt, Instant resetTo) {
+
+  /** Returns the finding as one line. */
+  public String description() {
+    return "the database has lost commits of topic " + topic + ": " + evidence;
+  }
+
+  /** Returns the loss as {@code status} and the console show it. */
+  public Condition condition() {
+    return new Condition(
+        Condition.Kind.LOST_COMMITS,
+        "The database has lost commits",
+        "In topic " + topic + ", " + evidence + ". To repair this, " + remedy());
+  }
+
+  /** Returns the choices of an operator as one line. */
+  public String remedy() {
+    return "run 'worker.jar rewind --to-restore', then 'resume'. Without --admin-endpoint, reset the"
+        + " consumer group's offsets to "
+        + resetTo
+        + " ("
+        + resetTo.toEpochMilli()
+        + "), then run 'resume --offsets-reset'. 'resume --accept-loss' continues without the"
+        + " messages. See ops/README.md#the-database-was-restored";
+  }
+}

@@ -1,0 +1,83 @@
+package dev.lanekeeper.worker.consumer;
+
+import java.sql.Timestamp;
+import java.util.List;
+import java.util.Optional;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.statement.Update;
+
+/** The rows of {@code commit_loss} for one consumer group. Thread-safe. */
+public record CommitLosses(String consumerGroup) {
+
+  private static final String SELECT =
+      """
+      select topic, evidence, detected_at, reset_to
+        from commit_loss
+       where consumer_group = :consumer_group
+       order by topic
+      """;
+
+  private static final String INSERT =
+      """
+      insert into commit_loss (consumer_group, topic, evidence, detected_at, reset_to)
+      values (:consumer_group, :topic, :evidence, :detected_at, :reset_to)
+      on conflict do nothing
+      """;
+
+  private static final String CLAIM =
+      """
+      update commit_loss
+         set claimed_at = current_timestamp
+       where consumer_group = :consumer_group and topic = :topic
+         and (claimed_at is null or claimed_at < current_timestamp - interval '15' second)
+      """;
+
+  private static final String DELETE =
+      """
+      delete from commit_loss
+       where consumer_group = :consumer_group and topic = :topic
+      """;
+
+  /** Returns the losses of all topics of the consumer group. */
+  public List<CommitLoss> list(Handle handle) {
+    return handle
+        .createQuery(SELECT)
+        .bind("consumer_group", consumerGroup)
+        .map(
+            (row, context) ->
+                new CommitLoss(
+                    row.getString("topic"),
+                    row.getString("evidence"),
+                    row.getTimestamp("detected_at").toInstant(),
+                    row.getTimestamp("reset_to").toInstant()))
+        .list();
+  }
+
+  public Optional<CommitLoss> find(Handle handle, String topic) {
+    return list(handle).stream().filter(loss -> loss.topic().equals(topic)).findFirst();
+  }
+
+  /** Records a loss, unless its topic already has one. */
+  public void add(Handle handle, CommitLoss loss) {
+    update(handle, INSERT, loss.topic())
+        .bind("evidence", loss.evidence())
+        .bind("detected_at", Timestamp.from(loss.detectedAt()))
+        .bind("reset_to", Timestamp.from(loss.resetTo()))
+        .execute();
+  }
+
+  /**
+   * Claims the automatic rewind. Returns false without a loss, or if a worker has just tried it.
+   */
+  public boolean claim(Handle handle, String topic) {
+    return update(handle, CLAIM, topic).execute() == 1;
+  }
+
+  public void remove(Handle handle, String topic) {
+    update(handle, DELETE, topic).execute();
+  }
+
+  private Update update(Handle handle, String sql, String topic) {
+    return handle.createUpdate(sql).bind("consumer_group", consumerGroup).bind("topic", topic);
+  }
+}

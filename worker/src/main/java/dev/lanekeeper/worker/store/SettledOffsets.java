@@ -1,0 +1,125 @@
+package dev.lanekeeper.worker.store;
+
+import dev.lanekeeper.worker.message.QueueOffset;
+import dev.lanekeeper.worker.message.RawMessage;
+import java.sql.Timestamp;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jdbi.v3.core.Handle;
+
+/**
+ * The queue offsets whose messages have a committed result. An applied message has its offset in
+ * its inbox row. Every other transaction that allows an acknowledgement must call {@link #record}:
+ * an acknowledged offset without a record counts as a lost commit. Thread-safe.
+ */
+public record SettledOffsets(String consumerGroup, String topic) {
+
+  private static final String INSERT =
+      """
+      insert into settled_offset (consumer_group, topic, queue_name, queue_offset)
+      values (:consumer_group, :topic, :queue_name, :queue_offset)
+      on conflict do nothing
+      """;
+
+  private static final String SELECT =
+      """
+      select queue_name, queue_offset
+        from settled_offset
+       where consumer_group = :consumer_group and topic = :topic
+      """;
+
+  /** Uses the index for retention, because another index would slow down every message. */
+  private static final String SELECT_APPLIED =
+      """
+      select topic, queue_name, queue_offset
+        from inbox
+       where consumer_group = :consumer_group and fate = 'applied'
+         and settled_at >= :since and settled_at < :until
+      """;
+
+  private static final String DELETE_BELOW =
+      """
+      delete from settled_offset
+       where consumer_group = :consumer_group and topic = :topic
+         and queue_name = :queue_name and queue_offset < :queue_offset
+      """;
+
+  private static final int FETCH_SIZE = 10_000;
+
+  /**
+   * Records the offset of a delivered message that this transaction stores or skips.
+   *
+   * @throws dev.lanekeeper.api.EnvironmentException if the database has lost commits
+   */
+  public static void record(Handle handle, String consumerGroup, RawMessage message) {
+    if (message.queueOffset().isPresent()) {
+      QueueOffset offset = message.queueOffset().get();
+      Optional<CommitGuard> guard = CommitGuard.of(handle);
+      guard.ifPresent(present -> present.requireNoLoss(handle));
+      new SettledOffsets(consumerGroup, message.topic()).add(handle, offset);
+      guard.ifPresent(present -> present.expectSettled(handle, offset));
+    }
+  }
+
+  /** Adds a row to {@code settled_offset}, unless it exists. */
+  public void add(Handle handle, QueueOffset offset) {
+    update(handle, INSERT, offset);
+  }
+
+  /** Deletes the rows of a queue that lie before an offset. */
+  public void deleteBelow(Handle handle, QueueOffset offset) {
+    update(handle, DELETE_BELOW, offset);
+  }
+
+  /** Returns the rows of {@code settled_offset}. */
+  public Set<QueueOffset> read(Handle handle) {
+    return handle
+        .createQuery(SELECT)
+        .bind("consumer_group", consumerGroup)
+        .bind("topic", topic)
+        .map(
+            (row, context) ->
+                new QueueOffset(row.getString("queue_name"), row.getLong("queue_offset")))
+        .set();
+  }
+
+  /**
+   * Passes on the offsets of the messages that were applied in a period.
+   *
+   * @return false if an older worker has applied a message without recording its offset
+   */
+  public boolean scanApplied(
+      Handle handle, Instant since, Instant until, Consumer<QueueOffset> action) {
+    return handle
+        .createQuery(SELECT_APPLIED)
+        .bind("consumer_group", consumerGroup)
+        .bind("since", Timestamp.from(since))
+        .bind("until", Timestamp.from(until))
+        .setFetchSize(FETCH_SIZE)
+        .reduceResultSet(
+            true,
+            (complete, row, context) -> {
+              // In SQL, this condition would let the planner read the topic's whole index.
+              if (!topic.equals(row.getString("topic"))) {
+                return complete;
+              }
+              String queue = row.getString("queue_name");
+              if (queue != null && !queue.isEmpty()) {
+                action.accept(new QueueOffset(queue, row.getLong("queue_offset")));
+              }
+              return complete && queue != null;
+            });
+  }
+
+  private void update(Handle handle, String sql, QueueOffset offset) {
+    handle
+        .createUpdate(sql)
+        .bind("consumer_group", consumerGroup)
+        .bind("topic", topic)
+        .bind("queue_name", offset.queue())
+        .bind("queue_offset", offset.offset())
+        .execute();
+  }
+}
