@@ -74,6 +74,22 @@ groups:
           summary: "{{ $labels.job }}: messages wait in the retry topic, which workers do not read"
           runbook: ops/README.md#messages-are-in-the-retry-topic
 
+      - alert: LanekeeperBrokerMissing
+        expr: max by (job) (lanekeeper_brokers_missing) > 0
+        for: 2m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.job }}: a broker is missing, and its messages are not delivered"
+          runbook: ops/README.md#a-broker-is-missing
+
+      - alert: LanekeeperBacklogUnknown
+        expr: count by (job) (lanekeeper_backlog != lanekeeper_backlog)  # Only NaN differs from itself.
+        for: 10m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.job }}: the backlog cannot be read"
+          runbook: ops/README.md#a-broker-is-missing
+
       - alert: LanekeeperBacklogGrows
         expr: |
           max by (job) (lanekeeper_backlog) > 1000 and max by (job) (deriv(lanekeeper_backlog[15m])) > 0

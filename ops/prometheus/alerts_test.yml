@@ -149,6 +149,36 @@ tests:
             exp_annotations:
               summary: "lanekeeper: messages wait in the retry topic, which workers do not read"
               runbook: ops/README.md#messages-are-in-the-retry-topic
+  - name: LanekeeperBrokerMissing
+    interval: 1m
+    input_series:
+      - series: 'lanekeeper_brokers_missing{job="lanekeeper", instance="one"}'
+        values: '1x20'
+      - series: 'lanekeeper_brokers_missing{job="healthy", instance="two"}'
+        values: '0x20'
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: LanekeeperBrokerMissing
+        exp_alerts:
+          - exp_labels: {severity: page, job: lanekeeper}
+            exp_annotations:
+              summary: "lanekeeper: a broker is missing, and its messages are not delivered"
+              runbook: ops/README.md#a-broker-is-missing
+  - name: LanekeeperBacklogUnknown
+    interval: 1m
+    input_series:
+      - series: 'lanekeeper_backlog{job="lanekeeper", instance="one"}'
+        values: 'NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN'
+      - series: 'lanekeeper_backlog{job="healthy", instance="two"}'
+        values: '0x20'
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: LanekeeperBacklogUnknown
+        exp_alerts:
+          - exp_labels: {severity: ticket, job: lanekeeper}
+            exp_annotations:
+              summary: "lanekeeper: the backlog cannot be read"
+              runbook: ops/README.md#a-broker-is-missing
   - name: LanekeeperBacklogGrows
     interval: 1m
     input_series:

@@ -5,6 +5,8 @@ import dev.lanekeeper.producer.check.CheckedRecords;
 import dev.lanekeeper.producer.journal.SendJournal;
 import dev.lanekeeper.producer.journal.SendSettings;
 import dev.lanekeeper.producer.message.RecordMessages;
+import dev.lanekeeper.producer.send.MessageSender;
+import dev.lanekeeper.producer.send.OutageLoggingSender;
 import dev.lanekeeper.producer.send.Progress;
 import dev.lanekeeper.producer.send.RocketMqSender;
 import dev.lanekeeper.producer.send.SendPolicy;
@@ -132,8 +134,7 @@ final class ReplayCommand implements Callable<Integer>, Checked {
     if (onError == OnError.SKIP_ORDER && check.hasExportSpellings()) {
       settings = settings.withExportSpellings();
     }
-    try (SendJournal journal =
-        sendOptions.journal(broker.endpoints().toString(), check, settings)) {
+    try (SendJournal journal = sendOptions.journal(broker.destination(), check, settings)) {
       ReplayRun run = new ReplayRun(check, policy, journal, new StopSignal(), System::nanoTime);
       ReplaySummary summary = send(run, start);
       print(summary);
@@ -157,7 +158,8 @@ final class ReplayCommand implements Callable<Integer>, Checked {
         Progress progress = TerminalProgress.of(run.check().records())) {
       run.check().requireBodiesFit(sender.maxBodyBytes());
       run.stop().install();
-      return run.send(sendOptions.paced(sender, run.stop()), progress);
+      MessageSender logged = new OutageLoggingSender(sender, start, System::nanoTime);
+      return run.send(sendOptions.paced(logged, run.stop()), progress);
     }
   }
 

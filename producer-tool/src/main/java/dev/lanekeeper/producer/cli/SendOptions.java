@@ -96,7 +96,7 @@ final class SendOptions {
             "--rate has to be from 0.001 to 1000000 messages per second")
         .collect(() -> policy(inFlight))
         .throwIfAny();
-    return policy(inFlight);
+    return policy(inFlight).awaitingFailover();
   }
 
   /**

@@ -179,9 +179,14 @@ final class SplitCommand implements Callable<Integer> {
   }
 
   private ShellCommand replayCommand(Path file) {
-    return ShellCommand.of("java -jar producer-tool.jar replay")
-        .option("--endpoints", broker.endpoints().toString())
-        .option("--topic", options.topic())
+    ShellCommand replay =
+        ShellCommand.of("java -jar producer-tool.jar replay")
+            .option("--endpoints", broker.endpoints().toString())
+            .option("--topic", options.topic());
+    return broker
+        .namespace()
+        .map(name -> replay.option("--namespace", name))
+        .orElse(replay)
         .operand(file.toString());
   }
 

@@ -10,31 +10,61 @@ import java.util.Optional;
  * @param inFlight the maximum number of groups with a message in flight
  * @param lookAhead the maximum number of buffered messages besides the current one
  * @param maxAttempts the maximum number of attempts after transient failures
+ * @param maxBrokerAttempts the same if a broker may be down
  * @param firstDelay the delay before the first retry, doubled for each further one
  * @param maxDelay the upper bound of the delay
  */
 public record SendPolicy(
-    int inFlight, int lookAhead, int maxAttempts, Duration firstDelay, Duration maxDelay) {
+    int inFlight,
+    int lookAhead,
+    int maxAttempts,
+    int maxBrokerAttempts,
+    Duration firstDelay,
+    Duration maxDelay) {
 
   /** The number of messages to read ahead in search of groups with nothing in flight. */
   private static final int LOOK_AHEAD = 10_000;
 
+  /**
+   * Gives 96 s of delays, while a proxy caches a route for 20 s. If each attempt times out, it
+   * gives three minutes, while a NameServer keeps a silent broker for two.
+   */
+  private static final int FAILOVER_ATTEMPTS = 28;
+
   /** Returns the default policy: five attempts, with about four seconds of delays in total. */
   public static SendPolicy of(int inFlight) {
     return new SendPolicy(
-        inFlight, inFlight == 1 ? 0 : LOOK_AHEAD, 5, Duration.ofMillis(250), Duration.ofSeconds(4));
+        inFlight,
+        inFlight == 1 ? 0 : LOOK_AHEAD,
+        5,
+        5,
+        Duration.ofMillis(250),
+        Duration.ofSeconds(4));
+  }
+
+  /** Returns a policy that retries until the proxies have stopped using a dead broker. */
+  public SendPolicy awaitingFailover() {
+    return new SendPolicy(
+        inFlight, lookAhead, maxAttempts, FAILOVER_ATTEMPTS, firstDelay, maxDelay);
   }
 
   /** Returns the default policy without retry delays. */
   static SendPolicy withoutDelay(int inFlight) {
     SendPolicy policy = of(inFlight);
     return new SendPolicy(
-        inFlight, policy.lookAhead(), policy.maxAttempts(), Duration.ZERO, Duration.ZERO);
+        inFlight,
+        policy.lookAhead(),
+        policy.maxAttempts(),
+        policy.maxBrokerAttempts(),
+        Duration.ZERO,
+        Duration.ZERO);
   }
 
   /** Returns the delay before the next attempt, or empty if the message is not retried. */
   Optional<Duration> delayAfter(int attempt, Throwable failure) {
-    if (attempt >= maxAttempts || !ClientFailure.of(failure).isPassing()) {
+    ClientFailure kind = ClientFailure.of(failure);
+    if (!kind.isPassing()
+        || attempt >= (kind.mayBeBrokerOutage() ? maxBrokerAttempts : maxAttempts)) {
       return Optional.empty();
     }
     Duration delay = firstDelay.multipliedBy(1L << (attempt - 1));

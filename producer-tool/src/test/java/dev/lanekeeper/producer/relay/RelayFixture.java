@@ -77,7 +77,7 @@ final class RelayFixture implements AutoCloseable {
         new OutboxDatabase(outbox.settings(1)),
         new PageSender(
             sender,
-            new SendPolicy(4, 1000, 5, Duration.ZERO, Duration.ZERO),
+            new SendPolicy(4, 1000, 5, 5, Duration.ZERO, Duration.ZERO),
             MessageLimits.MAX_BODY_BYTES,
             () -> false),
         new ClientStart(

@@ -61,7 +61,7 @@ final class SplitFixture {
   }
 
   LedgerSplit splitter() {
-    SendPolicy policy = new SendPolicy(1, 0, 5, Duration.ZERO, Duration.ZERO);
+    SendPolicy policy = new SendPolicy(1, 0, 5, 5, Duration.ZERO, Duration.ZERO);
     return new LedgerSplit(
         sender, policy, maxBodyBytes, bodies(), new Backoff("sending", stop, System::nanoTime));
   }

@@ -4,6 +4,7 @@ import dev.lanekeeper.program.output.CountText;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -24,7 +25,7 @@ public final class BacklogWatch implements Runnable {
   private final BooleanSupplier isOutage;
   private final Consumer<List<QueueState>> record;
   private boolean failing;
-  private volatile long retryBacklog;
+  private volatile OptionalLong retryBacklog = OptionalLong.empty();
 
   /**
    * Creates the task.
@@ -62,19 +63,19 @@ public final class BacklogWatch implements Runnable {
     }
   }
 
-  /** Returns how many messages waited in the retry topic at the last reading. */
-  public long retryBacklog() {
+  /** Returns how many messages waited in the retry topic at the last reading, if there was one. */
+  public OptionalLong retryBacklog() {
     return retryBacklog;
   }
 
   private void updateRetryBacklog(long count) {
-    if (count > retryBacklog) {
+    if (count > retryBacklog.orElse(0)) {
       log.error(
           "the retry topic has {}, which ordered receives never read: see"
               + " ops/README.md#messages-are-in-the-retry-topic",
           CountText.of(count, "message"));
     }
-    retryBacklog = count;
+    retryBacklog = OptionalLong.of(count);
   }
 
   private void logSuccess() {

@@ -40,6 +40,7 @@ public final class BlockedQueues {
   private final LongSupplier nanoTime;
   private final Listener listener;
   private final Map<String, Progress> queues = new HashMap<>();
+  private boolean hasReading;
   private long backlog;
   private Optional<Instant> oldest = Optional.empty();
 
@@ -59,6 +60,7 @@ public final class BlockedQueues {
   public synchronized void update(List<QueueState> states) {
     long now = nanoTime.getAsLong();
     Set<String> names = new HashSet<>();
+    hasReading = true;
     backlog = 0;
     for (QueueState state : states) {
       names.add(state.name());
@@ -98,6 +100,11 @@ public final class BlockedQueues {
         progress.since = now;
       }
     }
+  }
+
+  /** Returns whether the backlog was read at least once. Until then, the figures mean nothing. */
+  public synchronized boolean hasReading() {
+    return hasReading;
   }
 
   /** Returns the number of blocked queues. */

@@ -8,11 +8,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /** Looks up the brokers of a topic at a NameServer, and queries them. Not thread-safe. */
 final class Brokers {
   private static final int GET_ROUTE = 105;
+  private static final int GET_CLUSTER_INFO = 106;
+  private static final int NO_PERMISSION = 16;
   private static final String MASTER = "0";
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(3);
 
@@ -43,8 +46,36 @@ final class Brokers {
    */
   <T> List<T> request(BrokerQuery<T> query) throws IOException {
     JsonNode route = route();
+    return request(route.path("brokerDatas"), route, query);
+  }
+
+  /** Like {@link #request}, but includes the brokers of the same clusters that lack the topic. */
+  <T> List<T> requestCluster(BrokerQuery<T> query) throws IOException {
+    JsonNode route = route();
+    List<JsonNode> clusters = route.findValues("cluster");
+    List<JsonNode> brokers =
+        askNameServer(GET_CLUSTER_INFO, Map.of())
+            .path("brokerAddrTable")
+            .valueStream()
+            .filter(broker -> clusters.contains(broker.path("cluster")))
+            .toList();
+    return request(brokers, route, query);
+  }
+
+  /** Throws if a broker of the topic has only replicas, because {@link #request} skips it. */
+  void requireMasters() throws IOException {
+    for (JsonNode broker : route().path("brokerDatas")) {
+      if (!broker.path("brokerAddrs").has(MASTER)) {
+        throw new IOException(
+            "broker " + broker.path("brokerName").asString("") + " has no master");
+      }
+    }
+  }
+
+  private <T> List<T> request(Iterable<JsonNode> brokers, JsonNode route, BrokerQuery<T> query)
+      throws IOException {
     List<T> answers = new ArrayList<>();
-    for (JsonNode broker : route.path("brokerDatas")) {
+    for (JsonNode broker : brokers) {
       String name = broker.path("brokerName").asString("");
       String master = broker.path("brokerAddrs").path(MASTER).asString("");
       if (!master.isEmpty()) {
@@ -54,10 +85,11 @@ final class Brokers {
     return answers;
   }
 
-  private static <T> List<T> request(
+  private <T> List<T> request(
       String broker, Endpoints.Address address, int queues, BrokerQuery<T> query)
       throws IOException {
-    try (RemotingConnection connection = new RemotingConnection(address, REQUEST_TIMEOUT)) {
+    try (RemotingConnection connection =
+        new RemotingConnection(address, REQUEST_TIMEOUT, nameServers.credentials())) {
       return query.request(broker, queues, connection);
     } catch (IOException cause) {
       throw new IOException(
@@ -67,13 +99,15 @@ final class Brokers {
   }
 
   private JsonNode route() throws IOException {
+    return askNameServer(GET_ROUTE, Map.of("topic", topic, "acceptStandardJsonOnly", "true"));
+  }
+
+  private JsonNode askNameServer(int code, Map<String, String> fields) throws IOException {
     IOException failure = new IOException("no NameServer is configured");
     for (Endpoints.Address nameServer : nameServers.endpoints().addresses()) {
-      try (RemotingConnection connection = new RemotingConnection(nameServer, REQUEST_TIMEOUT)) {
-        return requireSuccess(
-                connection.request(
-                    GET_ROUTE, Map.of("topic", topic, "acceptStandardJsonOnly", "true")))
-            .json();
+      try (RemotingConnection connection =
+          new RemotingConnection(nameServer, REQUEST_TIMEOUT, Optional.empty())) {
+        return requireSuccess(connection.request(code, fields)).json();
       } catch (IOException cause) {
         failure = new IOException("NameServer " + nameServer + ": " + cause.getMessage(), cause);
       }
@@ -96,6 +130,13 @@ final class Brokers {
 
   static RemotingConnection.Response requireSuccess(RemotingConnection.Response response)
       throws IOException {
+    if (response.code() == NO_PERMISSION) {
+      throw new IOException(
+          "access denied ("
+              + response.remark()
+              + "); check LANEKEEPER_ACCESS_KEY, LANEKEEPER_SECRET_KEY and the rights in"
+              + " worker/docs/clusters.md#access-control");
+    }
     if (response.code() != 0) {
       throw new IOException(
           String.format(

@@ -61,6 +61,7 @@ record Offsets(String topic, String consumerGroup) {
    * messages in flight.
    */
   void reset(RemotingConnection connection, int queue, long offset) throws IOException {
+    BrokerConfig.read(connection).requireOffsetReset();
     Map<String, String> fields = new HashMap<>(queue(queue));
     fields.put("group", consumerGroup);
     fields.put("offset", Long.toString(offset));

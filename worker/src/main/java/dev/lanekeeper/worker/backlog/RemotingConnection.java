@@ -9,31 +9,49 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import org.apache.rocketmq.client.apis.SessionCredentials;
+import org.apache.rocketmq.client.apis.SessionCredentialsProvider;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.json.JsonReadFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A connection to a NameServer or broker over RocketMQ's remoting protocol, which has the
  * administrative requests that gRPC lacks. A frame consists of its length, the header's length, a
- * JSON header and a body ({@code RemotingCommand}, 5.5.0). Requests are sequential, unencrypted and
- * unsigned. Not thread-safe.
+ * JSON header and a body ({@code RemotingCommand}, 5.5.0). Requests are sequential and unencrypted.
+ * Not thread-safe.
  */
 final class RemotingConnection implements AutoCloseable {
   private static final int MAX_FRAME = 16 << 20; // The servers' limit in NettySystemConfig.
-  private static final JsonMapper JSON = JsonMapper.shared();
+  private static final String SIGNATURE_ALGORITHM = "HmacSHA1";
+
+  /** NameServers write the numeric keys of a map without quotes. */
+  private static final JsonMapper JSON =
+      JsonMapper.builder().enable(JsonReadFeature.ALLOW_UNQUOTED_PROPERTY_NAMES).build();
 
   private final Socket socket = new Socket();
+  private final Optional<SessionCredentialsProvider> credentials;
   private int requests;
 
   /**
    * Opens the connection.
    *
    * @param limit the timeout for connecting and for each response
+   * @param credentials signs each request, if present
    */
-  RemotingConnection(Endpoints.Address address, Duration limit) throws IOException {
+  RemotingConnection(
+      Endpoints.Address address, Duration limit, Optional<SessionCredentialsProvider> credentials)
+      throws IOException {
+    this.credentials = credentials;
     int millis = (int) limit.toMillis();
     try {
       String host = address.host().replaceAll("[\\[\\]]", "");
@@ -49,11 +67,12 @@ final class RemotingConnection implements AutoCloseable {
    * A server's response.
    *
    * @param code 0 on success
+   * @param version the ordinal of the server's {@code MQVersion}
    * @param remark the error message
    * @param fields the custom header fields
    * @param body the payload, possibly empty
    */
-  record Response(int code, String remark, JsonNode fields, byte[] body) {
+  record Response(int code, int version, String remark, JsonNode fields, byte[] body) {
 
     JsonNode json() throws IOException {
       return parse(body);
@@ -61,7 +80,7 @@ final class RemotingConnection implements AutoCloseable {
   }
 
   /** Sends a request and waits for its response. */
-  Response request(int code, Map<String, ?> fields) throws IOException {
+  Response request(int code, Map<String, String> fields) throws IOException {
     requests++;
     byte[] header =
         JSON.writeValueAsBytes(
@@ -77,13 +96,30 @@ final class RemotingConnection implements AutoCloseable {
                 "flag",
                 0,
                 "extFields",
-                fields));
+                credentials
+                    .map(provider -> sign(fields, provider.getSessionCredentials()))
+                    .orElse(fields)));
     DataOutputStream out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
     out.writeInt(4 + header.length);
     out.writeInt(header.length);
     out.write(header);
     out.flush();
     return read(new DataInputStream(socket.getInputStream()));
+  }
+
+  /** Adds the user and a signature over all values, sorted by name ({@code AclClientRPCHook}). */
+  private static Map<String, String> sign(Map<String, String> fields, SessionCredentials user) {
+    Map<String, String> signed = new TreeMap<>(fields);
+    signed.put("AccessKey", user.getAccessKey());
+    try {
+      Mac mac = Mac.getInstance(SIGNATURE_ALGORITHM);
+      mac.init(new SecretKeySpec(user.getAccessSecret().getBytes(UTF_8), SIGNATURE_ALGORITHM));
+      signed.values().forEach(value -> mac.update(value.getBytes(UTF_8)));
+      signed.put("Signature", Base64.getEncoder().encodeToString(mac.doFinal()));
+      return signed;
+    } catch (GeneralSecurityException unsupported) {
+      throw new IllegalStateException("every JDK has " + SIGNATURE_ALGORITHM, unsupported);
+    }
   }
 
   private static Response read(DataInputStream in) throws IOException {
@@ -96,6 +132,7 @@ final class RemotingConnection implements AutoCloseable {
     byte[] body = in.readNBytes(length - 4 - headerLength);
     return new Response(
         header.path("code").asInt(-1),
+        header.path("version").asInt(0),
         header.path("remark").asString(""),
         header.path("extFields"),
         body);

@@ -5,6 +5,7 @@ import dev.lanekeeper.program.output.CountText;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,8 +25,14 @@ public final class StartOffsets {
     this.offsets = new Offsets(topic, consumerGroup);
   }
 
-  /** Stores the missing offsets and logs the result. A failure is only logged. */
-  public void storeAndTell() {
+  /**
+   * Stores the missing offsets and logs the result.
+   *
+   * @param receivedBefore whether the group has received messages. It then has its offsets, so a
+   *     failure is only logged
+   * @throws IOException if the offsets of a new group cannot be stored
+   */
+  public void ensureStored(BooleanSupplier receivedBefore) throws IOException {
     try {
       long waiting = store();
       if (waiting > 0) {
@@ -35,9 +42,16 @@ public final class StartOffsets {
             CountText.of(waiting, "message"));
       }
     } catch (IOException cause) {
+      if (!receivedBefore.getAsBoolean()) {
+        throw new IOException(
+            "the start offset of the new consumer group '"
+                + offsets.consumerGroup()
+                + "' cannot be set, so it could skip messages: "
+                + cause.getMessage(),
+            cause);
+      }
       log.warn(
-          "no start offset could be stored, so if consumer group '{}' is new, it may skip messages"
-              + " that were sent before: {}",
+          "the offsets of consumer group '{}' cannot be checked; it continues where it stopped: {}",
           offsets.consumerGroup(),
           cause.getMessage());
     }
@@ -51,6 +65,7 @@ public final class StartOffsets {
    * @throws IOException if a broker is unreachable or refuses the request
    */
   long store() throws IOException {
+    brokers.requireMasters();
     return brokers.request(this::store).stream().mapToLong(Long::longValue).sum();
   }
 

@@ -1,24 +1,16 @@
 package dev.lanekeeper.worker.backlog;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.lanekeeper.program.broker.NameServers;
 import java.io.IOException;
-import java.io.StringReader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.Properties;
 
 /**
  * Reads facts that gRPC does not provide: the brokers' retention times, and how many messages a new
  * consumer group would skip. Not thread-safe.
  */
 public final class TopicReader {
-  private static final int GET_BROKER_CONFIG = 26;
-  private static final String RETENTION = "fileReservedTime";
 
   private final Brokers brokers;
   private final Offsets offsets;
@@ -35,26 +27,12 @@ public final class TopicReader {
    */
   public List<Kept> kept() throws IOException {
     return brokers.request(
-        (broker, queues, connection) -> List.of(new Kept(broker, retention(connection))));
+        (broker, queues, connection) ->
+            List.of(new Kept(broker, BrokerConfig.read(connection).retention())));
   }
 
   /** The retention time of one broker. Immutable. */
   public record Kept(String broker, Duration time) {}
-
-  private static Duration retention(RemotingConnection connection) throws IOException {
-    RemotingConnection.Response response =
-        Brokers.requireSuccess(connection.request(GET_BROKER_CONFIG, Map.of()));
-    Properties settings = new Properties();
-    settings.load(new StringReader(new String(response.body(), UTF_8)));
-    String hours = settings.getProperty(RETENTION, "").strip();
-    try {
-      return Duration.ofHours(Long.parseLong(hours));
-    } catch (NumberFormatException malformed) {
-      throw new IOException(
-          String.format(Locale.ROOT, "%s is \"%s\", not a number of hours", RETENTION, hours),
-          malformed);
-    }
-  }
 
   /**
    * Returns how many messages the group would skip in queues in which it has no offset yet.

@@ -5,6 +5,7 @@ import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.worker.backlog.BacklogReader;
 import dev.lanekeeper.worker.backlog.BacklogWatch;
 import dev.lanekeeper.worker.backlog.BlockedQueues;
+import dev.lanekeeper.worker.consumer.BrokerWatch;
 import dev.lanekeeper.worker.consumer.QueueProgress;
 import dev.lanekeeper.worker.observe.BacklogLog;
 import dev.lanekeeper.worker.observe.BacklogMetrics;
@@ -26,6 +27,7 @@ final class BacklogParts {
       ReceiveSettings settings,
       Database database,
       MeterRegistry registry,
+      BrokerWatch brokers,
       BooleanSupplier isOutage) {
     String topic = settings.topic();
     String group = settings.consumerGroup();
@@ -45,7 +47,8 @@ final class BacklogParts {
                     .useTransaction(handle -> progress.record(handle, group, topic, states));
               }
             });
-    BacklogMetrics.show(registry, queues, watch::retryBacklog, group, topic);
+    BacklogMetrics.show(
+        registry, queues, watch::retryBacklog, () -> !brokers.missing().isEmpty(), group, topic);
     return watch;
   }
 }

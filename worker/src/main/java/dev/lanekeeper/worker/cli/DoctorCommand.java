@@ -36,7 +36,7 @@ import picocli.CommandLine.Spec;
     description = {
       "Check the broker, the database and the settings, and explain how to fix problems.",
       "",
-      "Use the same options as for 'run'. This command receives no messages and changes nothing."
+      "Use the same options as for 'run'. This command receives no messages and changes nothing. Without --admin-endpoint, a broker with automatic creation may create a missing consumer group."
     },
     exitCodeList = {
       "0:A worker can start.",

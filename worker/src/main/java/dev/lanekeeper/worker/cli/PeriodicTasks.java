@@ -2,6 +2,7 @@ package dev.lanekeeper.worker.cli;
 
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.worker.backlog.BacklogWatch;
+import dev.lanekeeper.worker.consumer.BrokerWatch;
 import dev.lanekeeper.worker.lane.LaneScheduler;
 import dev.lanekeeper.worker.observe.GroupMetrics;
 import dev.lanekeeper.worker.observe.HeadOfLine;
@@ -35,6 +36,7 @@ final class PeriodicTasks {
   private final Processing processing;
   private final BooleanSupplier isOutage;
   private final GroupMetrics groupMetrics;
+  private final BrokerWatch brokers;
   private final PauseWatch pause;
   private final Heartbeat heartbeat;
   private final RequestTasks requests;
@@ -59,6 +61,7 @@ final class PeriodicTasks {
       Heartbeat heartbeat,
       BooleanSupplier isOutage,
       GroupMetrics groupMetrics,
+      BrokerWatch brokers,
       RequestTasks requests,
       CircuitBreaker settling,
       Consumer<Throwable> onFatal) {
@@ -69,6 +72,7 @@ final class PeriodicTasks {
     this.heartbeat = heartbeat;
     this.isOutage = isOutage;
     this.groupMetrics = groupMetrics;
+    this.brokers = brokers;
     this.requests = requests;
     this.tasks =
         new MaintenanceTask(
@@ -76,6 +80,7 @@ final class PeriodicTasks {
             List.of(
                 processing.gapTimeout()::resumeClosedGaps,
                 () -> processing.heldMessages().groupsToDrain().forEach(lanes::drain),
+                brokers::update,
                 this::parkOverdueGaps,
                 processing.pendingWrites()::flush,
                 this::countGroups),
@@ -92,6 +97,7 @@ final class PeriodicTasks {
     every(recoveryTimer, recovery, POLL_INTERVAL, POLL_INTERVAL);
     purge.ifPresent(
         task -> every(maintenance, unlessPaused(task), PurgeTask.PAUSE, PurgeTask.PAUSE));
+    every(backlogTimer, brokers::readRoute, Duration.ZERO, BrokerWatch.ROUTE_INTERVAL);
     backlog.ifPresent(watch -> every(backlogTimer, watch, Duration.ZERO, BacklogWatch.PAUSE));
   }
 

@@ -3,7 +3,9 @@ package dev.lanekeeper.worker.cli;
 import dev.lanekeeper.api.HandlerProvider;
 import dev.lanekeeper.program.CommonOptions;
 import dev.lanekeeper.program.ExitCode;
+import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.broker.BrokerOptions;
+import dev.lanekeeper.program.broker.NameServers;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.DatabaseOptions;
 import dev.lanekeeper.program.database.EmbeddedServer;
@@ -23,10 +25,13 @@ import dev.lanekeeper.worker.config.ReceiveOptions;
 import dev.lanekeeper.worker.config.RetentionOptions;
 import dev.lanekeeper.worker.database.Schema;
 import dev.lanekeeper.worker.doctor.Doctor;
+import dev.lanekeeper.worker.doctor.Needs;
+import dev.lanekeeper.worker.doctor.ReceiveHistory;
 import dev.lanekeeper.worker.handler.Handlers;
 import dev.lanekeeper.worker.observe.Logs;
 import dev.lanekeeper.worker.observe.Summary;
 import dev.lanekeeper.worker.store.Fate;
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -116,17 +121,9 @@ final class RunCommand implements Callable<Integer>, Checked {
     int connections = pool.size(receive.concurrency());
     try (Database open = Database.open(database.settings(connections, System.getenv()))) {
       prepare(new Schema(open));
-      new PreflightCheck(life.preflight())
-          .pass(
-              () ->
-                  Doctor.examineForStart(
-                      broker,
-                      open,
-                      WorkerNeeds.of(receive, process, database, pool, retention, life)));
-      receive
-          .adminEndpoint()
-          .map(at -> new StartOffsets(at, receive.topic(), receive.group()))
-          .ifPresent(StartOffsets::storeAndTell);
+      Needs needs = WorkerNeeds.of(receive, process, database, pool, retention, life);
+      new PreflightCheck(life.preflight()).pass(() -> Doctor.examineForStart(broker, open, needs));
+      needs.nameServers().ifPresent(nameServers -> storeStartOffsets(nameServers, open, needs));
       Optional<EmbeddedServer> door = open.startServer();
       try {
         return run(open, handlers, tracing);
@@ -156,6 +153,16 @@ final class RunCommand implements Callable<Integer>, Checked {
     ExitCode exitCode = runtime.run();
     summary(runtime.summary()).print(spec.commandLine().getOut(), output.format());
     return exitCode.code();
+  }
+
+  private static void storeStartOffsets(NameServers nameServers, Database open, Needs needs) {
+    try {
+      new StartOffsets(nameServers, needs.topic(), needs.consumerGroup())
+          .ensureStored(new ReceiveHistory(open, needs));
+    } catch (IOException failure) {
+      throw new ProgramException(
+          ExitCode.UNAVAILABLE, "--admin-endpoint: " + failure.getMessage(), failure);
+    }
   }
 
   private void prepare(Schema schema) {

@@ -8,6 +8,7 @@ import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.Subcommands;
 import dev.lanekeeper.program.config.ConfigCommand;
 import dev.lanekeeper.program.help.Completion;
+import dev.lanekeeper.worker.cli.consumer.BrokersCommand;
 import dev.lanekeeper.worker.cli.consumer.PauseConsumer;
 import dev.lanekeeper.worker.cli.consumer.ResumeConsumer;
 import dev.lanekeeper.worker.cli.consumer.RewindConsumer;
@@ -52,6 +53,7 @@ public final class WorkerCommand implements Callable<Integer> {
         .add("pause", PauseConsumer::new)
         .add("resume", ResumeConsumer::new)
         .add("rewind", RewindConsumer::new)
+        .add("brokers", BrokersCommand::new)
         .add("groups", () -> GroupsCommand.line(builtIn))
         .add("dead-letters", () -> DeadLettersCommand.line(builtIn))
         .add("effects", () -> EffectsCommand.line(builtIn))

@@ -4,6 +4,7 @@ import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.program.Listeners;
 import dev.lanekeeper.program.StopSignal;
 import dev.lanekeeper.program.broker.BrokerOptions;
+import dev.lanekeeper.program.broker.BrokerProbe;
 import dev.lanekeeper.program.broker.ClientStart;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.tracing.MessageSpans;
@@ -13,6 +14,7 @@ import dev.lanekeeper.worker.config.PoolOptions;
 import dev.lanekeeper.worker.config.ProcessOptions;
 import dev.lanekeeper.worker.config.ReceiveOptions;
 import dev.lanekeeper.worker.config.RetentionOptions;
+import dev.lanekeeper.worker.consumer.BrokerWatch;
 import dev.lanekeeper.worker.consumer.ConsumerPauses;
 import dev.lanekeeper.worker.consumer.ConsumerRules;
 import dev.lanekeeper.worker.consumer.Rule;
@@ -21,6 +23,7 @@ import dev.lanekeeper.worker.database.Schema;
 import dev.lanekeeper.worker.fault.FaultPoints;
 import dev.lanekeeper.worker.lane.LaneScheduler;
 import dev.lanekeeper.worker.message.Decoder;
+import dev.lanekeeper.worker.observe.BrokerMonitor;
 import dev.lanekeeper.worker.observe.EventLog;
 import dev.lanekeeper.worker.observe.GroupMetrics;
 import dev.lanekeeper.worker.observe.Health;
@@ -203,6 +206,14 @@ final class WorkerParts {
             groupMetrics,
             settling,
             stopSignal::fail);
+    BrokerProbe probe = new BrokerProbe(client, broker.requestTimeout());
+    BrokerWatch brokers =
+        new BrokerWatch(
+            database.jdbi(),
+            receive.group(),
+            receive.topic(),
+            () -> probe.brokers(receive.topic()),
+            new BrokerMonitor(registry, receive.topic()));
     this.tasks =
         new PeriodicTasks(
             database,
@@ -213,6 +224,7 @@ final class WorkerParts {
             heartbeat,
             this::isOutage,
             groupMetrics,
+            brokers,
             requests,
             settling,
             stopSignal::fail);
@@ -272,6 +284,7 @@ final class WorkerParts {
                         settings,
                         database,
                         registry,
+                        brokers,
                         () -> isOutage() || pause.isPaused()));
     this.description = receive.description(broker.endpoints());
   }

@@ -10,8 +10,8 @@ import org.jdbi.v3.core.Handle;
 
 /**
  * Records the periods in which at least one worker of a consumer group was receiving. A missing
- * message can arrive only then, so restarts and outages do not count for {@code --gap-timeout}. The
- * times are the database's. Stateless and thread-safe.
+ * message can arrive only then, so restarts, outages and missing brokers do not count for {@code
+ * --gap-timeout}. The times are the database's. Stateless and thread-safe.
  */
 public final class ReceivingPeriods {
 
@@ -78,8 +78,11 @@ public final class ReceivingPeriods {
         .findOne();
   }
 
-  /** Records that a worker is receiving now. */
+  /** Records that a worker is receiving now, unless a known broker is missing. */
   public void confirm(Handle handle, String consumerGroup) {
+    if (!new KnownBrokers().missing(handle, consumerGroup).isEmpty()) {
+      return;
+    }
     if (handle.createUpdate(EXTEND).bind("consumer_group", consumerGroup).execute() == 0) {
       handle.createUpdate(DELETE_EXPIRED).bind("consumer_group", consumerGroup).execute();
       handle.createUpdate(BEGIN).bind("consumer_group", consumerGroup).execute();

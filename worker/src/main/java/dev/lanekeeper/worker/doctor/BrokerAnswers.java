@@ -3,11 +3,17 @@ package dev.lanekeeper.worker.doctor;
 import dev.lanekeeper.program.broker.Answer;
 import dev.lanekeeper.program.broker.BrokerOptions;
 import dev.lanekeeper.program.broker.BrokerProbe;
+import dev.lanekeeper.program.broker.ClientFailure;
 import dev.lanekeeper.program.broker.Endpoints;
 import dev.lanekeeper.program.broker.GroupSettings;
+import dev.lanekeeper.program.broker.NameServers;
 import dev.lanekeeper.program.broker.TopicRoute;
+import dev.lanekeeper.worker.backlog.ClusterReader;
+import dev.lanekeeper.worker.backlog.ClusterReader.Member;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The proxies' responses about a topic and a consumer group. Immutable.
@@ -15,16 +21,25 @@ import java.util.List;
  * @param routes the topic's route from each configured address
  * @param settings the consumer group's settings from the proxy that the route names, which is also
  *     where the client reads them
+ * @param cluster the responses of the brokers themselves; empty without a NameServer
  */
-record BrokerAnswers(List<ProxyResponse> routes, Answer<GroupSettings> settings) {
+record BrokerAnswers(
+    List<ProxyResponse> routes,
+    Answer<GroupSettings> settings,
+    Optional<Answer<List<Member>>> cluster) {
   BrokerAnswers {
     routes = List.copyOf(routes);
+  }
+
+  BrokerAnswers(List<ProxyResponse> routes, Answer<GroupSettings> settings) {
+    this(routes, settings, Optional.empty());
   }
 
   /** The answer of one proxy. */
   record ProxyResponse(String address, Answer<TopicRoute> route) {}
 
-  static BrokerAnswers ask(BrokerOptions broker, String topic, String consumerGroup) {
+  static BrokerAnswers ask(BrokerOptions broker, Needs needs) {
+    String topic = needs.topic();
     BrokerProbe probe = new BrokerProbe(broker.clientConfiguration(), broker.requestTimeout());
     List<ProxyResponse> routes = new ArrayList<>();
     for (Endpoints.Address address : broker.endpoints().addresses()) {
@@ -38,7 +53,41 @@ record BrokerAnswers(List<ProxyResponse> routes, Answer<GroupSettings> settings)
         best.route() instanceof Answer.Given<TopicRoute> given
             ? given.value().endpoints()
             : best.address();
-    return new BrokerAnswers(routes, probe.settings(at, topic, consumerGroup));
+    Optional<Answer<List<Member>>> cluster =
+        needs.nameServers().map(nameServers -> readCluster(nameServers, needs));
+    Answer<GroupSettings> settings =
+        cluster
+            .flatMap(BrokerAnswers::incompleteGroup)
+            .orElseGet(() -> probe.settings(at, topic, needs.consumerGroup()));
+    return new BrokerAnswers(routes, settings, cluster);
+  }
+
+  private static Answer<List<Member>> readCluster(NameServers nameServers, Needs needs) {
+    try {
+      return new Answer.Given<>(
+          new ClusterReader(nameServers, needs.topic(), needs.consumerGroup()).read());
+    } catch (IOException failure) {
+      return new Answer.Failed<>(ClientFailure.UNKNOWN, String.valueOf(failure.getMessage()));
+    }
+  }
+
+  /**
+   * Returns the brokers' answer if one of them lacks the group. Asking the proxy could then create
+   * the group there, unordered.
+   */
+  private static Optional<Answer<GroupSettings>> incompleteGroup(Answer<List<Member>> cluster) {
+    if (!(cluster instanceof Answer.Given<List<Member>> brokers)
+        || brokers.value().stream().allMatch(broker -> broker.group().isPresent())) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        brokers.value().stream()
+            .flatMap(broker -> broker.group().stream())
+            .findFirst()
+            .<Answer<GroupSettings>>map(Answer.Given::new)
+            .orElse(
+                new Answer.Failed<>(
+                    ClientFailure.CONSUMER_GROUP_NOT_FOUND, "no broker has the consumer group")));
   }
 
   /** Returns the most informative response about the topic's route. */

@@ -3,6 +3,7 @@ package dev.lanekeeper.worker.doctor;
 import dev.lanekeeper.program.broker.Answer;
 import dev.lanekeeper.program.broker.Answer.Failed;
 import dev.lanekeeper.program.broker.ClientFailure;
+import dev.lanekeeper.program.broker.EmptyReceiveBackoff;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -37,8 +38,18 @@ final class CredentialsCheck implements Check {
     if (failures.stream().anyMatch(Failed::isInconclusive)) {
       return List.of(Finding.notChecked(name(), "the proxy does not answer"));
     }
+    Finding accepted =
+        Finding.ok(name(), hasCredentials ? "not refused" : "none are set, and none are required");
+    if (!hasCredentials || context.nameServers().isPresent()) {
+      return List.of(accepted);
+    }
     return List.of(
-        Finding.ok(name(), hasCredentials ? "not refused" : "none are set, and none are required"));
+        accepted,
+        Finding.note(
+            name(),
+            "clients cannot read whether the brokers check rights too",
+            EmptyReceiveBackoff.KNOWN_CAUSE,
+            "check it with --admin-endpoint; if so, " + EmptyReceiveBackoff.REMEDY));
   }
 
   private Finding refused() {

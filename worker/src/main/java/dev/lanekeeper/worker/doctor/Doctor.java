@@ -4,13 +4,15 @@ import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.broker.BrokerOptions;
 import dev.lanekeeper.program.database.Database;
+import dev.lanekeeper.worker.consumer.KnownBroker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * Checks everything that a worker depends on. A check that throws becomes a finding, and the
- * remaining checks still run. Changes nothing in the broker or the database. Not thread-safe.
+ * remaining checks still run. Writes nothing to the broker or the database. Not thread-safe.
  */
 public final class Doctor {
   private final List<Check> checks;
@@ -36,7 +38,13 @@ public final class Doctor {
   private static Diagnosis examine(
       BrokerAnswers answers, BrokerOptions broker, Database database, Needs context) {
     BooleanSupplier receivedBefore = new ReceiveHistory(database, context);
-    List<Check> checks = brokerChecks(answers, broker, context, receivedBefore);
+    List<Check> checks =
+        brokerChecks(
+            answers,
+            broker,
+            context,
+            receivedBefore,
+            () -> BrokersCheck.recordedIn(database, context));
     checks.addAll(databaseChecks(database, context, receivedBefore));
     checks.addAll(settingChecks(context));
     return new Doctor(checks).examine();
@@ -45,7 +53,7 @@ public final class Doctor {
   /** Runs the checks that need no database, and reports the failure to open it as a finding. */
   public static Diagnosis examine(
       BrokerOptions broker, ProgramException databaseFailure, Needs context) {
-    List<Check> checks = brokerChecks(ask(broker, context), broker, context, () -> false);
+    List<Check> checks = brokerChecks(ask(broker, context), broker, context, () -> false, List::of);
     checks.add(new ClosedDatabaseCheck(databaseFailure));
     checks.addAll(settingChecks(context));
     return new Doctor(checks).examine();
@@ -53,25 +61,35 @@ public final class Doctor {
 
   /** Runs the checks that apply if the embedded database's file does not exist yet. */
   public static Diagnosis examineWithoutDatabase(BrokerOptions broker, Needs context) {
-    List<Check> checks = brokerChecks(ask(broker, context), broker, context, () -> false);
+    List<Check> checks = brokerChecks(ask(broker, context), broker, context, () -> false, List::of);
     checks.add(new MissingDatabaseCheck(context));
     checks.addAll(settingChecks(context));
     return new Doctor(checks).examine();
   }
 
   private static BrokerAnswers ask(BrokerOptions broker, Needs context) {
-    return BrokerAnswers.ask(broker, context.topic(), context.consumerGroup());
+    return BrokerAnswers.ask(broker, context);
   }
 
   private static List<Check> brokerChecks(
-      BrokerAnswers answers, BrokerOptions broker, Needs context, BooleanSupplier receivedBefore) {
-    return new ArrayList<>(
-        List.of(
-            new EndpointsCheck(answers, broker.tls()),
-            new CredentialsCheck(answers, context, BrokerOptions.haveCredentials()),
-            new TopicCheck(answers, context),
-            new GroupCheck(answers, context, receivedBefore),
-            new RetriesCheck(answers, context)));
+      BrokerAnswers answers,
+      BrokerOptions broker,
+      Needs context,
+      BooleanSupplier receivedBefore,
+      Supplier<List<KnownBroker>> knownBrokers) {
+    List<Check> checks =
+        new ArrayList<>(
+            List.of(
+                new EndpointsCheck(answers, broker.tls()),
+                new CredentialsCheck(answers, context, BrokerOptions.haveCredentials()),
+                new TopicCheck(answers, context),
+                new GroupCheck(answers, context, receivedBefore),
+                new RetriesCheck(answers, context),
+                new BrokersCheck(answers.route(), context, knownBrokers)));
+    answers
+        .cluster()
+        .ifPresent(cluster -> checks.add(new ClusterCheck(cluster, context.consumerGroup())));
+    return checks;
   }
 
   private static List<Check> databaseChecks(

@@ -18,6 +18,9 @@ import java.util.function.BooleanSupplier;
  * the topic, and a client reads the flag once, when it starts (apache/rocketmq#8154).
  */
 final class GroupCheck implements Check {
+  /** The settings of a group that a broker creates by itself. */
+  private static final GroupSettings AUTO_CREATED = new GroupSettings(false, 16);
+
   private final BrokerAnswers answers;
   private final Needs context;
   private final BooleanSupplier receivedBefore;
@@ -42,6 +45,17 @@ final class GroupCheck implements Check {
   @Override
   public List<Finding> examine() {
     List<Finding> findings = new ArrayList<>(List.of(state()));
+    if (answers.settings().equals(new Given<>(AUTO_CREATED))) {
+      findings.add(
+          Finding.note(
+              name(),
+              "'"
+                  + context.consumerGroup()
+                  + "' may have been created automatically, even by this check",
+              "with autoCreateSubscriptionGroup=true, a broker creates every group that a proxy asks for."
+                  + " With --admin-endpoint, doctor avoids that",
+              "if the name is wrong: " + Mqadmin.deleteGroup(context.consumerGroup())));
+    }
     if (Names.needNewServer(context.topic(), context.consumerGroup())) {
       findings.add(
           Finding.warning(

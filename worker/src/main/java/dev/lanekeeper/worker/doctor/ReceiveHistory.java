@@ -5,11 +5,11 @@ import dev.lanekeeper.worker.database.Schema;
 import java.util.function.BooleanSupplier;
 
 /** Whether the database has anything that the consumer group received from the topic. */
-final class ReceiveHistory implements BooleanSupplier {
+public final class ReceiveHistory implements BooleanSupplier {
   private final Database database;
   private final Needs context;
 
-  ReceiveHistory(Database database, Needs context) {
+  public ReceiveHistory(Database database, Needs context) {
     this.database = database;
     this.context = context;
   }

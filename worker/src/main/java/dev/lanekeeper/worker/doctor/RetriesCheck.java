@@ -15,6 +15,9 @@ import java.util.Locale;
  * and by hand-backs during outages, so the group needs many more of them.
  */
 final class RetriesCheck implements Check {
+  /** The maximum of ApsaraMQ and TDMQ. */
+  private static final int SUFFICIENT_RETRIES = 1000;
+
   private final BrokerAnswers answers;
   private final Needs context;
 
@@ -61,7 +64,7 @@ final class RetriesCheck implements Check {
               + " before the worker has made its attempts",
           remedy);
     }
-    if (retries < Mqadmin.RETRIES) {
+    if (retries < SUFFICIENT_RETRIES) {
       return Finding.warning(
           name(),
           what,

@@ -63,6 +63,9 @@ public enum LogEvent {
       Level.ERROR, "an unordered delivery cannot be stored yet; at most once a minute"),
   ORDER_LOST(
       Level.ERROR, "the order of `queue` cannot be restored, so the consumer group is paused"),
+  BROKER_MISSING(Level.ERROR, "`broker` has served the topic before, and has left its route"),
+  BROKER_RETURNED(Level.INFO, "the missing `broker` serves the topic again"),
+  BROKER_RETIRED(Level.INFO, "an operator has retired the missing `broker`"),
   QUEUE_BLOCKED(Level.WARN, "a queue is blocked"),
   QUEUE_MOVES(Level.INFO, "a blocked queue continues");
 

@@ -69,7 +69,8 @@ public enum Metric {
   BACKLOG(
       Type.GAUGE,
       "backlog",
-      "with `--admin-endpoint`: messages that are not acknowledged yet",
+      "with `--admin-endpoint`: messages that are not acknowledged yet; NaN before the first"
+          + " reading, and while a broker is missing",
       "consumer_group",
       "topic"),
   BACKLOG_RETRY(
@@ -84,6 +85,10 @@ public enum Metric {
       "with `--admin-endpoint`: age of the oldest message that is not acknowledged",
       "consumer_group",
       "topic"),
+  BROKERS_MISSING(
+      Type.GAUGE,
+      "brokers.missing",
+      "brokers that have left the topic's route and are not retired"),
   QUEUES_BLOCKED(
       Type.GAUGE,
       "queues.blocked",

@@ -38,7 +38,8 @@ class StartOffsetsIT {
       }
       broker.createGroup("without", true);
       broker.createGroup("with", true);
-      new StartOffsets(NameServers.parse(broker.nameServer()), TOPIC, "with").storeAndTell();
+      new StartOffsets(NameServers.parse(broker.nameServer()), TOPIC, "with")
+          .ensureStored(() -> false);
 
       assertThat(firstReceived(broker, "without")).as("what RocketMQ does").isEqualTo("3");
       assertThat(firstReceived(broker, "with")).isEqualTo("1");

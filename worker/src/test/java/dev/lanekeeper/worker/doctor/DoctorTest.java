@@ -13,6 +13,7 @@ import dev.lanekeeper.worker.backlog.TopicReader.Kept;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -127,7 +128,7 @@ class DoctorTest {
   @ParameterizedTest
   @CsvSource({"false,ERROR", "true,UNREACHABLE"})
   void groupThatHasReceivedBeforeMayComeBack(boolean receivedBefore, Severity severity) {
-    TopicRoute route = new TopicRoute(16, Set.of("FIFO"), "h:1");
+    TopicRoute route = new TopicRoute(16, Map.of("a", 1), Set.of("FIFO"), "h:1");
     BrokerAnswers answers =
         new BrokerAnswers(
             List.of(new BrokerAnswers.ProxyResponse("h:1", new Answer.Given<>(route))),
@@ -143,7 +144,7 @@ class DoctorTest {
 
   @Test
   void topicOfAnUnorderedTypeIsReplacedAndNotChanged() {
-    TopicRoute route = new TopicRoute(48, Set.of("DELAY"), "h:1");
+    TopicRoute route = new TopicRoute(48, Map.of("a", 1), Set.of("DELAY"), "h:1");
     BrokerAnswers answers =
         new BrokerAnswers(
             List.of(new BrokerAnswers.ProxyResponse("h:1", new Answer.Given<>(route))),

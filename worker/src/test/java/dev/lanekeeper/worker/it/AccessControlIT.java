@@ -70,13 +70,38 @@ class AccessControlIT {
 
     JavaProcess.Result sent = replay(right).await(BOUND);
     assertThat(sent.exitCode()).as(sent.stderr()).isZero();
-    JavaProcess.Result applied = worker(right, "--until-idle", "1s").await(BOUND);
+    JavaProcess.Result applied =
+        worker(right, "--until-idle=5s", "--admin-endpoint=" + nameServers()).await(BOUND);
     assertThat(applied.exitCode()).as(applied.stderr()).isZero();
 
-    assertThat(new LedgerDatabase(Engine.H2, folder).balances()).isEqualTo(LEDGER.balances());
+    assertThat(new LedgerDatabase(Engine.H2, folder).balances())
+        .as(applied.stderr())
+        .isEqualTo(LEDGER.balances());
+    assertThat(applied.stderr())
+        .contains("it starts at the first of 6 messages")
+        .doesNotContain("access denied", "not known");
     assertThat(broker.lag(NAME, NAME)).isZero();
     assertNowhere(SECRET, folder);
     assertNowhere(SECRET, broker.data());
+  }
+
+  @Test
+  void newGroupDoesNotStartWithoutItsStartOffset() {
+    JavaProcess.Result result =
+        programs()
+            .run(
+                new LedgerDatabase(Engine.H2, folder),
+                "--preflight=off",
+                "--admin-endpoint=" + nameServers());
+
+    assertThat(result.exitCode()).as(result.stderr()).isEqualTo(69);
+    assertThat(result.stderr()).contains("start offset", "access denied", "LANEKEEPER_ACCESS_KEY");
+  }
+
+  /** Returns a list of several host names. */
+  private static String nameServers() {
+    String address = broker.nameServer().replace("127.0.0.1", "localhost");
+    return address + ";" + address;
   }
 
   @Test
@@ -158,6 +183,7 @@ class AccessControlIT {
   /** With the RocketMQ client's log at its most talkative, where a secret would be seen. */
   private List<String> way() {
     return List.of(
+        "--namespace=tenant", // Apache's servers ignore it.
         "--endpoints",
         broker.endpoints(),
         "--topic",

@@ -26,6 +26,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -55,7 +56,8 @@ class MetricsTest {
     metrics.showPause(registry, () -> false);
     new RestoredDatabase(registry);
     metrics.showLanes(registry, () -> 1, () -> 1);
-    BacklogMetrics.show(registry, queues, () -> 0, "group", "topic");
+    BacklogMetrics.show(registry, queues, () -> OptionalLong.of(0), () -> false, "group", "topic");
+    new BrokerMonitor(registry, "topic");
     new GroupMetrics(registry);
     new PurgeMetrics(registry);
     OrderMonitor order = new OrderMonitor(registry, System::nanoTime);

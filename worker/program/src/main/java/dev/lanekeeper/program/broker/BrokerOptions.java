@@ -6,6 +6,7 @@ import dev.lanekeeper.program.help.Section;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
 import org.apache.rocketmq.client.apis.ClientConfigurationBuilder;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,14 @@ public final class BrokerOptions {
       description =
           "The address of the RocketMQ proxy. Separate several addresses with semicolons: IP:PORT;IP:PORT. Default: ${DEFAULT-VALUE}.")
   private Endpoints endpoints = Endpoints.parse("127.0.0.1:8081");
+
+  @Option(
+      names = "--namespace",
+      paramLabel = "NAME",
+      description =
+          "The namespace of the topic and the consumer group at a hosted service, such as the id of a serverless ApsaraMQ instance. Default: none.")
+  @InSection(Section.RARE)
+  private @Nullable String namespace;
 
   @Option(
       names = "--tls",
@@ -66,6 +75,15 @@ public final class BrokerOptions {
     return endpoints;
   }
 
+  public Optional<String> namespace() {
+    return Optional.ofNullable(namespace).filter(name -> !name.isBlank());
+  }
+
+  /** Returns a text that identifies the service. Hosted instances can share their endpoints. */
+  public String destination() {
+    return endpoints + namespace().map(name -> "/" + name).orElse("");
+  }
+
   public boolean tls() {
     return tls == null ? !endpoints.areLoopback() : tls;
   }
@@ -88,15 +106,12 @@ public final class BrokerOptions {
    */
   public ClientConfiguration clientConfiguration(Map<String, String> environment) {
     ClientLog.direct(clientLogDir, clientLogLevel);
-    return configuration(endpoints, tls(), requestTimeout, environment);
-  }
 
-  static ClientConfiguration configuration(
-      Endpoints endpoints, boolean tls, Duration requestTimeout, Map<String, String> environment) {
     ClientConfigurationBuilder builder =
         ClientConfiguration.newBuilder()
             .setEndpoints(endpoints.toString())
-            .enableSsl(tls)
+            .setNamespace(namespace().orElse(""))
+            .enableSsl(tls())
             .setRequestTimeout(requestTimeout)
             .setMaxStartupAttempts(1); // Later attempts hide the cause: rocketmq-clients#1133.
     CurrentCredentials.of(environment, System::nanoTime).ifPresent(builder::setCredentialProvider);

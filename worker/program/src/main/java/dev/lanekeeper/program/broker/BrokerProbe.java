@@ -15,6 +15,7 @@ import apache.rocketmq.v2.SubscriptionEntry;
 import apache.rocketmq.v2.TelemetryCommand;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -56,6 +57,18 @@ public final class BrokerProbe {
 
   public Answer<TopicRoute> route(String address, String topic) {
     return execute(address, client -> route(client, endpoints(address).toProtobuf(), topic));
+  }
+
+  /** Returns the names of the brokers that serve a topic; empty if the proxy does not answer. */
+  public Optional<Set<String>> brokers(String topic) {
+    Answer<TopicRoute> route = route(configuration.getEndpoints(), topic);
+    if (route instanceof Answer.Given<TopicRoute> given) {
+      return Optional.of(given.value().brokers().keySet());
+    }
+    // A NameServer forgets a topic together with its last broker.
+    return ((Answer.Failed<TopicRoute>) route).kind() == ClientFailure.TOPIC_NOT_FOUND
+        ? Optional.of(Set.of())
+        : Optional.empty();
   }
 
   public Answer<GroupSettings> settings(String address, String topic, String group) {

@@ -67,6 +67,11 @@ public enum ClientFailure {
     return this == CONSUMER_GROUP_NOT_FOUND || this == STREAM_COMPLETED;
   }
 
+  /** Returns whether a dead or frozen broker behind a working proxy can cause this failure. */
+  public boolean mayBeBrokerOutage() {
+    return this == BROKER_ERROR || this == TIMED_OUT || this == NO_QUEUE || this == TOPIC_NOT_FOUND;
+  }
+
   /** Returns whether a message may be stored although sending it failed. */
   public boolean leavesOutcomeUnknown() {
     return this == UNKNOWN || (retryable && this != TOPIC_NOT_FOUND && this != NO_QUEUE);

@@ -3,8 +3,11 @@ package dev.lanekeeper.program.broker;
 import dev.lanekeeper.program.output.DurationText;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.LongSupplier;
+import org.apache.rocketmq.client.apis.ClientException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -13,14 +16,27 @@ import org.slf4j.LoggerFactory;
  * Without a pause, a consumer would call it in a busy loop. Thread-safe.
  */
 public final class EmptyReceiveBackoff {
+  /** The server fault that is known to have this symptom. */
+  public static final String KNOWN_CAUSE =
+      "RocketMQ 5.3.3 delivers nothing through a separate proxy if the broker has"
+          + " authorizationEnabled=true (apache/rocketmq#9518)";
+
+  /** The remedy for {@link #KNOWN_CAUSE}. */
+  public static final String REMEDY = "upgrade to 5.5.0, or check rights only at the proxies";
+
   private static final Logger log = LoggerFactory.getLogger(EmptyReceiveBackoff.class);
   private static final Duration MIN_LONG_POLL = Duration.ofMillis(500);
+
+  /** Proxies wait for at least 5 s. A shorter call may only have been slow. */
+  private static final Duration FULL_LONG_POLL = Duration.ofSeconds(4);
+
   private static final Duration PAUSE = Duration.ofSeconds(1);
   private static final Duration LOG_INTERVAL = Duration.ofMinutes(1);
   private static final int TOLERATED_IN_A_ROW = 3;
 
   private final LongSupplier nanoTime;
   private final Map<String, Long> earlyReturns = new HashMap<>();
+  private final Set<String> workingBrokers = new HashSet<>();
   private long nextLogLine;
 
   public EmptyReceiveBackoff(LongSupplier nanoTime) {
@@ -30,6 +46,9 @@ public final class EmptyReceiveBackoff {
 
   /** Records a successful receive call, and returns how long its caller must pause. */
   public synchronized Duration pauseAfter(String broker, int messages, Duration elapsed) {
+    if (messages > 0 || elapsed.compareTo(FULL_LONG_POLL) >= 0) {
+      workingBrokers.add(broker);
+    }
     if (messages > 0 || elapsed.compareTo(MIN_LONG_POLL) >= 0) {
       earlyReturns.remove(broker);
       return Duration.ZERO;
@@ -42,10 +61,28 @@ public final class EmptyReceiveBackoff {
       nextLogLine = now + LOG_INTERVAL.toNanos();
       log.warn(
           "broker {} returns empty receives at once instead of waiting for messages; pausing {}"
-              + " after each. Check the long-polling settings of broker and proxy",
+              + " after each. Check the long-polling settings of broker and proxy. {}",
           broker,
-          DurationText.of(PAUSE));
+          DurationText.of(PAUSE),
+          KNOWN_CAUSE);
     }
     return PAUSE;
+  }
+
+  /**
+   * Throws if a broker keeps answering at once, and has never delivered or waited. Its empty
+   * answers then do not show that the topic is idle.
+   */
+  public synchronized void requireWorking(String broker) throws ClientException {
+    if (earlyReturns.getOrDefault(broker, 0L) > TOLERATED_IN_A_ROW
+        && !workingBrokers.contains(broker)) {
+      throw new ClientException(
+          "broker "
+              + broker
+              + " ends every receive at once, without messages. "
+              + KNOWN_CAUSE
+              + "; "
+              + REMEDY);
+    }
   }
 }

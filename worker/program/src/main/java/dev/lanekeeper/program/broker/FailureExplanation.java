@@ -4,6 +4,8 @@ import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Describes a failure of a RocketMQ client in one line, with its remedy.
@@ -11,6 +13,8 @@ import java.util.Locale;
  * @param start the client's connection settings, topic and group
  */
 record FailureExplanation(ClientStart start) {
+  private static final Pattern ADDRESS =
+      Pattern.compile("(?:connect to|request to|channel|addr\\w*)\\W+([\\w.-]+:\\d+)");
 
   ProgramException of(Throwable failure) {
     return switch (ClientFailure.of(failure)) {
@@ -60,11 +64,35 @@ record FailureExplanation(ClientStart start) {
       case REFUSED -> configuration("RocketMQ refuses: " + reason(failure), failure);
       case UNKNOWN_HOST -> unavailable("the host is unknown", failure);
       case UNREACHABLE -> unavailable(reason(failure), failure);
-      case TIMED_OUT -> unavailable("no answer in time", failure);
+      case TIMED_OUT ->
+          isProxyResponse(failure)
+              ? brokerFailed(failure)
+              : unavailable("no answer in time", failure);
       case OVERLOADED -> unavailable("it is overloaded", failure);
-      case BROKER_ERROR -> unavailable("the broker failed: " + reason(failure), failure);
+      case BROKER_ERROR -> brokerFailed(failure);
       case UNKNOWN -> unavailable("the client failed: " + reason(failure), failure);
     };
+  }
+
+  private static boolean isProxyResponse(Throwable failure) {
+    return ClientFailure.parts(failure).stream()
+        .anyMatch(part -> ClientFailure.responseCode(part).isPresent());
+  }
+
+  /** A proxy reports a broker's address only in the text of its error. */
+  private ProgramException brokerFailed(Throwable failure) {
+    String reason = reason(failure);
+    Matcher address = ADDRESS.matcher(reason);
+    return new ProgramException(
+        ExitCode.UNAVAILABLE,
+        String.format(
+            Locale.ROOT,
+            "%s behind the proxy %s failed (%s); check the brokers: %s",
+            address.find() ? "the broker at " + address.group(1) : "a broker",
+            start.endpoints(),
+            reason,
+            Mqadmin.versions()),
+        failure);
   }
 
   private ProgramException unauthorized(Throwable failure) {

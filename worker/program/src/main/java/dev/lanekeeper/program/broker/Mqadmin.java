@@ -49,4 +49,8 @@ public final class Mqadmin {
   public static String versions() {
     return "mqadmin clusterList -n NAMESERVER:9876";
   }
+
+  public static String deleteGroup(String group) {
+    return "mqadmin deleteSubGroup" + CLUSTER + " -g " + group;
+  }
 }

@@ -3,7 +3,9 @@ package dev.lanekeeper.program.broker;
 import apache.rocketmq.v2.AddressScheme;
 import apache.rocketmq.v2.MessageQueue;
 import apache.rocketmq.v2.Permission;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -11,12 +13,17 @@ import java.util.stream.Collectors;
 /**
  * A topic as its route shows it. Immutable.
  *
- * @param queues how many queues can be read, over all brokers
+ * @param queues how many queues can be read, over all masters
+ * @param brokers the number of copies of each broker that has a readable master, by name
  * @param types the message types that it takes
  * @param endpoints the proxy to which the route leads
  */
-public record TopicRoute(int queues, Set<String> types, String endpoints) {
+public record TopicRoute(
+    int queues, Map<String, Integer> brokers, Set<String> types, String endpoints) {
+  private static final int MASTER_ID = 0;
+
   public TopicRoute {
+    brokers = Map.copyOf(brokers);
     types = Set.copyOf(types);
   }
 
@@ -26,13 +33,22 @@ public record TopicRoute(int queues, Set<String> types, String endpoints) {
    * @param asked the queried proxy, used if the topic has no readable queue
    */
   static TopicRoute of(List<MessageQueue> queues, apache.rocketmq.v2.Endpoints asked) {
-    List<MessageQueue> readable = queues.stream().filter(TopicRoute::isReadable).toList();
+    List<MessageQueue> readable =
+        queues.stream()
+            .filter(queue -> isReadable(queue) && queue.getBroker().getId() == MASTER_ID)
+            .toList();
+    Map<String, Integer> copies = new HashMap<>();
+    readable.forEach(queue -> copies.put(queue.getBroker().getName(), 0));
+    queues.stream()
+        .map(MessageQueue::getBroker)
+        .distinct()
+        .forEach(broker -> copies.computeIfPresent(broker.getName(), (name, count) -> count + 1));
     Set<String> types = new TreeSet<>();
     queues.forEach(
         queue -> queue.getAcceptMessageTypesList().forEach(type -> types.add(type.name())));
     apache.rocketmq.v2.Endpoints target =
         readable.isEmpty() ? asked : readable.get(0).getBroker().getEndpoints();
-    return new TopicRoute(readable.size(), types, text(target));
+    return new TopicRoute(readable.size(), copies, types, text(target));
   }
 
   /** Formats endpoints as {@code --endpoints} expects them. */

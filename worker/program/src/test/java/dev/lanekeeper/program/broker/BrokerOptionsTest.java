@@ -58,6 +58,15 @@ class BrokerOptionsTest {
         .hasMessageNotContaining("s3cret");
   }
 
+  @Test
+  void namespaceReachesTheClientAndDistinguishesDestinations() {
+    BrokerOptions hosted = parse("--namespace", "rmq-1");
+
+    assertThat(hosted.clientConfiguration(Map.of()).getNamespace()).isEqualTo("rmq-1");
+    assertThat(hosted.destination()).isEqualTo("127.0.0.1:8081/rmq-1");
+    assertThat(parse().destination()).isEqualTo("127.0.0.1:8081");
+  }
+
   private static BrokerOptions parse(String... arguments) {
     Holder holder = new Holder();
     new CommandLine(holder)

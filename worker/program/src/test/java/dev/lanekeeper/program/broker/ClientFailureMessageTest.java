@@ -10,6 +10,7 @@ import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import org.apache.rocketmq.client.apis.ClientException;
 import org.apache.rocketmq.client.java.exception.ForbiddenException;
 import org.apache.rocketmq.client.java.exception.NotFoundException;
 import org.junit.jupiter.api.BeforeAll;
@@ -77,6 +78,16 @@ class ClientFailureMessageTest {
         .hasMessageContaining("consumer group 'orders' probably does not exist")
         .hasMessageContaining("mqadmin updateSubGroup")
         .hasMessageContaining("-g orders -o true");
+  }
+
+  @Test
+  void deadBrokerIsNamedInsteadOfTheProxy() {
+    ClientException failure =
+        new ClientException(
+            50001, "r", "RemotingConnectException: connect to 127.0.0.1:10921 failed");
+
+    assertThat(start(8081, Optional.empty()).explain(failure))
+        .hasMessageStartingWith("the broker at 127.0.0.1:10921 behind the proxy");
   }
 
   private static int closedPort() throws IOException {

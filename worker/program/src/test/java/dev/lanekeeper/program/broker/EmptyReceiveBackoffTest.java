@@ -1,10 +1,12 @@
 package dev.lanekeeper.program.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.apache.rocketmq.client.apis.ClientException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,6 +29,16 @@ class EmptyReceiveBackoffTest {
 
     assertThat(backoff.pauseAfter("a", messages, elapsed)).isZero();
     assertThat(pausesAfterEarlyReturns("a", 1)).containsExactly(0L);
+  }
+
+  @Test
+  void receivesFailUntilTheBrokerHasWorkedOnce() throws ClientException {
+    assertThat(pausesAfterEarlyReturns("a", 4)).endsWith(1L);
+    assertThatThrownBy(() -> backoff.requireWorking("a")).hasMessageContaining("rocketmq#9518");
+
+    assertThat(backoff.pauseAfter("a", 1, AT_ONCE)).isZero();
+    assertThat(pausesAfterEarlyReturns("a", 4)).endsWith(1L);
+    backoff.requireWorking("a");
   }
 
   private List<Long> pausesAfterEarlyReturns(String broker, int count) {

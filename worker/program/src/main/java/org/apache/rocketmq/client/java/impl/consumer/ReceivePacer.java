@@ -25,6 +25,7 @@ final class ReceivePacer {
           Duration pause =
               backoff.pauseAfter(
                   queue.getBroker().getName(), result.getMessageViewImpls().size(), elapsed);
+          backoff.requireWorking(queue.getBroker().getName());
           return pause.isZero()
               ? call
               : Futures.submitAsync(

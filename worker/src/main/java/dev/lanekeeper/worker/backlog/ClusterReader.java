@@ -1,0 +1,62 @@
+package dev.lanekeeper.worker.backlog;
+
+import dev.lanekeeper.program.broker.GroupSettings;
+import dev.lanekeeper.program.broker.NameServers;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Reads a consumer group's settings from every broker of a topic's cluster. A proxy asks any of
+ * them, even one without the topic. Thread-safe.
+ */
+public final class ClusterReader {
+  /** The request for a single group would create it if automatic creation is on. */
+  private static final int GET_ALL_GROUPS = 201;
+
+  private final Brokers brokers;
+  private final String consumerGroup;
+
+  public ClusterReader(NameServers nameServers, String topic, String consumerGroup) {
+    this.brokers = new Brokers(nameServers, topic);
+    this.consumerGroup = consumerGroup;
+  }
+
+  /**
+   * One master broker. Immutable.
+   *
+   * @param group empty if the broker does not have the consumer group
+   */
+  public record Member(
+      String name, boolean hasTopic, BrokerConfig config, Optional<GroupSettings> group) {}
+
+  /**
+   * Returns the brokers, sorted by name.
+   *
+   * @throws IOException if a broker is unreachable or refuses the request
+   */
+  public List<Member> read() throws IOException {
+    return brokers.requestCluster(this::read).stream()
+        .sorted(Comparator.comparing(Member::name))
+        .toList();
+  }
+
+  private List<Member> read(String broker, int queues, RemotingConnection connection)
+      throws IOException {
+    Optional<GroupSettings> group =
+        Brokers.requireSuccess(connection.request(GET_ALL_GROUPS, Map.of()))
+            .json()
+            .path("subscriptionGroupTable")
+            .optional(consumerGroup)
+            .map(ClusterReader::settings);
+    return List.of(new Member(broker, queues > 0, BrokerConfig.read(connection), group));
+  }
+
+  private static GroupSettings settings(JsonNode group) {
+    return new GroupSettings(
+        group.path("consumeMessageOrderly").asBoolean(false), group.path("retryMaxTimes").asInt(0));
+  }
+}

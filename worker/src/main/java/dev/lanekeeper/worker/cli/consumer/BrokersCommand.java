@@ -1,0 +1,113 @@
+package dev.lanekeeper.worker.cli.consumer;
+
+import dev.lanekeeper.program.CommonOptions;
+import dev.lanekeeper.program.ExitCode;
+import dev.lanekeeper.program.ProgramException;
+import dev.lanekeeper.program.output.OutputOptions;
+import dev.lanekeeper.program.output.Table;
+import dev.lanekeeper.worker.cli.groups.OperatorOptions;
+import dev.lanekeeper.worker.cli.groups.Session;
+import dev.lanekeeper.worker.consumer.KnownBroker;
+import dev.lanekeeper.worker.operate.BrokerOperations;
+import dev.lanekeeper.worker.operate.Operator;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** The commands for the brokers that the workers know. */
+@Command(
+    name = "brokers",
+    description = "List the brokers that the workers know, and retire missing ones.",
+    footer = {
+      "  java -jar worker.jar brokers list",
+      "  java -jar worker.jar brokers retire broker-b --reason \"scaled in\""
+    },
+    subcommands = {BrokersCommand.ListBrokers.class, BrokersCommand.RetireBroker.class})
+public final class BrokersCommand implements Callable<Integer> {
+  @Mixin private CommonOptions common = new CommonOptions();
+
+  @Override
+  public Integer call() {
+    throw new ProgramException(
+        ExitCode.USAGE, "no command given; begin with: worker.jar brokers list");
+  }
+
+  private static Table table(List<KnownBroker> brokers) {
+    Table table = new Table("topic", "broker", "state", "missing_since");
+    for (KnownBroker broker : brokers) {
+      table.row(
+          broker.topic(),
+          broker.name(),
+          broker.isMissing() ? "missing" : "present",
+          broker.missingSince().map(Instant::toString).orElse(""));
+    }
+    return table;
+  }
+
+  @Command(
+      name = "list",
+      description = "List the brokers of a consumer group, as the workers last saw them.",
+      footer = {
+        "  java -jar worker.jar brokers list",
+        "  java -jar worker.jar brokers list --group shop --output json"
+      })
+  static final class ListBrokers implements Callable<Integer> {
+    @Spec private CommandSpec spec = CommandSpec.create();
+    @Mixin private CommonOptions common = new CommonOptions();
+    @Mixin private Session session = new Session();
+    @Mixin private OutputOptions output = new OutputOptions();
+
+    @Override
+    public Integer call() throws Exception {
+      List<KnownBroker> brokers =
+          session.read(
+              spec,
+              database -> new BrokerOperations(database.reading(), session.consumerGroup()).list());
+      table(brokers).print(spec.commandLine().getOut(), output.format());
+      return ExitCode.OK.code();
+    }
+  }
+
+  @Command(
+      name = "retire",
+      description = {
+        "Stop waiting for a broker that will not return.",
+        "",
+        "Its alert ends, and gap time counts again. Send its undelivered messages again from their source. A broker that serves the topic again becomes known again."
+      },
+      exitCodeList = {"0:The broker is retired.", "65:The broker is not known."},
+      footer = {
+        "  java -jar worker.jar brokers retire broker-b --reason \"scaled in\"",
+        "  java -jar worker.jar brokers retire broker-b --topic orders --reason fire"
+      })
+  static final class RetireBroker implements Callable<Integer> {
+    @Spec private CommandSpec spec = CommandSpec.create();
+    @Mixin private CommonOptions common = new CommonOptions();
+    @Mixin private Session session = new Session();
+    @Mixin private OutputOptions output = new OutputOptions();
+    @Mixin private OperatorOptions operator = new OperatorOptions();
+
+    @Parameters(paramLabel = "BROKER", description = "The name of the broker.")
+    private String broker = "";
+
+    @Override
+    public Integer call() throws Exception {
+      Operator author = operator.operatorWithReason();
+      List<KnownBroker> remaining =
+          session.run(
+              database -> {
+                BrokerOperations brokers =
+                    new BrokerOperations(database.jdbi(), session.consumerGroup());
+                brokers.retire(session.topic(), broker, author);
+                return brokers.list();
+              });
+      table(remaining).print(spec.commandLine().getOut(), output.format());
+      return ExitCode.OK.code();
+    }
+  }
+}

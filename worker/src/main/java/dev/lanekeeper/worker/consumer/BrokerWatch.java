@@ -1,0 +1,89 @@
+package dev.lanekeeper.worker.consumer;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import org.jdbi.v3.core.Jdbi;
+
+/**
+ * Compares a topic's route with the {@link KnownBrokers}. The two steps run on different threads,
+ * so that a slow proxy delays no database task. Each step is called by one thread.
+ */
+public final class BrokerWatch {
+  /** The interval between two readings of the route. A proxy caches it for 20 s. */
+  public static final Duration ROUTE_INTERVAL = Duration.ofSeconds(10);
+
+  /** Notified once for each change. */
+  public interface Listener {
+    void missing(String broker);
+
+    void returned(String broker);
+
+    void retired(String broker);
+  }
+
+  private final KnownBrokers knownBrokers = new KnownBrokers();
+  private final AtomicReference<Optional<Set<String>>> unrecordedRoute =
+      new AtomicReference<>(Optional.empty());
+  private final Jdbi jdbi;
+  private final String consumerGroup;
+  private final String topic;
+  private final Supplier<Optional<Set<String>>> route;
+  private final Listener listener;
+  private volatile List<KnownBroker> known = List.of();
+
+  /**
+   * Creates a watch that knows no broker yet.
+   *
+   * @param route returns the names of the topic's brokers; empty if the route cannot be read
+   */
+  public BrokerWatch(
+      Jdbi jdbi,
+      String consumerGroup,
+      String topic,
+      Supplier<Optional<Set<String>>> route,
+      Listener listener) {
+    this.jdbi = jdbi;
+    this.consumerGroup = consumerGroup;
+    this.topic = topic;
+    this.route = route;
+    this.listener = listener;
+  }
+
+  /** Reads the route from the proxy. */
+  public void readRoute() {
+    unrecordedRoute.set(route.get());
+  }
+
+  /** Records the latest route, and reports changes, also those of other workers and operators. */
+  public void update() {
+    List<String> missingBefore = missing();
+    Optional<Set<String>> latest = unrecordedRoute.getAndSet(Optional.empty());
+    known =
+        jdbi.withHandle(
+            handle -> {
+              latest.ifPresent(
+                  brokers -> knownBrokers.record(handle, consumerGroup, topic, brokers));
+              return knownBrokers.list(handle, consumerGroup, topic);
+            });
+    Set<String> unaccounted = new TreeSet<>(missingBefore);
+    for (KnownBroker broker : known) {
+      boolean wasMissing = unaccounted.remove(broker.name());
+      if (broker.isMissing() && !wasMissing) {
+        listener.missing(broker.name());
+      } else if (!broker.isMissing() && wasMissing) {
+        listener.returned(broker.name());
+      }
+    }
+    unaccounted.forEach(listener::retired);
+  }
+
+  /** Returns the names of the brokers that were missing at the last update. Thread-safe. */
+  public List<String> missing() {
+    return known.stream().filter(KnownBroker::isMissing).map(KnownBroker::name).toList();
+  }
+}

@@ -1,0 +1,101 @@
+package dev.lanekeeper.worker.doctor;
+
+import dev.lanekeeper.program.broker.Answer;
+import dev.lanekeeper.program.broker.ClientFailure;
+import dev.lanekeeper.program.broker.TopicRoute;
+import dev.lanekeeper.program.database.Database;
+import dev.lanekeeper.program.output.CountText;
+import dev.lanekeeper.program.output.ShellCommand;
+import dev.lanekeeper.worker.consumer.KnownBroker;
+import dev.lanekeeper.worker.consumer.KnownBrokers;
+import dev.lanekeeper.worker.database.Schema;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Reports missing brokers, and explains how the failure of a broker can change the order. Neither
+ * prevents a start, because the other brokers need their workers.
+ */
+final class BrokersCheck implements Check {
+  private final Answer<TopicRoute> route;
+  private final Needs needs;
+  private final Supplier<List<KnownBroker>> known;
+
+  BrokersCheck(Answer<TopicRoute> route, Needs needs, Supplier<List<KnownBroker>> known) {
+    this.route = route;
+    this.needs = needs;
+    this.known = known;
+  }
+
+  /** Returns the recorded brokers of the topic; none if the tables are not up to date. */
+  static List<KnownBroker> recordedIn(Database database, Needs needs) {
+    return new Schema(database).pending() > 0
+        ? List.of()
+        : database
+            .reading()
+            .withHandle(
+                handle -> new KnownBrokers().list(handle, needs.consumerGroup(), needs.topic()));
+  }
+
+  @Override
+  public String name() {
+    return "brokers";
+  }
+
+  @Override
+  public List<Finding> examine() {
+    if (route instanceof Answer.Failed<TopicRoute> failed
+        && failed.kind() != ClientFailure.TOPIC_NOT_FOUND) {
+      return List.of(Finding.notChecked(name(), failed.reason()));
+    }
+    Map<String, Integer> present =
+        route instanceof Answer.Given<TopicRoute> given ? given.value().brokers() : Map.of();
+    Stream<Finding> missing =
+        known.get().stream()
+            .filter(broker -> !present.containsKey(broker.name()))
+            .map(this::missing);
+    return Stream.concat(missing, Stream.of(describe(present))).toList();
+  }
+
+  private Finding missing(KnownBroker broker) {
+    return Finding.warning(
+        name(),
+        "broker "
+            + broker.name()
+            + " is missing"
+            + broker.missingSince().map(time -> " since " + time).orElse(""),
+        "its messages are not delivered, and newer messages of their groups can overtake them",
+        "start it; if it will never return: "
+            + ShellCommand.of("worker.jar brokers retire " + needs.databaseFlags())
+                .option("--topic", needs.topic())
+                .option("--group", needs.consumerGroup())
+                .option("--reason", "TEXT")
+                .operand(broker.name()));
+  }
+
+  private Finding describe(Map<String, Integer> copies) {
+    if (copies.isEmpty()) {
+      return Finding.notChecked(name(), "no broker serves the topic");
+    }
+    String brokers =
+        copies.entrySet().stream()
+            .map(
+                broker ->
+                    broker.getKey() + " with " + CountText.of(broker.getValue() - 1, "replica"))
+            .sorted()
+            .collect(Collectors.joining(", "));
+    if (copies.size() == 1) {
+      return Finding.ok(name(), brokers);
+    }
+    return Finding.note(
+        name(),
+        brokers,
+        "while a broker has no master, its groups move to the others. Messages without sequence"
+            + " numbers can then be applied out of order",
+        "send sequence numbers, or keep the topic on one replicated broker; see"
+            + " worker/docs/clusters.md");
+  }
+}

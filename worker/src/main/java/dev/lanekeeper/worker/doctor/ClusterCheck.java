@@ -1,0 +1,102 @@
+package dev.lanekeeper.worker.doctor;
+
+import dev.lanekeeper.program.broker.Answer;
+import dev.lanekeeper.program.broker.EmptyReceiveBackoff;
+import dev.lanekeeper.program.broker.GroupSettings;
+import dev.lanekeeper.program.broker.Mqadmin;
+import dev.lanekeeper.program.output.CountText;
+import dev.lanekeeper.worker.backlog.BrokerConfig;
+import dev.lanekeeper.worker.backlog.ClusterReader.Member;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Compares the consumer group on all brokers, and finds broker settings with known faults. */
+final class ClusterCheck implements Check {
+  private final Answer<List<Member>> cluster;
+  private final String group;
+
+  ClusterCheck(Answer<List<Member>> cluster, String group) {
+    this.cluster = cluster;
+    this.group = group;
+  }
+
+  @Override
+  public String name() {
+    return "cluster";
+  }
+
+  @Override
+  public List<Finding> examine() {
+    if (cluster instanceof Answer.Failed<List<Member>> failed) {
+      return List.of(
+          Finding.warning(
+              name(),
+              "not known: " + failed.reason(),
+              "the consumer group may have other settings on some brokers",
+              "check the brokers, and --admin-endpoint: a NameServer's HOST:9876"));
+    }
+    List<Member> brokers = ((Answer.Given<List<Member>>) cluster).value();
+    return Stream.concat(
+            Stream.of(compareGroup(brokers)),
+            brokers.stream().filter(Member::hasTopic).map(this::checkSettings))
+        .toList();
+  }
+
+  private Finding compareGroup(List<Member> brokers) {
+    List<GroupSettings> existing =
+        brokers.stream().flatMap(broker -> broker.group().stream()).toList();
+    if (existing.isEmpty()) {
+      return Finding.notChecked(name(), "no broker has the consumer group");
+    }
+    if (brokers.stream().map(Member::group).distinct().count() == 1) {
+      return Finding.ok(
+          name(),
+          "'" + group + "' has the same settings on " + CountText.of(brokers.size(), "broker"));
+    }
+    return new Finding(
+        name(),
+        existing.stream().allMatch(GroupSettings::orderly) ? Severity.WARNING : Severity.ERROR,
+        "consumer group '"
+            + group
+            + "' differs: "
+            + brokers.stream().map(ClusterCheck::describeGroup).collect(Collectors.joining(", ")),
+        "a proxy uses the settings of any broker, even of one without the topic",
+        Mqadmin.orderlyGroup(group));
+  }
+
+  private static String describeGroup(Member broker) {
+    return broker
+            .group()
+            .map(
+                settings ->
+                    (settings.orderly() ? "orderly" : "not orderly")
+                        + " with retryMaxTimes "
+                        + settings.retryMaxTimes())
+            .orElse("missing")
+        + " on "
+        + broker.name();
+  }
+
+  private Finding checkSettings(Member broker) {
+    BrokerConfig config = broker.config();
+    String version = "broker " + broker.name() + " has version " + config.version();
+    if (config.authorizes() && config.version().startsWith("5.3.")) {
+      // Only 5.3.3 was seen to fail here; its neighbours are known from reports.
+      return new Finding(
+          name(),
+          config.version().equals("5.3.3") ? Severity.ERROR : Severity.WARNING,
+          version + " and authorizationEnabled=true",
+          EmptyReceiveBackoff.KNOWN_CAUSE,
+          EmptyReceiveBackoff.REMEDY);
+    }
+    if (!config.resetsOffsets()) {
+      return Finding.warning(
+          name(),
+          version + " and useServerSideResetOffset=false",
+          "rewind cannot reset its offsets",
+          "set useServerSideResetOffset=true at every broker");
+    }
+    return Finding.ok(name(), version);
+  }
+}

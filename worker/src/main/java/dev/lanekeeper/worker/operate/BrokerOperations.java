@@ -1,0 +1,50 @@
+package dev.lanekeeper.worker.operate;
+
+import dev.lanekeeper.worker.consumer.KnownBroker;
+import dev.lanekeeper.worker.consumer.KnownBrokers;
+import dev.lanekeeper.worker.store.GroupKey;
+import java.util.List;
+import org.jdbi.v3.core.Jdbi;
+
+/** Lists and retires the known brokers of a consumer group. Thread-safe. */
+public final class BrokerOperations {
+  private final KnownBrokers brokers = new KnownBrokers();
+  private final OperatorActions actions = new OperatorActions();
+  private final Jdbi jdbi;
+  private final String consumerGroup;
+
+  public BrokerOperations(Jdbi jdbi, String consumerGroup) {
+    this.jdbi = jdbi;
+    this.consumerGroup = consumerGroup;
+  }
+
+  /** Returns the brokers of all topics, as the workers last saw them. */
+  public List<KnownBroker> list() {
+    return jdbi.withHandle(handle -> brokers.list(handle, consumerGroup));
+  }
+
+  /**
+   * Stops waiting for a broker, and records the decision. The broker need not be marked as missing,
+   * because only a running worker does that.
+   *
+   * @throws NotPossibleException if the broker is not known
+   */
+  public void retire(String topic, String broker, Operator operator) {
+    jdbi.useTransaction(
+        handle -> {
+          NotPossibleException.unless(
+              brokers.retire(handle, consumerGroup, topic, broker),
+              "topic "
+                  + topic
+                  + " has no known broker "
+                  + broker
+                  + "; see 'worker.jar brokers list'");
+          actions.record(
+              handle,
+              new GroupKey(consumerGroup, topic, ""),
+              Action.RETIRE_BROKER,
+              new Operator(operator.author(), broker + ": " + operator.reason()),
+              0);
+        });
+  }
+}

@@ -1,0 +1,142 @@
+package dev.lanekeeper.worker.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.worker.backlog.BlockedQueues;
+import dev.lanekeeper.worker.backlog.QueueState;
+import dev.lanekeeper.worker.consumer.BrokerWatch;
+import dev.lanekeeper.worker.observe.BacklogLog;
+import dev.lanekeeper.worker.observe.BacklogMetrics;
+import dev.lanekeeper.worker.observe.BrokerMonitor;
+import dev.lanekeeper.worker.process.OnExhausted;
+import dev.lanekeeper.worker.store.FirstSequence;
+import dev.lanekeeper.worker.testing.EachDatabase;
+import dev.lanekeeper.worker.testing.Incident;
+import dev.lanekeeper.worker.testing.ProcessingFixture;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
+
+/** One of two brokers leaves the route. {@code ClusterIT} does the same with real brokers. */
+class MissingBrokerTest {
+  private static final String GROUP = ProcessingFixture.CONSUMER_GROUP;
+
+  private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
+  private Optional<Set<String>> route = Optional.empty();
+
+  @EachDatabase
+  void restartedWorkerReportsTheBrokerUntilItReturns(Engine engine) {
+    try (ProcessingFixture fixture = fixture(engine)) {
+      see(watch(fixture, new SimpleMeterRegistry()), "a", "b");
+      BrokerWatch restarted = watch(fixture, registry);
+
+      see(restarted, "a");
+      see(restarted, "a");
+      assertThat(restarted.missing()).containsExactly("b");
+      assertThat(gauge("brokers.missing")).isEqualTo(1);
+
+      see(restarted, "a", "b", "c");
+      assertThat(gauge("brokers.missing")).isZero();
+    }
+  }
+
+  @Test
+  void unreachableProxyChangesNothing() {
+    try (ProcessingFixture fixture = fixture(Engine.H2)) {
+      BrokerWatch watch = watchWithoutB(fixture);
+
+      route = Optional.empty();
+      watch.readRoute();
+      watch.update();
+
+      assertThat(watch.missing()).containsExactly("b");
+    }
+  }
+
+  @Test
+  void gapTimeCountsOnlyWhileNoBrokerIsMissing() {
+    try (ProcessingFixture fixture = fixture(Engine.H2)) {
+      BrokerWatch watch = watchWithoutB(fixture);
+      fixture.processing().gapTimeout().confirmReceiving();
+      assertThat(fixture.query("select began_at from receiving_period")).isEmpty();
+
+      see(watch, "a", "b");
+      fixture.processing().gapTimeout().confirmReceiving();
+      assertThat(fixture.query("select began_at from receiving_period")).hasSize(1);
+    }
+  }
+
+  @Incident("a-broker-is-missing")
+  @Test
+  void retiredBrokerIsNoLongerReported() throws IOException {
+    try (ProcessingFixture fixture = fixture(Engine.H2)) {
+      BrokerWatch watch = watchWithoutB(fixture);
+      assertThat(follow(fixture, "brokers list").out()).containsPattern("b +missing");
+
+      assertThat(follow(fixture, "brokers retire").exitCode()).isZero();
+
+      see(watch, "a");
+      assertThat(gauge("brokers.missing")).isZero();
+      assertThat(fixture.query("select reason from operator_action"))
+          .containsExactly("b: disk lost");
+      assertThat(follow(fixture, "brokers retire").err()).contains("has no known broker b");
+    }
+  }
+
+  @Test
+  void backlogIsUnknownBeforeItsFirstReadingAndWhileABrokerIsMissing() {
+    AtomicBoolean missing = new AtomicBoolean();
+    BlockedQueues queues = new BlockedQueues(Duration.ZERO, () -> 0, new BacklogLog("test"));
+    BacklogMetrics.show(registry, queues, OptionalLong::empty, missing::get, GROUP, "test");
+    assertThat(List.of("backlog", "backlog.retry", "backlog.oldest", "queues.blocked"))
+        .allSatisfy(name -> assertThat(gauge(name)).isNaN());
+
+    queues.update(List.of(new QueueState("a", 0, 5, 2, Optional.empty())));
+    assertThat(gauge("backlog")).isEqualTo(3);
+
+    missing.set(true);
+    assertThat(gauge("backlog")).isNaN();
+  }
+
+  private static ProcessingFixture fixture(Engine engine) {
+    return new ProcessingFixture(engine, OnExhausted.PARK, FirstSequence.ONE);
+  }
+
+  private BrokerWatch watchWithoutB(ProcessingFixture fixture) {
+    BrokerWatch watch = watch(fixture, registry);
+    see(watch, "a", "b");
+    see(watch, "a");
+    return watch;
+  }
+
+  private BrokerWatch watch(ProcessingFixture fixture, MeterRegistry meters) {
+    return new BrokerWatch(
+        fixture.database().jdbi(), GROUP, "test", () -> route, new BrokerMonitor(meters, "test"));
+  }
+
+  private void see(BrokerWatch watch, String... brokers) {
+    route = Optional.of(Set.of(brokers));
+    watch.readRoute();
+    watch.update();
+  }
+
+  private double gauge(String name) {
+    return registry.get("lanekeeper." + name).gauge().value();
+  }
+
+  private static CommandRun follow(ProcessingFixture fixture, String command) throws IOException {
+    return CommandRun.of(
+        fixture,
+        (message, handle) -> Optional.empty(),
+        Runbook.of("a-broker-is-missing").command(command, Map.of("BROKER", "b")));
+  }
+}
