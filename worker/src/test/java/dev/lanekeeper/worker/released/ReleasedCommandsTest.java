@@ -9,7 +9,7 @@ class ReleasedCommandsTest extends ReleasedCommandsContract {
   ReleasedCommandsTest() throws IOException {
     super(
         WorkerCommand.line((message, handle) -> Optional.empty()),
-        ReleasedDatabase.resource("commands.txt"));
+        ReleasedDatabase.SCHEMA_8.resource("commands.txt"));
   }
 
   /** Still 1 with every handler of that version: none could say that it shares transactions. */

@@ -2,6 +2,7 @@ package dev.lanekeeper.worker.released;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.lanekeeper.program.database.Engine;
 import dev.lanekeeper.worker.testing.TestDatabases;
@@ -18,12 +19,18 @@ import java.sql.SQLException;
 import java.util.zip.GZIPInputStream;
 import org.postgresql.PGConnection;
 
-/** A copy of the database that the workers of a released version have left. */
-final class ReleasedDatabase {
-  private ReleasedDatabase() {}
+/**
+ * The databases and files that a released version has left.
+ *
+ * @param commit the name of the version's folder
+ */
+record ReleasedDatabase(String commit) {
 
-  /** The URL of a new copy, which no later version has opened yet. */
-  static String copy(Engine engine, Path folder) throws IOException, SQLException {
+  static final ReleasedDatabase SCHEMA_8 = new ReleasedDatabase("cb8c4cd");
+  static final ReleasedDatabase SCHEMA_14 = new ReleasedDatabase("b63f8a72");
+
+  /** Returns the URL of a new copy, which no later version has opened yet. */
+  String copy(Engine engine, Path folder) throws IOException, SQLException {
     return switch (engine) {
       case H2 -> {
         try (InputStream file = resource("h2.mv.db")) {
@@ -33,20 +40,24 @@ final class ReleasedDatabase {
       }
       case POSTGRESQL -> {
         String url = TestDatabases.newUrl(engine);
-        restore(url);
+        restorePostgres(url);
         yield url;
       }
-      case MARIADB -> throw new IllegalArgumentException("no released version supports it");
+      case MARIADB -> {
+        String url = TestDatabases.newUrl(engine);
+        restoreMariaDb(url);
+        yield url;
+      }
     };
   }
 
-  static InputStream resource(String name) {
-    String path = "/released/cb8c4cd/" + name;
+  InputStream resource(String name) {
+    String path = "/released/" + commit + "/" + name;
     return requireNonNull(ReleasedDatabase.class.getResourceAsStream(path), path);
   }
 
   /** Does what psql does with a dump: statements, and rows between COPY and a line with \. */
-  private static void restore(String url) throws IOException, SQLException {
+  private void restorePostgres(String url) throws IOException, SQLException {
     try (BufferedReader dump =
             new BufferedReader(
                 new InputStreamReader(new GZIPInputStream(resource("postgresql.sql.gz")), UTF_8));
@@ -59,11 +70,24 @@ final class ReleasedDatabase {
               .unwrap(PGConnection.class)
               .getCopyAPI()
               .copyIn(line, new StringReader(rows(dump)));
-        } else if (!line.startsWith("\\")) {
+        } else if (!line.startsWith("\\") && !line.contains(" OWNER TO ")) {
           statements.append(line).append('\n');
         }
       }
       execute(connection, statements);
+    }
+  }
+
+  /**
+   * Runs the statements of a dump. Only generated columns, which are computed again, are not UTF-8.
+   */
+  private void restoreMariaDb(String url) throws IOException, SQLException {
+    try (InputStream dump = new GZIPInputStream(resource("mariadb.sql.gz"));
+        Connection connection = DriverManager.getConnection(url)) {
+      assumeThat(connection.getMetaData().getDatabaseProductName()).isEqualTo("MariaDB");
+      for (String statement : new String(dump.readAllBytes(), UTF_8).strip().split(";\n", -1)) {
+        execute(connection, new StringBuilder(statement));
+      }
     }
   }
 

@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.program.database.Engine;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,24 +26,18 @@ class ReleasedDatabasesTest {
 
   private final List<String> applied = new ArrayList<>();
   private String url = "";
+  private List<String> groupOption = List.of();
 
   @ParameterizedTest
   @EnumSource(names = {"H2", "POSTGRESQL"})
   void everythingIsStillThere(Engine engine) throws Exception {
-    url = ReleasedDatabase.copy(engine, folder);
+    url = ReleasedDatabase.SCHEMA_8.copy(engine, folder);
     run(0, "migrate");
 
-    try (var orders = ReleasedDatabase.resource("orders.json")) {
+    try (var orders = ReleasedDatabase.SCHEMA_8.resource("orders.json")) {
       assertThat(json("orders")).isEqualTo(JsonMapper.shared().readTree(orders));
     }
-    assertThat(fields(json("groups", "list"), "group", "state", "reason", "last_sequence", "held"))
-        .containsExactlyInAnyOrder(
-            "P-1 parked rejected 1 2",
-            "G-1 waiting  1 1",
-            "S-1 waiting  2 1",
-            "U-1 paused operator 1 0");
-    assertThat(fields(json("dead-letters", "list"), "name", "id", "why", "attempts"))
-        .containsExactly("S-1/1 /ledger/orders/S-1#2 rejected 1");
+    assertBlockedGroupsAndDeadLetters();
     assertThat(
             fields(
                 json("effects", "list", "--group", "web-worker", "--topic", "web"),
@@ -59,10 +56,15 @@ class ReleasedDatabasesTest {
   @ParameterizedTest
   @EnumSource(names = {"H2", "POSTGRESQL"})
   void receiptsOfItsMessagesAreFound(Engine engine) throws Exception {
-    url = ReleasedDatabase.copy(engine, folder);
+    url = ReleasedDatabase.SCHEMA_8.copy(engine, folder);
     run(0, "migrate");
+
+    assertReceiptsAreFound();
+  }
+
+  private void assertReceiptsAreFound() throws IOException {
     Path receipts = folder.resolve("receipts.jsonl");
-    try (var released = ReleasedDatabase.resource("receipts.jsonl")) {
+    try (var released = ReleasedDatabase.SCHEMA_8.resource("receipts.jsonl")) {
       Files.copy(released, receipts);
     }
 
@@ -83,9 +85,13 @@ class ReleasedDatabasesTest {
   @ParameterizedTest
   @EnumSource(names = {"H2", "POSTGRESQL"})
   void messagesThatItHeldAreAppliedAsTheyWereSent(Engine engine) throws Exception {
-    url = ReleasedDatabase.copy(engine, folder);
+    url = ReleasedDatabase.SCHEMA_8.copy(engine, folder);
     run(0, "migrate");
 
+    assertHeldMessagesAreApplied();
+  }
+
+  private void assertHeldMessagesAreApplied() {
     run(0, "groups", "redrive", "P-1", "--reason", "the handler is corrected");
     run(0, "dead-letters", "replay", "S-1/1", "--reason", "the handler is corrected");
 
@@ -94,6 +100,58 @@ class ReleasedDatabasesTest {
             "ledger.transaction.modified.v1 {\"amount\":2,\"currency\":\"EUR\",\"occurred_at\":\"2024-02-05T09:30:00Z\",\"op\":\"modify\",\"order_id\":\"P-1\",\"seq\":2,\"txn_id\":\"missing\"}",
             "ledger.transaction.added.v1 {\"amount\":3,\"currency\":\"EUR\",\"occurred_at\":\"2024-02-05T09:30:00Z\",\"op\":\"add\",\"order_id\":\"P-1\",\"seq\":3,\"txn_id\":\"t3\"}",
             "ledger.transaction.modified.v1 {\"amount\":5,\"currency\":\"EUR\",\"occurred_at\":\"2024-02-05T09:30:00Z\",\"op\":\"modify\",\"order_id\":\"S-1\",\"seq\":2,\"txn_id\":\"nope\"}");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void pausedDatabaseOfSchema14OpensCompletelyAndContinues(Engine engine) throws Exception {
+    String name = engine.name().toLowerCase(Locale.ROOT);
+    url = ReleasedDatabase.SCHEMA_14.copy(engine, folder);
+    List<String> rowCounts = rowCounts();
+
+    run(0, "migrate");
+
+    groupOption = List.of("--group", "on-" + name);
+    assertThat(rowCounts()).isEqualTo(rowCounts);
+    try (var orders = ReleasedDatabase.SCHEMA_14.resource("orders.json");
+        var history = ReleasedDatabase.SCHEMA_14.resource("history." + name + ".json")) {
+      assertThat(json("orders")).isEqualTo(JsonMapper.shared().readTree(orders));
+      JsonNode released = JsonMapper.shared().readTree(history);
+      String[] names = released.get(0).propertyNames().toArray(String[]::new);
+      assertThat(fields(json("history", "P-1"), names)).isEqualTo(fields(released, names));
+    }
+    assertThat(json("status").path("pause").path("reason").asString()).isEqualTo("kept");
+    assertBlockedGroupsAndDeadLetters();
+    assertReceiptsAreFound();
+    run(0, "resume");
+    assertHeldMessagesAreApplied();
+  }
+
+  private List<String> rowCounts() {
+    return Stream.of(
+            "consumer_pause",
+            "group_history",
+            "held_message",
+            "inbox",
+            "ledger_order",
+            "ledger_transaction",
+            "message_group",
+            "operator_action",
+            "receiving_period",
+            "worker")
+        .map(table -> table + " " + query("select count(*) from " + table))
+        .toList();
+  }
+
+  private void assertBlockedGroupsAndDeadLetters() {
+    assertThat(fields(json("groups", "list"), "group", "state", "reason", "last_sequence", "held"))
+        .containsExactlyInAnyOrder(
+            "P-1 parked rejected 1 2",
+            "G-1 waiting  1 1",
+            "S-1 waiting  2 1",
+            "U-1 paused operator 1 0");
+    assertThat(fields(json("dead-letters", "list"), "name", "id", "why", "attempts"))
+        .containsExactly("S-1/1 /ledger/orders/S-1#2 rejected 1");
   }
 
   private JsonNode json(String... command) {
@@ -110,6 +168,7 @@ class ReleasedDatabasesTest {
         };
     List<String> all = new ArrayList<>(List.of(command));
     all.addAll(List.of("--db", url));
+    all.addAll(groupOption);
     return WorkerRun.of(exitCode, handler, all.toArray(String[]::new));
   }
 

@@ -21,7 +21,7 @@ class ReleasedHandlerTest {
   @Test
   void releasedHandlerAppliesAMessage() throws Exception {
     Path jar = folder.resolve("points-handler.jar");
-    try (InputStream released = ReleasedDatabase.resource("points-handler.jar")) {
+    try (InputStream released = ReleasedDatabase.SCHEMA_8.resource("points-handler.jar")) {
       Files.copy(released, jar);
     }
     try (ProcessingFixture fixture =
