@@ -48,14 +48,17 @@
     <dependency>
       <groupId>org.flywaydb</groupId>
       <artifactId>flyway-core</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.flywaydb</groupId>
       <artifactId>flyway-database-postgresql</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.flywaydb</groupId>
       <artifactId>flyway-mysql</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.github.resilience4j</groupId>
@@ -241,7 +244,7 @@
       </resource>
       <resource>
         <directory>../sql</directory>
-        <targetPath>sql</targetPath>
+        <targetPath>dev/lanekeeper/sql</targetPath>
         <includes>
           <include>*/*.sql</include>
         </includes>

@@ -90,6 +90,31 @@ class LayersTest {
           .dependOnClassesThat()
           .resideInAnyPackage("org.jdbi..", "java.sql..");
 
+  /** These packages also run inside an application, on its data source. */
+  @ArchTest
+  static final ArchRule statementsAndMigrationsNeedNoPoolDriverOrFlyway =
+      noClasses()
+          .that()
+          .resideInAnyPackage("dev.lanekeeper.program.jdbc", WORKER + "database")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(
+              "com.zaxxer..",
+              "picocli..",
+              "org.flywaydb..",
+              "org.postgresql..",
+              "org.mariadb..",
+              "org.h2..");
+
+  @ArchTest
+  static final ArchRule statementsNeedNothingOfTheProgram =
+      noClasses()
+          .that()
+          .resideInAPackage("dev.lanekeeper.program.jdbc")
+          .should()
+          .dependOnClassesThat()
+          .haveNameMatching("dev\\.lanekeeper\\.(?!program\\.(jdbc\\.|database\\.Engine$)).*");
+
   /** Workers load neither the console nor its libraries. */
   @ArchTest
   static final ArchRule onlyItsCommandUsesTheConsole =

@@ -4,11 +4,14 @@ import dev.lanekeeper.program.CommonOptions;
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.DatabaseOptions;
+import dev.lanekeeper.program.database.DatabaseSettings;
 import dev.lanekeeper.worker.database.Schema;
+import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** Brings the schema up to date. */
@@ -20,8 +23,8 @@ import picocli.CommandLine.Spec;
       "You can run this command again at any time, also while workers are running."
     },
     footer = {
-      "  java -jar worker.jar migrate",
-      "  java -jar worker.jar migrate --db jdbc:postgresql://db/shop --db-user shop"
+      "  java -jar worker.jar migrate --db jdbc:postgresql://db/shop --db-user shop",
+      "  java -jar worker.jar migrate --db jdbc:postgresql://db/shop --print"
     })
 final class MigrateCommand implements Callable<Integer> {
   private static final int CONNECTIONS = 2;
@@ -30,11 +33,20 @@ final class MigrateCommand implements Callable<Integer> {
   @Mixin private CommonOptions common = new CommonOptions();
   @Mixin private DatabaseOptions database = new DatabaseOptions();
 
+  @Option(
+      names = "--print",
+      description =
+          "Write the pending SQL to standard output and change nothing. An administrator can apply it with psql or mysql.")
+  private boolean print;
+
   @Override
   public Integer call() {
-    try (Database open = Database.open(database.settings(CONNECTIONS, System.getenv()))) {
-      int applied = new Schema(open).migrate();
-      spec.commandLine().getOut().println("migrations applied: " + applied);
+    DatabaseSettings settings = database.settings(CONNECTIONS, System.getenv());
+    PrintWriter out = spec.commandLine().getOut();
+    // Printing must not create an H2 file, which would count as damaged without tables.
+    try (Database open = print ? Database.openShared(settings) : Database.open(settings)) {
+      Schema schema = new Schema(open);
+      out.println(print ? schema.pendingSql().strip() : "migrations applied: " + schema.migrate());
       return ExitCode.OK.code();
     }
   }

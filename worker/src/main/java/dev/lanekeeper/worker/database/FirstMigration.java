@@ -2,46 +2,44 @@ package dev.lanekeeper.worker.database;
 
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.program.database.Database;
-import dev.lanekeeper.program.database.SchemaName;
+import dev.lanekeeper.program.jdbc.SchemaName;
+import dev.lanekeeper.program.jdbc.SqlDatabase;
 import dev.lanekeeper.worker.store.Dialect;
 import java.util.List;
 import java.util.Set;
 import org.jdbi.v3.core.Handle;
+import org.jspecify.annotations.Nullable;
 
 /** Checks that Lanekeeper's tables can be created in a shared database. Changes nothing. */
 final class FirstMigration {
-  private final Database database;
+  private final SqlDatabase database;
   private final Dialect dialect;
 
-  FirstMigration(Database database) {
+  FirstMigration(SqlDatabase database) {
     this.database = database;
     this.dialect = Dialect.of(database.engine());
   }
 
-  /**
-   * Checks privileges and name conflicts.
-   *
-   * @throws ProgramException when the user has no right to create tables, or the application has a
-   *     table of the same name
-   */
-  void requirePossible() {
-    database.reading().useHandle(this::requirePossible);
+  private @Nullable String configuredSchema() {
+    return database.schema().map(SchemaName::name).orElse(null);
   }
 
-  private void requirePossible(Handle handle) {
-    String configuredSchema = database.schema().map(SchemaName::name).orElse(null);
-    String schema =
-        dialect
-            .schema(handle, configuredSchema)
-            .orElseThrow(
-                () ->
-                    new ProgramException(
-                        ExitCode.CONFIGURATION,
-                        "the user's search path has no schema that exists and that the user may"
-                            + " use; name the schema for Lanekeeper's tables: --schema lanekeeper"));
+  /** Returns the schema for the tables, and throws if there is none. */
+  String requireSchema(Handle handle) {
+    return dialect
+        .schema(handle, configuredSchema())
+        .orElseThrow(
+            () ->
+                new ProgramException(
+                    ExitCode.CONFIGURATION,
+                    "the user's search path has no schema that exists and that the user may"
+                        + " use; name the schema for Lanekeeper's tables: --schema lanekeeper"));
+  }
+
+  /** Throws if the user may not create tables. */
+  void requireRights(Handle handle) {
     dialect
-        .missingGrant(handle, configuredSchema)
+        .missingGrant(handle, configuredSchema())
         .ifPresent(
             statement -> {
               throw new ProgramException(
@@ -50,6 +48,10 @@ final class FirstMigration {
                       + " database, run: "
                       + statement);
             });
+  }
+
+  /** Throws if the application uses a name that Lanekeeper needs. */
+  void requireFreeNames(Handle handle, String schema) {
     Set<String> names = SchemaParts.ofMigrations(database.engine()).names();
     List<String> conflicts =
         handle

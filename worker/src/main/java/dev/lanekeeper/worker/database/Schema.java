@@ -2,56 +2,38 @@ package dev.lanekeeper.worker.database;
 
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.program.database.Database;
-import dev.lanekeeper.program.database.SchemaName;
+import dev.lanekeeper.program.jdbc.SchemaName;
+import dev.lanekeeper.program.jdbc.SqlDatabase;
 import dev.lanekeeper.program.output.CountText;
 import dev.lanekeeper.worker.store.Dialect;
-import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.Arrays;
-import java.util.EnumSet;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
-import javax.sql.DataSource;
-import org.flywaydb.core.Flyway;
-import org.flywaydb.core.api.FlywayException;
-import org.flywaydb.core.api.MigrationInfo;
-import org.flywaydb.core.api.MigrationInfoService;
-import org.flywaydb.core.api.MigrationState;
-import org.flywaydb.core.api.configuration.FluentConfiguration;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.HandleCallback;
+import org.jdbi.v3.core.JdbiException;
 
-/** Migrates and checks Lanekeeper's tables, which can share a schema with an application. */
+/**
+ * Migrates and checks Lanekeeper's tables, which can share a schema with an application. A program
+ * accepts a newer schema unless the schema requires a later version. Thread-safe.
+ */
 public final class Schema {
   static final String HISTORY = "lanekeeper_schema_history";
 
-  private static final Set<MigrationState> FUTURE =
-      EnumSet.of(MigrationState.FUTURE_SUCCESS, MigrationState.FUTURE_FAILED);
+  private static final String OLDEST_VERSION = "select oldest_version from schema_compatibility";
+  private static final String COUNT_SCHEMAS =
+      "select count(*) from information_schema.schemata where schema_name = :schema";
 
-  private final Database database;
+  private final SqlDatabase database;
   private final Dialect dialect;
   private final SchemaFailure failure;
 
-  public Schema(Database database) {
+  public Schema(SqlDatabase database) {
     this.database = database;
     this.dialect = Dialect.of(database.engine());
     this.failure = new SchemaFailure(database);
-  }
-
-  private Flyway flyway(DataSource dataSource) {
-    FluentConfiguration configuration =
-        Flyway.configure()
-            .dataSource(dataSource)
-            .locations(database.engine().migrations().toArray(String[]::new))
-            .table(HISTORY)
-            .placeholders(database.reading().withHandle(dialect::placeholders))
-            .validateMigrationNaming(true)
-            // Tables that exist before the first migration belong to the application.
-            .baselineOnMigrate(true)
-            .baselineVersion("0");
-    database.schema().map(SchemaName::name).ifPresent(configuration::defaultSchema);
-    return configuration.load();
   }
 
   /**
@@ -60,63 +42,97 @@ public final class Schema {
    * @return how many migrations were applied
    * @throws ProgramException when the application has a table of the same name, or the user may not
    *     create tables, and then nothing was changed; when a migration fails, or one that was
-   *     applied has been changed since, or a later version of the program has migrated it further
+   *     applied has been changed since, or a later version of the program has made it incompatible
    */
   public int migrate() {
-    MigrationInfoService state = state();
-    requireNotNewer(state);
-    if (state.pending().length > 0) {
-      new FirstMigration(database).requirePossible();
+    SchemaHistory history = history();
+    List<Migration> pending = pendingIn(history);
+    if (pending.isEmpty() && !history.hasFailures()) {
+      return 0;
     }
-    try {
-      return flyway(database.migrating()).migrate().migrationsExecuted;
-    } catch (FlywayException refusal) {
+    database.reading().useHandle(new FirstMigration(database)::requireRights);
+    MigrationScript script = read(this::script);
+    try (Handle handle = database.withoutTimeLimits().open()) {
+      return new MigrationRunner(handle.getConnection(), script).run(history, pending);
+    } catch (SQLException | JdbiException refusal) {
       throw failure.explain("the schema cannot be migrated", refusal);
     }
   }
 
+  /**
+   * Returns the SQL that {@link #migrate} would run, with its history rows. Changes nothing.
+   *
+   * @throws ProgramException if the schema cannot be read, or must not be migrated
+   */
+  public String pendingSql() {
+    SchemaHistory history = history();
+    List<Migration> pending = pendingIn(history);
+    return pending.isEmpty() && !history.hasFailures()
+        ? "-- Lanekeeper: no pending migrations\n"
+        : read(this::script).print(history, pending);
+  }
+
+  private MigrationScript script(Handle handle) {
+    FirstMigration checks = new FirstMigration(database);
+    String schema = checks.requireSchema(handle);
+    checks.requireFreeNames(handle, schema);
+    boolean exists =
+        handle.createQuery(COUNT_SCHEMAS).bind("schema", schema).mapTo(int.class).one() > 0;
+    return new MigrationScript(
+        database.engine(),
+        database.sessionSettings(),
+        schema,
+        exists,
+        dialect.placeholders(handle));
+  }
+
   /** Returns the number of pending migrations. */
   public int pending() {
-    return state().pending().length;
+    SchemaHistory history = history();
+    return isCurrent(history) ? 0 : history.pending(MigrationFiles.read(database.engine())).size();
   }
 
   /**
-   * Checks that the schema is what this program needs.
+   * Checks that this program may use the schema.
    *
-   * @throws ProgramException when it is older, newer or changed by hand
+   * @throws ProgramException if it is older, requires a later version, or was changed by hand
    */
   public void requireCurrent() {
-    if (isCurrent()) {
-      return;
-    }
-    MigrationInfoService state = state();
-    requireNotNewer(state);
-    MigrationInfo[] pending = state.pending();
-    if (pending.length > 0) {
+    SchemaHistory history = history();
+    List<Migration> pending = isCurrent(history) ? List.of() : pendingIn(history);
+    if (!pending.isEmpty()) {
       throw new ProgramException(
           ExitCode.CONFIGURATION,
           String.format(
               Locale.ROOT,
-              "the schema lacks %s, the first is %s (%s); %s",
-              CountText.of(pending.length, "migration"),
-              pending[0].getVersion(),
-              pending[0].getDescription(),
+              "the schema lacks %s, the first is %s; %s",
+              CountText.of(pending.size(), "migration"),
+              pending.get(0),
               remedy()));
-    }
-    try {
-      flyway(database.dataSource()).validate();
-    } catch (FlywayException refusal) {
-      throw failure.explain("the schema is not the one that this version needs", refusal);
     }
   }
 
-  /**
-   * Returns whether exactly the migrations of this program were applied. Every command asks this,
-   * and Flyway would need as long for an answer as the rest of a short command.
-   */
-  private boolean isCurrent() {
-    return read(SchemaHistory::migrations)
-        .equals(SchemaParts.ofMigrations(database.engine()).migrations());
+  /** Compares with the generated list, which saves every command a search through the jar. */
+  private boolean isCurrent(SchemaHistory history) {
+    return history.checksums().equals(SchemaParts.ofMigrations(database.engine()).migrations());
+  }
+
+  /** Returns the pending migrations, and throws if the history does not suit this program. */
+  private List<Migration> pendingIn(SchemaHistory history) {
+    List<Migration> known = MigrationFiles.read(database.engine());
+    Optional<Migration> mismatch = history.firstMismatch(known);
+    if (mismatch.isPresent()) {
+      throw new ProgramException(
+          ExitCode.CONFIGURATION,
+          "the schema is not the one that this version needs: migration "
+              + mismatch.get()
+              + " is missing in "
+              + HISTORY
+              + ", or has another checksum");
+    }
+    SchemaVersion own = lastVersion(known);
+    history.lastAfter(own).ifPresent(newer -> requireCompatible(own, newer));
+    return history.pending(known);
   }
 
   private String remedy() {
@@ -127,67 +143,62 @@ public final class Schema {
             + String.join(" or --schema ", elsewhere);
   }
 
-  /** Throws if the schema has unknown later migrations, which Flyway would ignore. */
-  private static void requireNotNewer(MigrationInfoService state) {
-    newest(state)
-        .ifPresent(
-            newer -> {
-              throw new ProgramException(
-                  ExitCode.CONFIGURATION,
-                  String.format(
-                      Locale.ROOT,
-                      "the schema is newer than this program: a later one has applied migration %s (%s)",
-                      newer.getVersion(),
-                      newer.getDescription()));
-            });
-  }
-
-  /** Returns whether a later version of the program has migrated it. */
-  public boolean isNewer() {
-    return newest(state()).isPresent();
-  }
-
-  private static Optional<MigrationInfo> newest(MigrationInfoService state) {
-    return Arrays.stream(state.applied())
-        .filter(migration -> FUTURE.contains(migration.getState()))
-        .reduce((older, newer) -> newer);
-  }
-
-  /** Reads Flyway's state. This is slow, because Flyway connects and reads all migrations. */
-  private MigrationInfoService state() {
-    try {
-      return flyway(database.dataSource()).info();
-    } catch (FlywayException refusal) {
-      throw failure.explain("the schema cannot be read", refusal);
+  private void requireCompatible(SchemaVersion own, SchemaHistory.Applied newer) {
+    SchemaVersion oldest =
+        read(handle -> handle.createQuery(OLDEST_VERSION).mapTo(String.class).list()).stream()
+            .map(SchemaVersion::new)
+            .max(Comparator.naturalOrder())
+            .orElse(newer.version());
+    if (oldest.isAfter(own)) {
+      throw new ProgramException(
+          ExitCode.CONFIGURATION,
+          String.format(
+              Locale.ROOT,
+              "the schema is newer than this program: a later one has applied migration %s;"
+                  + " use a version that has migration %s, this one ends at %s",
+              newer,
+              oldest,
+              own));
     }
+  }
+
+  /** Returns whether a later version of the program has migrated the schema. */
+  public boolean isNewer() {
+    SchemaHistory history = history();
+    return !isCurrent(history)
+        && history.lastAfter(lastVersion(MigrationFiles.read(database.engine()))).isPresent();
+  }
+
+  private static SchemaVersion lastVersion(List<Migration> migrations) {
+    return migrations.get(migrations.size() - 1).version();
+  }
+
+  SchemaHistory history() {
+    return read(
+        handle -> {
+          Optional<String> schema = name(handle);
+          return schema.isEmpty()
+              ? SchemaHistory.NONE
+              : SchemaHistory.read(handle.getConnection(), database.engine(), schema.get());
+        });
   }
 
   /** Returns the tables, columns, keys and indexes of the migrations that do not exist. */
   public List<SchemaPart> missing() {
-    return read(SchemaParts.ofMigrations(database.engine())::missingIn);
+    return read(
+        handle ->
+            SchemaParts.ofMigrations(database.engine())
+                .missingIn(handle.getConnection(), name(handle).orElse("")));
   }
 
-  private interface Reading<T> {
-    T of(Connection connection) throws SQLException;
+  private Optional<String> name(Handle handle) {
+    return database.schema().map(SchemaName::name).or(() -> dialect.schema(handle, null));
   }
 
-  /** Reads with a connection whose current schema is the one with the tables. */
-  private <T> T read(Reading<T> reading) {
-    try (Connection connection = database.dataSource().getConnection()) {
-      if (connection.getSchema() != null || database.schema().isEmpty()) {
-        return reading.of(connection);
-      }
-      // On MariaDB a schema is a catalog. The pool does not reset it, and handlers depend on it.
-      String original = connection.getCatalog();
-      connection.setCatalog(database.schema().get().name());
-      try {
-        return reading.of(connection);
-      } finally {
-        if (original != null && !original.isEmpty()) {
-          connection.setCatalog(original);
-        }
-      }
-    } catch (SQLException refusal) {
+  private <T> T read(HandleCallback<T, SQLException> query) {
+    try {
+      return database.reading().withHandle(query);
+    } catch (SQLException | JdbiException refusal) {
       throw failure.explain("the schema cannot be read", refusal);
     }
   }

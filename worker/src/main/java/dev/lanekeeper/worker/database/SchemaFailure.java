@@ -2,19 +2,20 @@ package dev.lanekeeper.worker.database;
 
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.program.database.Database;
-import dev.lanekeeper.program.database.SchemaName;
+import dev.lanekeeper.program.jdbc.SchemaName;
+import dev.lanekeeper.program.jdbc.SqlDatabase;
 import dev.lanekeeper.worker.store.Dialect;
+import dev.lanekeeper.worker.store.EnvironmentFailure;
 import java.sql.SQLException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Explains in one line why the schema cannot be read or migrated, and what to do. */
 final class SchemaFailure {
-  private final Database database;
+  private final SqlDatabase database;
   private final Dialect dialect;
 
-  SchemaFailure(Database database) {
+  SchemaFailure(SqlDatabase database) {
     this.database = database;
     this.dialect = Dialect.of(database.engine());
   }
@@ -41,6 +42,10 @@ final class SchemaFailure {
               + " user access to them: "
               + grants.get(),
           failure);
+    }
+    if (dialect.environmentFailure(sql).equals(Optional.of(EnvironmentFailure.CONTENTION))) {
+      reason +=
+          "; run the command again when long transactions have ended, or raise --lock-timeout";
     }
     boolean unavailable = sql.getSQLState() == null || sql.getSQLState().startsWith("08");
     return new ProgramException(

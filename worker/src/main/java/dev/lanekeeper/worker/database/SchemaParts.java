@@ -22,7 +22,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The expected contents of a schema. They are listed in one resource per engine, which a test
@@ -63,13 +62,13 @@ record SchemaParts(Set<SchemaPart> parts, Set<String> names, Set<String> migrati
   }
 
   /** Returns the parts that a database lacks. A missing table is reported without its contents. */
-  List<SchemaPart> missingIn(Connection connection) throws SQLException {
+  List<SchemaPart> missingIn(Connection connection, String schema) throws SQLException {
     List<SchemaPart> missing = new ArrayList<>();
     Map<String, Set<SchemaPart>> expected = new TreeMap<>();
     parts.forEach(
         part -> expected.computeIfAbsent(part.table(), t -> new LinkedHashSet<>()).add(part));
     for (Map.Entry<String, Set<SchemaPart>> table : expected.entrySet()) {
-      Set<SchemaPart> found = read(connection, table.getKey());
+      Set<SchemaPart> found = read(connection, schema, table.getKey());
       if (found.isEmpty()) {
         missing.add(new SchemaPart(Kind.TABLE, table.getKey(), List.of()));
       } else {
@@ -79,19 +78,25 @@ record SchemaParts(Set<SchemaPart> parts, Set<String> names, Set<String> migrati
     return missing;
   }
 
-  /** The parts of one table in the connection's schema; none when it is not there. */
-  static Set<SchemaPart> read(Connection connection, String table) throws SQLException {
+  /** Returns the parts of one table; none if it does not exist. */
+  static Set<SchemaPart> read(Connection connection, String schema, String table)
+      throws SQLException {
     DatabaseMetaData metaData = connection.getMetaData();
     String stored = metaData.storesUpperCaseIdentifiers() ? table.toUpperCase(Locale.ROOT) : table;
     Set<SchemaPart> parts = new LinkedHashSet<>();
+    // On MariaDB and MySQL, JDBC calls a schema a catalog.
+    String catalog =
+        metaData.supportsSchemasInTableDefinitions() ? connection.getCatalog() : schema;
+    // The patterns are not escaped, because NO_BACKSLASH_ESCAPES breaks that. They can match too
+    // much.
     try (ResultSet columns =
-        metaData.getColumns(
-            connection.getCatalog(),
-            escapePattern(metaData, connection.getSchema()),
-            escapePattern(metaData, stored),
-            null)) {
+        metaData.getColumns(catalog, schema.replace('\\', '_'), stored, null)) {
       while (columns.next()) {
-        parts.add(new SchemaPart(Kind.COLUMN, table, List.of(name(columns, "COLUMN_NAME"))));
+        String foundSchema = columns.getString("TABLE_SCHEM");
+        if (stored.equals(columns.getString("TABLE_NAME"))
+            && (foundSchema == null || foundSchema.equals(schema))) {
+          parts.add(new SchemaPart(Kind.COLUMN, table, List.of(name(columns, "COLUMN_NAME"))));
+        }
       }
     }
     if (parts.isEmpty()) {
@@ -100,9 +105,7 @@ record SchemaParts(Set<SchemaPart> parts, Set<String> names, Set<String> migrati
     parts.add(new SchemaPart(Kind.TABLE, table, List.of()));
     Map<String, List<String>> columnsOf = new TreeMap<>();
     Set<String> unique = new TreeSet<>();
-    try (ResultSet indexes =
-        metaData.getIndexInfo(
-            connection.getCatalog(), connection.getSchema(), stored, false, true)) {
+    try (ResultSet indexes = metaData.getIndexInfo(catalog, schema, stored, false, true)) {
       while (indexes.next()) {
         if (indexes.getString("INDEX_NAME") != null) {
           String index = name(indexes, "INDEX_NAME");
@@ -124,17 +127,5 @@ record SchemaParts(Set<SchemaPart> parts, Set<String> names, Set<String> migrati
 
   private static String name(ResultSet row, String column) throws SQLException {
     return row.getString(column).toLowerCase(Locale.ROOT);
-  }
-
-  /** Escapes a name for use as a metadata search pattern; null if the database has no such name. */
-  private static @Nullable String escapePattern(DatabaseMetaData metaData, @Nullable String name)
-      throws SQLException {
-    if (name == null) {
-      return null;
-    }
-    String escape = metaData.getSearchStringEscape();
-    return name.replace(escape, escape + escape)
-        .replace("_", escape + "_")
-        .replace("%", escape + "%");
   }
 }

@@ -43,7 +43,9 @@ final class SchemaCheck implements Check {
     List<SchemaPart> missing = schema.missing();
     return List.of(
         missing.isEmpty()
-            ? Finding.ok(name(), "current, " + schema.place())
+            ? Finding.ok(
+                name(),
+                (schema.isNewer() ? "newer and compatible, " : "current, ") + schema.place())
             : incomplete(schema, missing));
   }
 

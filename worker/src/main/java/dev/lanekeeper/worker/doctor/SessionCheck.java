@@ -15,8 +15,8 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.transaction.TransactionIsolationLevel;
 
 /**
- * Checks that sessions are read committed, writable and have timeouts. A pooler such as PgBouncer
- * in transaction mode loses these settings.
+ * Checks that sessions are read committed, writable and have timeouts. An undetected pooler loses
+ * these settings.
  */
 final class SessionCheck implements Check {
   /** SQLSTATEs for a duplicate or unknown prepared statement, which reveal a changed session. */
@@ -37,13 +37,14 @@ final class SessionCheck implements Check {
 
   @Override
   public List<Finding> examine() {
-    if (dialect.sessionQuery().filter(query -> !keepsItsSession(query)).isPresent()) {
+    if (!database.sharesSessions()
+        && dialect.sessionQuery().filter(query -> !keepsItsSession(query)).isPresent()) {
       return List.of(
           Finding.error(
               name(),
               "a pooler gives each transaction another session",
               "timeouts, time zone and schema of a session are lost, or come from another client",
-              "let the pooler keep sessions (pool_mode = session), or connect without it"));
+              "add --db-sessions shared"));
     }
     return database.reading().inTransaction(this::examine);
   }
@@ -53,8 +54,8 @@ final class SessionCheck implements Check {
    * the same session by chance, so a second connection tries to occupy it.
    */
   private boolean keepsItsSession(String query) {
-    try (Connection one = database.migrating().getConnection();
-        Connection other = database.migrating().getConnection()) {
+    try (Connection one = database.unpooledConnection();
+        Connection other = database.unpooledConnection()) {
       one.setAutoCommit(false);
       other.setAutoCommit(false);
       Set<Long> sessions = new HashSet<>();
@@ -96,14 +97,19 @@ final class SessionCheck implements Check {
               "transactions are not read committed",
               "a worker that waited for a group's row would not see what the previous worker"
                   + " wrote",
-              "connect without a pooler that changes sessions, or let it keep them (pool_mode ="
-                  + " session)"));
+              "behind a pooler, add --db-sessions shared"));
     }
     dialect.sessionProblems(handle).stream()
         .map(problem -> Finding.error(name(), problem))
         .forEach(findings::add);
+    if (database.sessionSettings().timeZone().isDefault()) {
+      dialect
+          .timeZoneProblem(handle)
+          .ifPresent(problem -> findings.add(Finding.warning(name(), problem)));
+    }
+    String sharing = database.sharesSessions() ? "; shared with other clients" : "";
     return findings.isEmpty()
-        ? List.of(Finding.ok(name(), "read committed, writable, bounded in time"))
+        ? List.of(Finding.ok(name(), "read committed, writable, bounded in time" + sharing))
         : findings;
   }
 }

@@ -8,15 +8,15 @@ import dev.lanekeeper.api.IdempotencyKey;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.api.Reconciliation;
-import dev.lanekeeper.program.database.SearchPath;
+import dev.lanekeeper.program.jdbc.ApplicationSql;
 import java.time.Duration;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
 /**
  * Wraps a handler from a user's jars. Sets their class loader as the context class loader, so that
- * libraries load their own classes instead of the worker's. Also switches to the application's
- * database search path. Thread-safe.
+ * libraries load their own classes instead of the worker's. Also keeps the handler's SQL from being
+ * translated. Thread-safe.
  */
 @SuppressWarnings("try") // close() propagates whatever the handler throws.
 final class ContextHandler implements EffectHandler, AutoCloseable {
@@ -36,7 +36,7 @@ final class ContextHandler implements EffectHandler, AutoCloseable {
   @Override
   public Optional<String> handle(Message message, Handle handle) throws Exception {
     return withClassLoader(
-        classLoader, () -> SearchPath.asApplication(handle, () -> handler.handle(message, handle)));
+        classLoader, () -> ApplicationSql.run(handle, () -> handler.handle(message, handle)));
   }
 
   @Override
@@ -60,7 +60,7 @@ final class ContextHandler implements EffectHandler, AutoCloseable {
       throws Exception {
     return withClassLoader(
         classLoader,
-        () -> SearchPath.asApplication(handle, () -> effects().settle(message, result, handle)));
+        () -> ApplicationSql.run(handle, () -> effects().settle(message, result, handle)));
   }
 
   @Override

@@ -126,6 +126,11 @@ public interface Dialect {
     return List.of();
   }
 
+  /** Returns a problem if applications get another time zone from the server than UTC. */
+  default Optional<Problem> timeZoneProblem(Handle handle) {
+    return Optional.empty();
+  }
+
   /** Describes what a commit guarantees. */
   String durability();
 

@@ -53,6 +53,16 @@ final class MariaDbDialect implements Dialect {
   private static final String STATEMENT_LOG =
       "show variables where variable_name = 'binlog_format' and value = 'STATEMENT'";
 
+  /** Also looks half a year ahead, for zones that equal UTC only in winter. */
+  private static final String SERVER_ZONE_UNLESS_UTC =
+      """
+      select if(@@global.time_zone = 'SYSTEM', @@system_time_zone, @@global.time_zone)
+        from (select utc_timestamp() as moment
+              union all
+              select utc_timestamp() + interval 6 month) moments
+       where convert_tz(moment, '+00:00', @@global.time_zone) <> moment
+      """;
+
   private static final String FREE_CONNECTIONS = "show global status like 'Threads_connected'";
 
   @Override
@@ -190,6 +200,20 @@ final class MariaDbDialect implements Dialect {
               "set global binlog_format = 'ROW', and restart the workers"));
     }
     return problems;
+  }
+
+  @Override
+  public Optional<Problem> timeZoneProblem(Handle handle) {
+    return handle
+        .createQuery(SERVER_ZONE_UNLESS_UTC)
+        .mapTo(String.class)
+        .findFirst()
+        .map(
+            zone ->
+                new Problem(
+                    "handlers run in UTC, but the server's time zone is " + zone,
+                    "now() in a handler differs from now() in your application",
+                    "add --session-time-zone keep, or confirm UTC with --session-time-zone UTC"));
   }
 
   @Override

@@ -80,6 +80,9 @@ final class PostgresDialect implements Dialect {
        order by nspname
       """;
 
+  private static final String INBOX_BYTES =
+      "select pg_total_relation_size(quote_ident(current_schema()) || '.inbox')";
+
   private static final String SETTINGS =
       "select name from pg_settings where name = any(:names) and setting = :value order by name";
 
@@ -141,8 +144,7 @@ final class PostgresDialect implements Dialect {
 
   @Override
   public OptionalLong inboxBytes(Handle handle) {
-    return OptionalLong.of(
-        handle.createQuery("select pg_total_relation_size('inbox')").mapTo(Long.class).one());
+    return OptionalLong.of(handle.createQuery(INBOX_BYTES).mapTo(Long.class).one());
   }
 
   @Override
@@ -205,7 +207,7 @@ final class PostgresDialect implements Dialect {
           new Problem(
               timeout + " is lost between worker and database",
               "a worker that hangs could lock a group's row forever",
-              "let the pooler keep sessions (pool_mode = session)"));
+              "behind a pooler, add --db-sessions shared"));
     }
     return problems;
   }

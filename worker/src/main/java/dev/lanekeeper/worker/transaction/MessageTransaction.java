@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.transaction;
 
-import dev.lanekeeper.program.database.GuardedConnection;
+import dev.lanekeeper.program.jdbc.GuardedConnection;
 import dev.lanekeeper.program.settings.Passwords;
 import dev.lanekeeper.worker.message.ErrorText;
 import dev.lanekeeper.worker.store.CommitGuard;

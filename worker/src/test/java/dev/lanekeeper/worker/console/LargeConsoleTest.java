@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;
-import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
@@ -45,7 +44,7 @@ class LargeConsoleTest {
   @Test
   void everyPageIsQuick() throws Exception {
     try (Database database = TestDatabases.create(Engine.POSTGRESQL)) {
-      Jdbi.create(database.migrating()).useHandle(LargeConsoleTest::fill);
+      database.withoutTimeLimits().useHandle(LargeConsoleTest::fill);
       try (Console console =
           new Console(
               new ConsoleSettings(

@@ -8,6 +8,7 @@ import dev.lanekeeper.worker.database.SchemaPart.Kind;
 import dev.lanekeeper.worker.testing.EachDatabase;
 import dev.lanekeeper.worker.testing.TestDatabase;
 import dev.lanekeeper.worker.testing.TestDatabases;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -16,30 +17,43 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** With {@code -Dschema.write=true} the lists of what the migrations make are written again. */
 class SchemaPartsTest {
   private static final Path LISTS = Path.of("src/main/resources/dev/lanekeeper/worker/database");
+  private static final Path TABLE_LIST =
+      Path.of("program/src/main/resources/dev/lanekeeper/program/jdbc/tables.txt");
 
   @ParameterizedTest
   @EachDatabase
   void listIsWhatTheMigrationsMake(Engine engine) throws Exception {
     try (Database database = TestDatabases.open(TestDatabases.newUrl(engine));
         Connection connection = database.dataSource().getConnection()) {
-      List<String> lines = made(engine, connection);
-      Path list = LISTS.resolve(SchemaParts.file(engine));
-      if (Boolean.getBoolean("schema.write")) {
-        Files.createDirectories(LISTS);
-        Files.write(list, lines);
-      }
-      assertThat(Files.readAllLines(list))
-          .as(
-              "write it again with: mvn verify -pl worker -am -DskipITs -Dtest=SchemaPartsTest"
-                  + " -Dsurefire.failIfNoSpecifiedTests=false -Dschema.write=true")
-          .isEqualTo(lines);
+      List<String> lines = made(database, connection);
+      assertGenerated(LISTS.resolve(SchemaParts.file(engine)), lines);
+      assertGenerated(
+          TABLE_LIST,
+          lines.stream()
+              .filter(line -> line.startsWith("TABLE "))
+              .map(line -> SchemaPart.parse(line).table())
+              .sorted()
+              .toList());
     }
+  }
+
+  private static void assertGenerated(Path list, List<String> lines) throws IOException {
+    if (Boolean.getBoolean("schema.write")) {
+      Files.createDirectories(list.getParent());
+      Files.write(list, lines);
+    }
+    assertThat(Files.readAllLines(list))
+        .as(
+            "write it again with: mvn verify -pl worker -am -DskipITs -Dtest=SchemaPartsTest"
+                + " -Dsurefire.failIfNoSpecifiedTests=false -Dschema.write=true")
+        .isEqualTo(lines);
   }
 
   /** A migration for one database is needed for the others, too. */
@@ -53,10 +67,14 @@ class SchemaPartsTest {
                 .toList());
   }
 
-  private static List<String> made(Engine engine, Connection connection) throws SQLException {
+  private static List<String> made(Database database, Connection connection) throws SQLException {
     List<String> lines = new ArrayList<>();
-    SchemaHistory.migrations(connection).forEach(migration -> lines.add("MIGRATION " + migration));
-    String names = TestDatabase.of(engine).namesInSchema();
+    new Schema(database)
+        .history()
+        .checksums()
+        .forEach(migration -> lines.add("MIGRATION " + migration));
+    String schema = Objects.requireNonNullElse(connection.getSchema(), connection.getCatalog());
+    String names = TestDatabase.of(database.engine()).namesInSchema();
     try (ResultSet rows = connection.createStatement().executeQuery(names)) {
       while (rows.next()) {
         if (!rows.getString(1).startsWith(Schema.HISTORY)) {
@@ -75,7 +93,7 @@ class SchemaPartsTest {
       while (tables.next()) {
         String table = tables.getString("TABLE_NAME").toLowerCase(Locale.ROOT);
         if (!table.equals(Schema.HISTORY)) {
-          SchemaParts.read(connection, table).stream()
+          SchemaParts.read(connection, schema, table).stream()
               .map(SchemaPart::line)
               .sorted()
               .forEach(lines::add);

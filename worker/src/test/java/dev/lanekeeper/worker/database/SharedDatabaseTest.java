@@ -8,8 +8,8 @@ import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.DatabaseSettings;
 import dev.lanekeeper.program.database.Engine;
-import dev.lanekeeper.program.database.SchemaName;
-import dev.lanekeeper.program.database.SearchPath;
+import dev.lanekeeper.program.jdbc.ApplicationSql;
+import dev.lanekeeper.program.jdbc.SchemaName;
 import dev.lanekeeper.worker.doctor.InboxSize;
 import dev.lanekeeper.worker.testing.EachDatabase;
 import dev.lanekeeper.worker.testing.TestDatabases;
@@ -97,7 +97,7 @@ class SharedDatabaseTest {
               handle -> {
                 String letters = "select letter from inbox";
                 assertThat(
-                        SearchPath.<List<Integer>, RuntimeException>asApplication(
+                        ApplicationSql.<List<Integer>, RuntimeException>run(
                             handle,
                             () -> {
                               handle.execute("create table parcel (id int)");
@@ -130,7 +130,7 @@ class SharedDatabaseTest {
           .jdbi()
           .useTransaction(
               handle -> {
-                SearchPath.<Object, RuntimeException>asApplication(
+                ApplicationSql.<Object, RuntimeException>run(
                     handle, () -> handle.select("select current_timestamp").mapToMap().list());
                 assertThat(
                         handle.select("select count(event_id) from inbox").mapTo(int.class).one())
@@ -150,7 +150,7 @@ class SharedDatabaseTest {
               .jdbi()
               .inTransaction(
                   handle ->
-                      SearchPath.<List<Integer>, RuntimeException>asApplication(
+                      ApplicationSql.<List<Integer>, RuntimeException>run(
                           handle,
                           () -> handle.select("select letter from inbox").mapTo(int.class).list()));
       assertThat(letters).containsExactly(42);
@@ -220,9 +220,10 @@ class SharedDatabaseTest {
   @Test
   void migrationMayTakeLongerThanAStatementOfTheWorker() throws Exception {
     try (Database database = open(TestDatabases.newUrl(Engine.POSTGRESQL), "own");
-        var connection = database.migrating().getConnection();
+        var handle = database.withoutTimeLimits().open();
         var rows =
-            connection
+            handle
+                .getConnection()
                 .createStatement()
                 .executeQuery(
                     """
@@ -231,7 +232,7 @@ class SharedDatabaseTest {
                     """)) {
       rows.next();
       assertThat(rows.getString(1)).isEqualTo("00");
-      assertThat(connection.getNetworkTimeout()).isZero();
+      assertThat(handle.getConnection().getNetworkTimeout()).isZero();
     }
   }
 

@@ -101,9 +101,11 @@ class TimeoutsTest {
   @Test
   void socketTimeoutLeavesTheDatabaseTimeForItsOwn() {
     DatabaseSettings settings = settings(Engine.H2);
-    assertThat(settings.socketTimeout()).isEqualTo(Duration.ofSeconds(3));
-    assertThat(with(Duration.ofSeconds(30)).socketTimeout()).isEqualTo(Duration.ofSeconds(40));
-    assertThat(with(Duration.ofMillis(200)).socketTimeout()).isEqualTo(Duration.ofSeconds(2));
+    assertThat(settings.session().socketTimeout()).isEqualTo(Duration.ofSeconds(3));
+    assertThat(with(Duration.ofSeconds(30)).session().socketTimeout())
+        .isEqualTo(Duration.ofSeconds(40));
+    assertThat(with(Duration.ofMillis(200)).session().socketTimeout())
+        .isEqualTo(Duration.ofSeconds(2));
   }
 
   private static DatabaseSettings with(Duration statementTimeout) {

@@ -38,15 +38,15 @@ class DatabaseChecksTest {
       delimiter = '|',
       value = {
         "set session characteristics as transaction isolation level repeatable read"
-            + " | not read committed | pool_mode = session",
+            + " | not read committed | --db-sessions shared",
         "set session characteristics as transaction isolation level serializable"
-            + " | not read committed | pool_mode = session",
+            + " | not read committed | --db-sessions shared",
         "set session characteristics as transaction read only"
             + " | the database is read-only | targetServerType=primary",
-        "set lock_timeout = 0 | lock_timeout is lost | pool_mode = session",
-        "set statement_timeout = 0 | statement_timeout is lost | pool_mode = session",
+        "set lock_timeout = 0 | lock_timeout is lost | --db-sessions shared",
+        "set statement_timeout = 0 | statement_timeout is lost | --db-sessions shared",
         "set idle_in_transaction_session_timeout = 0"
-            + " | idle_in_transaction_session_timeout is lost | pool_mode = session"
+            + " | idle_in_transaction_session_timeout is lost | --db-sessions shared"
       })
   void sessionThatLostItsSettingsIsNoPlaceToWork(String change, String what, String mend) {
     try (Database database = oneConnection(TestDatabases.newUrl(Engine.POSTGRESQL))) {
@@ -84,13 +84,17 @@ class DatabaseChecksTest {
 
   @ParameterizedTest
   @EachDatabase
-  void schemaOfALaterVersionIsNeitherUsedNorMigrated(Engine engine) {
+  void schemaThatRequiresALaterVersionIsNeitherUsedNorMigrated(Engine engine) {
     try (Database database = TestDatabases.create(engine)) {
       assertThat(new SchemaCheck(database, DoctorTest.NEEDS).examine())
           .singleElement()
           .extracting(Finding::severity)
           .isEqualTo(Severity.OK);
       migrateByALaterVersion(database);
+      database
+          .jdbi()
+          .useHandle(
+              handle -> handle.execute("update schema_compatibility set oldest_version = '999'"));
 
       assertThat(new SchemaCheck(database, DoctorTest.NEEDS).examine())
           .singleElement()

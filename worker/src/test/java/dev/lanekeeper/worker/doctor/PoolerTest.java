@@ -1,90 +1,104 @@
 package dev.lanekeeper.worker.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
-import static org.awaitility.Awaitility.await;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.worker.database.Schema;
+import dev.lanekeeper.worker.testing.PgBouncer;
 import dev.lanekeeper.worker.testing.TestDatabases;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
-import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.List;
+import org.jdbi.v3.core.Handle;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A real PgBouncer before the database, where one is installed. */
+/** Lanekeeper shares the sessions of a real PgBouncer with an application. */
 class PoolerTest {
-  private static final Path PGBOUNCER = Path.of("/usr/sbin/pgbouncer");
+  private static final String SETTINGS =
+      """
+      select concat_ws(' ', current_setting('lock_timeout'), current_setting('statement_timeout'),
+                       current_setting('idle_in_transaction_session_timeout'),
+                       current_setting('transaction_isolation'), extract(timezone_hour from now()))
+      """;
 
   @TempDir Path folder = Path.of("");
+  private final String url = TestDatabases.newUrl(Engine.POSTGRESQL);
 
   @ParameterizedTest
-  @CsvSource({"session,0,OK", "transaction,0,ERROR", "transaction,1,ERROR"})
-  void poolerThatDoesNotKeepSessionsIsFound(String mode, int roundRobin, Severity severity)
-      throws Exception {
-    assumeThat(PGBOUNCER).exists();
-    String url = TestDatabases.newUrl(Engine.POSTGRESQL);
-    URI server = URI.create(url.substring("jdbc:".length()));
-    int port = freePort();
-    Path settings = folder.resolve("pgbouncer.ini");
-    Files.writeString(
-        settings,
-        """
-        [databases]
-        * = host=127.0.0.1 port=%d user=postgres
-        [pgbouncer]
-        listen_addr = 127.0.0.1
-        listen_port = %d
-        unix_socket_dir =
-        auth_type = any
-        pool_mode = %s
-        server_round_robin = %d
-        ignore_startup_parameters = extra_float_digits
-        """
-            .formatted(server.getPort(), port, mode, roundRobin));
-    Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
-    List<String> command =
-        System.getProperty("user.name").equals("root")
-            ? List.of(PGBOUNCER.toString(), "-u", "nobody", settings.toString())
-            : List.of(PGBOUNCER.toString(), settings.toString());
-    Process pooler =
-        new ProcessBuilder(command)
-            .redirectErrorStream(true)
-            .redirectOutput(folder.resolve("pgbouncer.log").toFile())
-            .start();
-    try {
-      await().atMost(Duration.ofSeconds(30)).until(() -> answers(port));
-      String through = url.replaceFirst("//[^/]+/", "//127.0.0.1:" + port + "/");
-      try (Database database = Database.open(TestDatabases.settings(through))) {
-        assertThat(new SessionCheck(database).examine())
-            .singleElement()
-            .extracting(Finding::severity)
-            .isEqualTo(severity);
+  @CsvSource({
+    "session,auto,OK",
+    "session,exclusive,OK",
+    "transaction,auto,OK",
+    "transaction,exclusive,ERROR"
+  })
+  void doctorRefusesOnlySharedSessionsThatAreDeclaredExclusive(
+      String mode, String sessions, Severity severity) throws Exception {
+    try (PgBouncer pooler = PgBouncer.start(folder, url, mode, 5);
+        Database database =
+            Database.open(TestDatabases.withOptions(pooler.url(), "--db-sessions", sessions))) {
+      assertThat(new SessionCheck(database).examine())
+          .extracting(Finding::severity)
+          .containsExactly(severity);
+    }
+  }
+
+  @Test
+  void directConnectionsNeedNoStatementsPerTransaction() {
+    try (Database database = Database.open(TestDatabases.withOptions(url, "--schema", "own"))) {
+      assertThat(database.sharesSessions()).isFalse();
+    }
+  }
+
+  @Test
+  void eachClientOfOneSessionHasItsOwnSettings() throws Exception {
+    try (PgBouncer pooler = PgBouncer.start(folder, url, "transaction", 1);
+        Handle application = pooler.application().open()) {
+      application.execute(
+          "set statement_timeout = '7s'; set default_transaction_isolation = serializable");
+      String before = settings(application);
+      String own = "5s 30s 1min read committed 8";
+      try (Database database =
+              Database.open(
+                  TestDatabases.withOptions(pooler.url(), "--session-time-zone", "+08:00"));
+          Handle handle = database.jdbi().open()) {
+        assertThat(settings(handle)).isEqualTo(own);
+        assertThatThrownBy(() -> handle.execute("select 1 / 0")).hasMessageContaining("zero");
+        assertThat(handle.inTransaction(PoolerTest::settings)).isEqualTo(own);
+        assertThat(settings(application)).isEqualTo(before).contains("7s", "serializable");
+
+        settings(handle.begin().savepoint("first"));
+        assertThat(settings(handle.rollbackToSavepoint("first"))).isEqualTo(own);
+        handle.rollback();
+        assertThat(settings(application)).isEqualTo(before);
       }
-    } finally {
-      pooler.destroyForcibly().waitFor();
     }
   }
 
-  private static int freePort() throws Exception {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
+  @Test
+  void migrationsAndCursorsLeaveNothingInTheSessions() throws Exception {
+    try (PgBouncer pooler = PgBouncer.start(folder, url, "transaction", 2);
+        Database database =
+            Database.open(TestDatabases.withOptions(pooler.url(), "--schema", "own"))) {
+      assertThat(pooler.leftBehind()).isEmpty();
+      new Schema(database).migrate();
+      new Schema(database).requireComplete();
+      for (int i = 0; i < 10; i++) {
+        assertThat(database.reading().withHandle(PoolerTest::fetchInSteps)).hasSize(5);
+        assertThat(database.reading().inTransaction(PoolerTest::fetchInSteps)).hasSize(5);
+      }
+      assertThat(pooler.leftBehind()).isEmpty();
     }
   }
 
-  private static boolean answers(int port) {
-    try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-      return socket.isConnected();
-    } catch (java.io.IOException notYet) {
-      return false;
-    }
+  private static List<Integer> fetchInSteps(Handle handle) {
+    return handle.select("select generate_series(1, 5)").setFetchSize(2).mapTo(int.class).list();
+  }
+
+  private static String settings(Handle handle) {
+    return handle.select(SETTINGS).mapTo(String.class).one();
   }
 }

@@ -55,6 +55,11 @@ public final class LedgerDatabase {
     return new LedgerDatabase(engine, url.replace(authority, proxy.endpoints()), false);
   }
 
+  /** Returns the same database, reached through a pooler. */
+  public LedgerDatabase through(PgBouncer pooler) {
+    return new LedgerDatabase(engine, pooler.url(), false);
+  }
+
   public Engine engine() {
     return engine;
   }

@@ -1,18 +1,25 @@
 package dev.lanekeeper.worker.testing;
 
 import dev.lanekeeper.program.database.Database;
+import dev.lanekeeper.program.database.DatabaseOptions;
 import dev.lanekeeper.program.database.DatabaseSettings;
 import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.database.SessionSharing;
+import dev.lanekeeper.program.jdbc.SessionTimeZone;
 import dev.lanekeeper.worker.database.Schema;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.ZoneId;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.jdbi.v3.core.Jdbi;
+import picocli.CommandLine;
 
 /** Real databases for tests, empty and with the current schema. */
 public final class TestDatabases {
@@ -78,6 +85,17 @@ public final class TestDatabases {
     return "test_" + NUMBER.incrementAndGet();
   }
 
+  /** Returns the settings that a command gets from these options. */
+  public static DatabaseSettings withOptions(String url, String... options) {
+    DatabaseOptions parsed = new DatabaseOptions();
+    new CommandLine(parsed)
+        .setCaseInsensitiveEnumValuesAllowed(true)
+        .registerConverter(Duration.class, text -> Duration.parse("PT" + text))
+        .parseArgs(
+            Stream.concat(Stream.of("--db", url), Stream.of(options)).toArray(String[]::new));
+    return parsed.settings(2, Map.of());
+  }
+
   public static DatabaseSettings settings(String url) {
     return settings(url, 8);
   }
@@ -96,9 +114,12 @@ public final class TestDatabases {
         url,
         Optional.empty(),
         Optional.empty(),
+        Optional::empty,
         connections,
         lockTimeout,
         Duration.ofSeconds(10),
-        Duration.ofSeconds(20));
+        Duration.ofSeconds(20),
+        SessionTimeZone.of(ZoneId.of(System.getProperty("session.zone", "UTC"))),
+        Boolean.getBoolean("session.shared") ? SessionSharing.SHARED : SessionSharing.AUTO);
   }
 }

@@ -38,6 +38,11 @@ public final class Tool {
     return new Tool(found.get(0));
   }
 
+  /** Returns a program that the build has unpacked. */
+  public static Tool at(Path program) {
+    return new Tool(program);
+  }
+
   /** A port of this machine for a program that cannot find one by itself. */
   static int freePort() {
     try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {

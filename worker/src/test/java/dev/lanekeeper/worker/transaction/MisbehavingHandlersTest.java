@@ -10,7 +10,7 @@ import dev.lanekeeper.api.EffectHandler;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.DatabaseSettings;
 import dev.lanekeeper.program.database.Engine;
-import dev.lanekeeper.program.database.SchemaName;
+import dev.lanekeeper.program.jdbc.SchemaName;
 import dev.lanekeeper.worker.database.Schema;
 import dev.lanekeeper.worker.effect.OnUnknownEffect;
 import dev.lanekeeper.worker.handler.Handlers;

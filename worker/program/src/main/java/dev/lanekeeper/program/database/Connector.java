@@ -6,7 +6,6 @@ import dev.lanekeeper.program.ProgramException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.Optional;
-import javax.sql.DataSource;
 import org.jdbi.v3.core.ConnectionFactory;
 import org.jdbi.v3.core.Jdbi;
 
@@ -16,8 +15,13 @@ import org.jdbi.v3.core.Jdbi;
  */
 interface Connector {
 
-  /** Whether a JDBC URL is for this kind of database. */
-  boolean accepts(String url);
+  static Connector of(Engine engine) {
+    return switch (engine) {
+      case H2 -> new H2Connector();
+      case POSTGRESQL -> new PostgresConnector();
+      case MARIADB -> new MariaDbConnector();
+    };
+  }
 
   /**
    * Validates the settings before the first connection.
@@ -29,29 +33,11 @@ interface Connector {
   /** Configures how the pool creates connections and initializes their sessions. */
   void configure(HikariConfig pool, DatabaseSettings settings);
 
-  /** Configures Jdbi to translate Lanekeeper's statements, if the database needs other syntax. */
-  default void configure(Jdbi jdbi, DatabaseSettings settings) {}
-
-  /**
-   * Whether the database itself refuses to commit a transaction in which a statement has failed.
-   */
-  default boolean refusesFailedTransactions() {
-    return false;
-  }
-
-  /** Whether a statement would commit the open transaction that it runs in. */
-  default boolean commitsImplicitly(String sql) {
-    return false;
-  }
-
   /** Returns the connection factory for transactions, or empty if they use the pool directly. */
   default Optional<ConnectionFactory> transactions(
       HikariDataSource pool, DatabaseSettings settings) {
     return Optional.empty();
   }
-
-  /** Returns connections without a statement timeout, for migrations. */
-  DataSource migrating(HikariDataSource pool, DatabaseSettings settings);
 
   /** Translates a connection error specific to this database into a message with advice. */
   Optional<ProgramException> explain(DatabaseSettings settings, SQLException refusal);
@@ -72,13 +58,6 @@ interface Connector {
    * @throws ProgramException if it has lost its tables, or its version is too old
    */
   default void requireUsable(DatabaseSettings settings, Jdbi jdbi) {}
-
-  /**
-   * Returns whether the database runs inside a Lanekeeper process and is used only by Lanekeeper.
-   */
-  default boolean isEmbedded() {
-    return false;
-  }
 
   /** Aborts open transactions, so that closing the pool does not wait for them. */
   default void abortTransactions(HikariDataSource pool) {}

@@ -5,52 +5,42 @@ import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.pool.HikariPool;
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
+import dev.lanekeeper.program.jdbc.SessionSettings;
+import dev.lanekeeper.program.jdbc.SqlDatabase;
 import dev.lanekeeper.program.settings.Passwords;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
-import javax.sql.DataSource;
 import org.jdbi.v3.core.ConnectionFactory;
-import org.jdbi.v3.core.Jdbi;
-import org.jdbi.v3.core.statement.ColonPrefixSqlParser;
-import org.jdbi.v3.core.statement.SqlParser;
-import org.jdbi.v3.core.statement.SqlStatements;
+import org.jdbi.v3.core.JdbiException;
 
 /**
- * The open database: a pool of connections and Jdbi over it, on H2 one transaction at a time.
+ * A database with the program's own connection pool. On H2, one transaction runs at a time.
  * Thread-safe. Closing it closes every connection; an embedded H2 database is closed with the last
  * one.
  */
-public final class Database implements AutoCloseable {
+public final class Database extends SqlDatabase implements AutoCloseable {
   private static final Duration CONNECTION_TIMEOUT = Duration.ofSeconds(5);
 
-  /** Shared for its cache, because parsing can take longer than executing a statement. */
-  private static final SqlParser PARSER = new ColonPrefixSqlParser();
-
-  private final Engine engine;
   private final HikariDataSource pool;
-  private final Jdbi jdbi;
-  private final Jdbi reading;
   private final Optional<ConnectionFactory> transactions;
-  private final DataSource migrating;
-  private final Optional<SchemaName> schema;
 
-  private Database(Engine engine, HikariDataSource pool, DatabaseSettings settings) {
-    this.engine = engine;
+  private Database(
+      Engine engine,
+      HikariDataSource pool,
+      SessionSettings settings,
+      Optional<ConnectionFactory> transactions) {
+    super(
+        engine,
+        pool,
+        settings,
+        () -> pool.getDataSource() instanceof SettingsDataSource server && server.sharesSessions(),
+        transactions);
     this.pool = pool;
-    Connector connector = engine.connector();
-    this.reading = Jdbi.create(pool);
-    this.transactions = connector.transactions(pool, settings);
-    ConnectionFactory connections = transactions.orElse(pool::getConnection);
-    this.jdbi = Jdbi.create(new GuardedConnections(connections, connector));
-    reading.getConfig(SqlStatements.class).setSqlParser(PARSER);
-    jdbi.getConfig(SqlStatements.class).setSqlParser(PARSER);
-    connector.configure(reading, settings);
-    connector.configure(jdbi, settings);
-    this.schema = settings.schema();
-    this.jdbi.configure(SearchPath.class, path -> path.setSchema(schema));
-    this.migrating = engine.connector().migrating(pool, settings);
+    this.transactions = transactions;
   }
 
   /**
@@ -67,7 +57,7 @@ public final class Database implements AutoCloseable {
               + nameOf(settings.url())
               + "; name the one that the worker uses with --db URL");
     }
-    return open(engine(settings.url()).connector().shared(settings));
+    return open(Connector.of(engine(settings.url())).shared(settings));
   }
 
   /** Returns a display name without passwords: the URL, or the file of an embedded database. */
@@ -81,7 +71,7 @@ public final class Database implements AutoCloseable {
   }
 
   private static Optional<Path> file(String url) {
-    return Engine.ofUrl(url).flatMap(engine -> engine.connector().file(url));
+    return Engine.ofUrl(url).flatMap(engine -> Connector.of(engine).file(url));
   }
 
   /**
@@ -91,13 +81,16 @@ public final class Database implements AutoCloseable {
    */
   public static Database open(DatabaseSettings settings) {
     Engine engine = engine(settings.url());
-    engine.connector().check(settings);
+    Connector.of(engine).check(settings);
     boolean isNew = isYetToBeMade(settings.url());
     Database database = connect(engine, settings);
     try {
       if (!isNew) {
-        engine.connector().requireUsable(settings, database.jdbi);
+        Connector.of(engine).requireUsable(settings, database.jdbi());
       }
+    } catch (JdbiException failure) {
+      database.close();
+      throw DatabaseFailure.explain(engine, settings, failure);
     } catch (RuntimeException refusal) {
       database.close();
       throw refusal;
@@ -120,7 +113,9 @@ public final class Database implements AutoCloseable {
 
   private static Database connect(Engine engine, DatabaseSettings settings) {
     try {
-      return new Database(engine, new HikariDataSource(pool(engine, settings)), settings);
+      HikariDataSource pool = new HikariDataSource(pool(engine, settings));
+      return new Database(
+          engine, pool, settings.session(), Connector.of(engine).transactions(pool, settings));
     } catch (HikariPool.PoolInitializationException failure) {
       throw DatabaseFailure.explain(engine, settings, failure);
     } catch (ProgramException refusal) {
@@ -135,8 +130,8 @@ public final class Database implements AutoCloseable {
     config.setPoolName("lanekeeper");
     config.setMaximumPoolSize(settings.poolSize());
     config.setConnectionTimeout(CONNECTION_TIMEOUT.toMillis());
-    config.setTransactionIsolation("TRANSACTION_READ_COMMITTED");
-    engine.connector().configure(config, settings);
+
+    Connector.of(engine).configure(config, settings);
     return config;
   }
 
@@ -153,37 +148,14 @@ public final class Database implements AutoCloseable {
         .flatMap(serial -> EmbeddedServer.start(pool, serial));
   }
 
-  public Engine engine() {
-    return engine;
-  }
-
-  /** Returns whether the database runs inside this or another Lanekeeper process. */
-  public boolean isEmbedded() {
-    return engine.connector().isEmbedded();
-  }
-
-  public Jdbi jdbi() {
-    return jdbi;
-  }
-
-  /** Returns access for queries that take no locks. On H2, they do not wait for transactions. */
-  public Jdbi reading() {
-    return reading;
-  }
-
-  /** Returns the configured schema, or empty for the first schema in the user's search path. */
-  public Optional<SchemaName> schema() {
-    return schema;
-  }
-
-  /** Returns the pool, for metrics and schema inspection. */
+  /** Returns the pool, for metrics. Behind a pooler, its connections lack the session settings. */
   public HikariDataSource dataSource() {
     return pool;
   }
 
-  /** Returns connections without a statement timeout, for migrations. */
-  public DataSource migrating() {
-    return migrating;
+  /** Opens a connection to a server that does not count against the pool's size. */
+  public Connection unpooledConnection() throws SQLException {
+    return pool.getDataSource().getConnection();
   }
 
   /**
@@ -204,7 +176,7 @@ public final class Database implements AutoCloseable {
 
   /** Closes the database immediately, rolling back open transactions. */
   public void abort() {
-    engine.connector().abortTransactions(pool);
+    Connector.of(engine()).abortTransactions(pool);
     close();
   }
 

@@ -35,8 +35,7 @@ public final class DatabaseFailure {
   static ProgramException explain(Engine engine, DatabaseSettings settings, Throwable failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof SQLException refusal) {
-        return engine
-            .connector()
+        return Connector.of(engine)
             .explain(settings, refusal)
             .orElseGet(() -> explain(settings, refusal));
       }
@@ -56,6 +55,17 @@ public final class DatabaseFailure {
           refusal);
     }
     return unavailable(settings, reason(refusal).orElse(null), refusal);
+  }
+
+  static ProgramException unknownTimeZone(DatabaseSettings settings, SQLException refusal) {
+    return new ProgramException(
+        ExitCode.CONFIGURATION,
+        "the database "
+            + settings
+            + " does not know the --session-time-zone ("
+            + firstLine(refusal.getMessage())
+            + "); use an offset such as +08:00, or keep",
+        refusal);
   }
 
   /** Returns the error for a URL that no driver accepts. */

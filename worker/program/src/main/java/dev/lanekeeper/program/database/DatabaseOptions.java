@@ -4,11 +4,15 @@ import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.help.InSection;
 import dev.lanekeeper.program.help.Section;
+import dev.lanekeeper.program.jdbc.SchemaName;
+import dev.lanekeeper.program.jdbc.SessionTimeZone;
 import dev.lanekeeper.program.output.ShellWord;
 import dev.lanekeeper.program.settings.Passwords;
 import dev.lanekeeper.program.settings.Problems;
 import dev.lanekeeper.program.settings.Secret;
+import java.time.DateTimeException;
 import java.time.Duration;
+import java.time.ZoneId;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -66,6 +70,23 @@ public final class DatabaseOptions {
   @InSection(Section.RARE)
   private Duration idleInTransactionTimeout = Duration.ofSeconds(60);
 
+  @Option(
+      names = "--session-time-zone",
+      paramLabel = "ZONE",
+      description =
+          "The time zone in which the SQL of handlers runs: an offset such as +08:00, a name such as Asia/Shanghai, or 'keep' for the zone that server and driver choose. Lanekeeper's own times are always in UTC. Default: UTC.")
+  @InSection(Section.RARE)
+  private @Nullable String timeZone;
+
+  @Option(
+      names = "--db-sessions",
+      paramLabel = "KIND",
+      defaultValue = "auto",
+      description =
+          "Whether a pooler gives the database sessions to other clients too: shared, exclusive or auto. Shared sessions keep their settings, which costs round trips. With auto, PgBouncer is detected. Default: ${DEFAULT-VALUE}.")
+  @InSection(Section.RARE)
+  private SessionSharing sharing = SessionSharing.AUTO;
+
   /**
    * Returns the settings, with the password from the environment.
    *
@@ -80,6 +101,7 @@ public final class DatabaseOptions {
         .collect(
             () -> requireValidTimeout("--idle-in-transaction-timeout", idleInTransactionTimeout))
         .collect(this::schema)
+        .collect(this::timeZone)
         .collect(() -> Secret.DB_PASSWORD.read(environment))
         .throwIfAny();
     return new DatabaseSettings(
@@ -90,7 +112,9 @@ public final class DatabaseOptions {
         poolSize,
         lockTimeout,
         statementTimeout,
-        idleInTransactionTimeout);
+        idleInTransactionTimeout,
+        timeZone(),
+        sharing);
   }
 
   private Optional<SchemaName> schema() {
@@ -99,7 +123,29 @@ public final class DatabaseOptions {
           ExitCode.USAGE,
           "--schema is for a server; in the embedded H2 all tables are in one schema, so leave it out");
     }
-    return Optional.ofNullable(schema).map(SchemaName::new);
+    try {
+      return Optional.ofNullable(schema).map(SchemaName::new);
+    } catch (IllegalArgumentException invalid) {
+      throw new ProgramException(ExitCode.USAGE, "--schema " + invalid.getMessage(), invalid);
+    }
+  }
+
+  private SessionTimeZone timeZone() {
+    if (timeZone == null) {
+      return SessionTimeZone.DEFAULT;
+    }
+    try {
+      return timeZone.equals("keep")
+          ? SessionTimeZone.KEEP
+          : SessionTimeZone.of(ZoneId.of(timeZone));
+    } catch (DateTimeException invalid) {
+      throw new ProgramException(
+          ExitCode.USAGE,
+          "--session-time-zone \""
+              + timeZone
+              + "\" is not a time zone; write it like +08:00 or Asia/Shanghai, or use keep",
+          invalid);
+    }
   }
 
   private static void requireValidTimeout(String option, Duration timeout) {
@@ -130,11 +176,13 @@ public final class DatabaseOptions {
     return "--db "
         + ShellWord.of(Passwords.masked(url))
         + (user == null ? "" : " --db-user " + ShellWord.of(user))
-        + (schema == null ? "" : " --schema " + ShellWord.of(schema));
+        + (schema == null ? "" : " --schema " + ShellWord.of(schema))
+        + (sharing == SessionSharing.SHARED ? " --db-sessions shared" : "")
+        + (timeZone == null ? "" : " --session-time-zone " + ShellWord.of(timeZone));
   }
 
   /** Returns whether the URL names an embedded database. */
   public boolean isEmbedded() {
-    return Engine.ofUrl(url).filter(engine -> engine.connector().isEmbedded()).isPresent();
+    return Engine.ofUrl(url).filter(Engine.H2::equals).isPresent();
   }
 }

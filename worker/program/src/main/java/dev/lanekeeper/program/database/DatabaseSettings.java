@@ -1,5 +1,8 @@
 package dev.lanekeeper.program.database;
 
+import dev.lanekeeper.program.jdbc.SchemaName;
+import dev.lanekeeper.program.jdbc.SessionSettings;
+import dev.lanekeeper.program.jdbc.SessionTimeZone;
 import dev.lanekeeper.program.settings.Passwords;
 import java.time.Duration;
 import java.util.Optional;
@@ -17,6 +20,8 @@ import java.util.function.Supplier;
  * @param lockTimeout how long a statement waits for a locked row
  * @param statementTimeout how long a statement may take; zero for no limit
  * @param idleInTransactionTimeout how long a transaction may be idle; zero for no limit
+ * @param timeZone the time zone for handlers
+ * @param sharing whether other clients use the same server sessions
  */
 public record DatabaseSettings(
     String url,
@@ -26,8 +31,32 @@ public record DatabaseSettings(
     int poolSize,
     Duration lockTimeout,
     Duration statementTimeout,
-    Duration idleInTransactionTimeout) {
-  private static final Duration MIN_SOCKET_MARGIN = Duration.ofSeconds(1);
+    Duration idleInTransactionTimeout,
+    SessionTimeZone timeZone,
+    SessionSharing sharing) {
+
+  /** Settings with the default time zone, and with detection of poolers. */
+  public DatabaseSettings(
+      String url,
+      Optional<SchemaName> schema,
+      Optional<String> user,
+      Supplier<Optional<String>> password,
+      int poolSize,
+      Duration lockTimeout,
+      Duration statementTimeout,
+      Duration idleInTransactionTimeout) {
+    this(
+        url,
+        schema,
+        user,
+        password,
+        poolSize,
+        lockTimeout,
+        statementTimeout,
+        idleInTransactionTimeout,
+        SessionTimeZone.DEFAULT,
+        SessionSharing.AUTO);
+  }
 
   /** Settings without a schema, and with a password that stays the same. */
   public DatabaseSettings(
@@ -49,24 +78,10 @@ public record DatabaseSettings(
         idleInTransactionTimeout);
   }
 
-  /**
-   * Returns the socket timeout in whole seconds, or zero if statements have no limit. It is a third
-   * longer than the statement timeout, so that a working database reports its own timeout first,
-   * and a stalled one still releases the thread.
-   */
-  public Duration socketTimeout() {
-    if (statementTimeout.isZero()) {
-      return Duration.ZERO;
-    }
-    Duration third = statementTimeout.dividedBy(3);
-    Duration margin = third.compareTo(MIN_SOCKET_MARGIN) > 0 ? third : MIN_SOCKET_MARGIN;
-    return Duration.ofSeconds(statementTimeout.plus(margin).plusMillis(999).toSeconds());
-  }
-
-  /** Returns a copy without the statement and idle timeouts. */
-  DatabaseSettings withoutTimeLimits() {
-    return new DatabaseSettings(
-        url, schema, user, password, poolSize, lockTimeout, Duration.ZERO, Duration.ZERO);
+  /** Returns the settings that do not concern connecting. */
+  public SessionSettings session() {
+    return new SessionSettings(
+        schema, timeZone, lockTimeout, statementTimeout, idleInTransactionTimeout);
   }
 
   DatabaseSettings withUrl(String otherUrl) {
@@ -78,7 +93,9 @@ public record DatabaseSettings(
         poolSize,
         lockTimeout,
         statementTimeout,
-        idleInTransactionTimeout);
+        idleInTransactionTimeout,
+        timeZone,
+        sharing);
   }
 
   /** Describes the database without its password or the token of an embedded server. */

@@ -4,6 +4,7 @@ import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
+import dev.lanekeeper.program.jdbc.H2SessionSetup;
 import dev.lanekeeper.program.settings.Passwords;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,9 +12,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.Optional;
-import javax.sql.DataSource;
 import org.jdbi.v3.core.ConnectionFactory;
 import org.jdbi.v3.core.Jdbi;
 import org.slf4j.Logger;
@@ -28,11 +27,6 @@ final class H2Connector implements Connector {
   private static final int ALREADY_OPEN = 90020;
   private static final int OBJECT_CLOSED = 90007;
   private static final int CORRUPT = 90030;
-
-  @Override
-  public boolean accepts(String url) {
-    return url.startsWith(H2Url.PREFIX);
-  }
 
   @Override
   public void check(DatabaseSettings settings) {
@@ -57,11 +51,8 @@ final class H2Connector implements Connector {
     // A handler may have closed the unwrapped connection.
     pool.setExceptionOverride(
         new ConnectionEviction(failure -> failure.getErrorCode() == OBJECT_CLOSED));
-    pool.setConnectionInitSql(
-        String.format(
-            Locale.ROOT,
-            "set lock_timeout %d; set time zone 'UTC'",
-            settings.lockTimeout().toMillis()));
+    pool.setTransactionIsolation("TRANSACTION_READ_COMMITTED");
+    pool.setConnectionInitSql(new H2SessionSetup(settings.session()).sql());
   }
 
   @Override
@@ -72,11 +63,6 @@ final class H2Connector implements Connector {
         EmbeddedServer.token(settings.url())
             .<ConnectionFactory>map(token -> new RemoteTransactionLock(pool, token))
             .orElseGet(() -> new SerialConnections(pool, timeout, timeout, System::nanoTime)));
-  }
-
-  @Override
-  public DataSource migrating(HikariDataSource pool, DatabaseSettings settings) {
-    return pool;
   }
 
   @Override
@@ -117,11 +103,6 @@ final class H2Connector implements Connector {
   @Override
   public void requireUsable(DatabaseSettings settings, Jdbi jdbi) {
     file(settings.url()).ifPresent(file -> H2File.requireTables(file, jdbi));
-  }
-
-  @Override
-  public boolean isEmbedded() {
-    return true;
   }
 
   /**

@@ -41,7 +41,7 @@ final class MachineTimeZone {
     }
   }
 
-  private static boolean isUnknownTimeZone(SQLException refusal) {
+  static boolean isUnknownTimeZone(SQLException refusal) {
     return INVALID_PARAMETER_VALUE.equals(refusal.getSQLState())
         && String.valueOf(refusal.getMessage()).contains("TimeZone");
   }

@@ -1,11 +1,9 @@
 package dev.lanekeeper.program.database;
 
 import com.zaxxer.hikari.HikariConfig;
-import com.zaxxer.hikari.HikariDataSource;
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.settings.Passwords;
-import java.net.URL;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Arrays;
@@ -13,27 +11,21 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import javax.sql.DataSource;
 import org.jdbi.v3.core.Jdbi;
-import org.jdbi.v3.core.statement.SqlStatements;
 
 /** MariaDB and MySQL; {@link MariaDbDataSource} makes their connections. */
 final class MariaDbConnector implements Connector {
-  private static final Pattern URL = Pattern.compile("^jdbc:(mariadb|mysql):.*", Pattern.DOTALL);
+
   private static final Pattern USE_AFFECTED_ROWS =
       Pattern.compile("[?&]useAffectedRows=(?!false\\b)", Pattern.CASE_INSENSITIVE);
   private static final Pattern VERSION = Pattern.compile("(\\d+)\\.(\\d+)\\.(\\d+)");
   private static final int UNKNOWN_DATABASE = 1049;
+  private static final int UNKNOWN_TIME_ZONE = 1298;
   private static final int OPTION_PREVENTS_STATEMENT = 1290;
   private static final int READ_ONLY_MODE = 1836;
 
   /** Needed because on MySQL, the idle timeout for transactions also ends idle pooled sessions. */
   private static final Duration KEEP_ALIVE = Duration.ofSeconds(30);
-
-  @Override
-  public boolean accepts(String url) {
-    return URL.matcher(url).matches();
-  }
 
   @Override
   public void check(DatabaseSettings settings) {
@@ -58,13 +50,6 @@ final class MariaDbConnector implements Connector {
             failure ->
                 failure.getErrorCode() == OPTION_PREVENTS_STATEMENT
                     || failure.getErrorCode() == READ_ONLY_MODE));
-  }
-
-  @Override
-  public void configure(Jdbi jdbi, DatabaseSettings settings) {
-    jdbi.getConfig(SqlStatements.class)
-        .setTemplateEngine(new MariaDbTranslator(settings.schema().map(SchemaName::name)));
-    jdbi.registerArgument(new TimeArguments());
   }
 
   /** Rejects old servers, which would fail at the first {@code skip locked}. */
@@ -95,12 +80,10 @@ final class MariaDbConnector implements Connector {
   }
 
   @Override
-  public DataSource migrating(HikariDataSource pool, DatabaseSettings settings) {
-    return new MariaDbDataSource(settings.withoutTimeLimits());
-  }
-
-  @Override
   public Optional<ProgramException> explain(DatabaseSettings settings, SQLException refusal) {
+    if (refusal.getErrorCode() == UNKNOWN_TIME_ZONE) {
+      return Optional.of(DatabaseFailure.unknownTimeZone(settings, refusal));
+    }
     return refusal.getErrorCode() == UNKNOWN_DATABASE
         ? Optional.of(
             new ProgramException(
@@ -108,13 +91,5 @@ final class MariaDbConnector implements Connector {
                 "the database of " + settings + " does not exist; create it: create database NAME",
                 refusal))
         : Optional.empty();
-  }
-
-  /**
-   * Detects statements such as DDL, which would commit the inbox row before the handler returns.
-   */
-  @Override
-  public boolean commitsImplicitly(String sql) {
-    return ImplicitCommit.isCausedBy(sql);
   }
 }

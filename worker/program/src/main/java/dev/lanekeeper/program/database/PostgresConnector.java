@@ -1,25 +1,18 @@
 package dev.lanekeeper.program.database;
 
 import com.zaxxer.hikari.HikariConfig;
-import com.zaxxer.hikari.HikariDataSource;
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.settings.Passwords;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import javax.sql.DataSource;
 
 /** PostgreSQL; {@link PostgresDataSource} makes its connections. */
 final class PostgresConnector implements Connector {
   private static final Pattern USER_BEFORE_HOST = Pattern.compile("^jdbc:postgresql://[^?]*@");
   private static final String READ_ONLY_SQL_TRANSACTION = "25006";
   private static final String INVALID_CATALOG_NAME = "3D000";
-
-  @Override
-  public boolean accepts(String url) {
-    return url.startsWith("jdbc:postgresql:");
-  }
 
   /** Rejects credentials before the host, which the driver would print as part of the host name. */
   @Override
@@ -45,17 +38,10 @@ final class PostgresConnector implements Connector {
   }
 
   @Override
-  public boolean refusesFailedTransactions() {
-    return true;
-  }
-
-  @Override
-  public DataSource migrating(HikariDataSource pool, DatabaseSettings settings) {
-    return new PostgresDataSource(settings.withoutTimeLimits());
-  }
-
-  @Override
   public Optional<ProgramException> explain(DatabaseSettings settings, SQLException refusal) {
+    if (MachineTimeZone.isUnknownTimeZone(refusal) && !settings.timeZone().isDefault()) {
+      return Optional.of(DatabaseFailure.unknownTimeZone(settings, refusal));
+    }
     return INVALID_CATALOG_NAME.equals(refusal.getSQLState())
         ? Optional.of(
             new ProgramException(

@@ -1,45 +1,41 @@
 package dev.lanekeeper.program.database;
 
+import dev.lanekeeper.program.jdbc.PlainStatements;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
-import java.util.Locale;
 import java.util.Properties;
 import org.postgresql.Driver;
+import org.postgresql.PGConnection;
 
 /**
  * Creates connections to the first reachable PostgreSQL server of the URL, with the current
- * password. Sets UTC, timeouts and the search path with statements, because poolers such as
- * PgBouncer reject or drop connection parameters. Thread-safe.
+ * password. Thread-safe.
  */
 final class PostgresDataSource extends SettingsDataSource {
   private final Driver driver = new Driver();
-  private final String sessionSettings;
 
   PostgresDataSource(DatabaseSettings settings) {
-    super(settings);
-    this.sessionSettings =
-        String.format(
-            Locale.ROOT,
-            "set lock_timeout = %d; set statement_timeout = %d;"
-                + " set idle_in_transaction_session_timeout = %d; set time zone 'UTC'",
-            settings.lockTimeout().toMillis(),
-            settings.statementTimeout().toMillis(),
-            settings.idleInTransactionTimeout().toMillis());
+    super(Engine.POSTGRESQL, settings);
   }
 
   @Override
-  public Connection getConnection() throws SQLException {
+  Connection connect() throws SQLException {
     Properties properties = properties();
-    Connection connection =
-        MachineTimeZone.connect(() -> driver.connect(settings.url(), properties));
-    try {
-      connection.setNetworkTimeout(Runnable::run, (int) settings.socketTimeout().toMillis());
-      prepare(connection);
-      return connection;
-    } catch (SQLException | RuntimeException failure) {
-      connection.close();
-      throw failure;
+    return MachineTimeZone.connect(() -> driver.connect(settings.url(), properties));
+  }
+
+  /** A pooler routes cancel requests itself, so it reports an invented process id at the login. */
+  @Override
+  boolean detectPooler(Connection connection) throws SQLException {
+    return connection.unwrap(PGConnection.class).getBackendPID()
+        != Long.parseLong(PlainStatements.query(connection, "select pg_backend_pid()"));
+  }
+
+  /** Turns named prepared statements off, unless the URL asks for them. */
+  @Override
+  void prepareForSharing(Connection connection) throws SQLException {
+    if (!settings.url().contains("prepareThreshold=")) {
+      connection.unwrap(PGConnection.class).setPrepareThreshold(0);
     }
   }
 
@@ -57,14 +53,5 @@ final class PostgresDataSource extends SettingsDataSource {
       MultiHostSocketFactory.prepare(properties);
     }
     return properties;
-  }
-
-  private void prepare(Connection connection) throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      statement.execute(sessionSettings);
-    }
-    if (settings.schema().isPresent()) {
-      SearchPath.open(connection, settings.schema().get());
-    }
   }
 }

@@ -1,6 +1,7 @@
 package dev.lanekeeper.program.database;
 
 import dev.lanekeeper.program.ProgramException;
+import dev.lanekeeper.program.jdbc.SessionSetup;
 import java.io.PrintWriter;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -21,8 +22,51 @@ abstract class SettingsDataSource implements DataSource {
 
   final DatabaseSettings settings;
 
-  SettingsDataSource(DatabaseSettings settings) {
+  private final SessionSetup setup;
+  private volatile boolean shared;
+
+  SettingsDataSource(Engine engine, DatabaseSettings settings) {
     this.settings = settings;
+    this.setup = SessionSetup.of(engine, settings.session());
+    this.shared = settings.sharing() == SessionSharing.SHARED;
+  }
+
+  /** Opens a connection without changing its session. */
+  abstract Connection connect() throws SQLException;
+
+  /** Returns whether a pooler is known to be between the connection and the server. */
+  boolean detectPooler(Connection connection) throws SQLException {
+    return false;
+  }
+
+  /** Keeps the driver from storing anything in the session. */
+  void prepareForSharing(Connection connection) throws SQLException {}
+
+  /** Returns whether the session of any connection so far may be shared. */
+  final boolean sharesSessions() {
+    return shared;
+  }
+
+  @Override
+  public final Connection getConnection() throws SQLException {
+    Connection connection = connect();
+    try {
+      connection.setNetworkTimeout(
+          Runnable::run, (int) settings.session().socketTimeout().toMillis());
+      // Each connection is checked, because a failover can put a pooler behind the address.
+      if (!shared && settings.sharing() == SessionSharing.AUTO && detectPooler(connection)) {
+        shared = true;
+      }
+      if (shared) {
+        prepareForSharing(connection);
+      } else {
+        setup.initialize(connection);
+      }
+      return connection;
+    } catch (SQLException | RuntimeException failure) {
+      connection.close();
+      throw failure;
+    }
   }
 
   /** Returns the user and password as driver properties. */

@@ -1,4 +1,4 @@
-/** Database settings, connection pools, and the differences between the supported databases. */
+/** How the programs connect: options, drivers, their own pool, and the embedded H2. */
 @NullMarked
 package dev.lanekeeper.program.database;
 

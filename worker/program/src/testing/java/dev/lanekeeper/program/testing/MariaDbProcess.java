@@ -67,8 +67,7 @@ public final class MariaDbProcess extends DB {
             && System.getProperty("os.arch").equals("amd64"),
         "tests on MariaDB need Linux on x86-64");
     String user = System.getProperty("user.name");
-    Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
-    Path kept = temporary.resolve("lanekeeper-mariadb-11.4.5-" + user);
+    Path kept = programFolder();
     try {
       Path own = Files.createTempDirectory(Files.createDirectories(kept), "run");
       Path pidFile = own.resolve("pid");
@@ -81,7 +80,8 @@ public final class MariaDbProcess extends DB {
               .setDataDir(own.resolve("data").toFile())
               .addArg("--pid-file=" + pidFile)
               .addArg("--bind-address=127.0.0.1")
-              .addArg("--skip-ssl") // It would make a key of 4096 bits at each start, for up to 20 s.
+              .addArg(
+                  "--skip-ssl") // It would make a key of 4096 bits at each start, for up to 20 s.
               .addArg("--skip-name-resolve");
       for (String argument : arguments) {
         configuration.addArg(argument);
@@ -95,6 +95,17 @@ public final class MariaDbProcess extends DB {
     } catch (ManagedProcessException failure) {
       throw new IllegalStateException(failure);
     }
+  }
+
+  /** Returns the command-line client, which exists once a server has been launched. */
+  public static Path client() {
+    return programFolder().resolve("bin/mariadb");
+  }
+
+  private static Path programFolder() {
+    return Path.of(
+        System.getProperty("java.io.tmpdir"),
+        "lanekeeper-mariadb-11.4.5-" + System.getProperty("user.name"));
   }
 
   /** Workers that are killed are no errors of the server. */

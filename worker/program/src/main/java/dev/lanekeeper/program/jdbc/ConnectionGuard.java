@@ -1,12 +1,13 @@
-package dev.lanekeeper.program.database;
+package dev.lanekeeper.program.jdbc;
 
+import static dev.lanekeeper.program.jdbc.Proxies.call;
+import static dev.lanekeeper.program.jdbc.Proxies.proxy;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
+import dev.lanekeeper.program.database.Engine;
 import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
@@ -30,7 +31,7 @@ final class ConnectionGuard implements InvocationHandler {
       Pattern.compile("\\brollback\\s+(work\\s+)?to\\b", Pattern.CASE_INSENSITIVE);
 
   private final Connection connection;
-  private final Connector connector;
+  private final Engine engine;
   private boolean active;
 
   /** The first failure that no savepoint can undo. */
@@ -38,19 +39,13 @@ final class ConnectionGuard implements InvocationHandler {
 
   private @Nullable SQLException statementFailure;
 
-  private ConnectionGuard(Connection connection, Connector connector) {
+  private ConnectionGuard(Connection connection, Engine engine) {
     this.connection = connection;
-    this.connector = connector;
+    this.engine = engine;
   }
 
-  static GuardedConnection wrap(Connection connection, Connector connector) {
-    return proxy(GuardedConnection.class, new ConnectionGuard(connection, connector));
-  }
-
-  private static <T> T proxy(Class<T> type, InvocationHandler handler) {
-    return type.cast(
-        Proxy.newProxyInstance(
-            ConnectionGuard.class.getClassLoader(), new Class<?>[] {type}, handler));
+  static GuardedConnection wrap(Connection connection, Engine engine) {
+    return proxy(GuardedConnection.class, new ConnectionGuard(connection, engine));
   }
 
   @Override
@@ -68,7 +63,7 @@ final class ConnectionGuard implements InvocationHandler {
         yield Optional.ofNullable(
             transactionFailure != null ? transactionFailure : statementFailure);
       }
-      case "equals" -> proxy == firstOf(arguments);
+
       default ->
           active ? callConnection(proxy, method, arguments) : call(connection, method, arguments);
     };
@@ -92,7 +87,7 @@ final class ConnectionGuard implements InvocationHandler {
       }
       case "close" -> refuse("the handler closed the connection, which belongs to the worker");
       case "createStatement", "prepareStatement", "prepareCall" -> {
-        if (!connector.refusesFailedTransactions()) {
+        if (engine != Engine.POSTGRESQL) {
           return guardedStatement(proxy, method, arguments);
         }
       }
@@ -128,7 +123,9 @@ final class ConnectionGuard implements InvocationHandler {
   /** Calls a method that prepares or executes a statement, and records its failure. */
   private @Nullable Object callWithSql(Object target, Method method, Object @Nullable [] arguments)
       throws Throwable {
-    if (firstOf(arguments) instanceof String sql && connector.commitsImplicitly(sql)) {
+    if (firstOf(arguments) instanceof String sql
+        && engine == Engine.MARIADB
+        && ImplicitCommit.isCausedBy(sql)) {
       throw refuse(
           "the statement would commit the transaction, and with it a message that is not applied"
               + " yet; leave it out, or run it before the worker starts: "
@@ -157,14 +154,5 @@ final class ConnectionGuard implements InvocationHandler {
 
   private static @Nullable Object firstOf(Object @Nullable [] arguments) {
     return arguments == null ? null : arguments[0];
-  }
-
-  private static @Nullable Object call(Object target, Method method, Object @Nullable [] arguments)
-      throws Throwable {
-    try {
-      return method.invoke(target, arguments);
-    } catch (InvocationTargetException thrown) {
-      throw thrown.getCause();
-    }
   }
 }

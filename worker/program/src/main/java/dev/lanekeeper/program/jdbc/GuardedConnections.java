@@ -1,15 +1,16 @@
-package dev.lanekeeper.program.database;
+package dev.lanekeeper.program.jdbc;
 
+import dev.lanekeeper.program.database.Engine;
 import java.sql.Connection;
 import java.sql.SQLException;
 import org.jdbi.v3.core.ConnectionFactory;
 
 /** Opens {@link GuardedConnection}s. Thread-safe. */
-record GuardedConnections(ConnectionFactory connections, Connector connector)
+record GuardedConnections(ConnectionFactory connections, Engine engine)
     implements ConnectionFactory {
   @Override
   public Connection openConnection() throws SQLException {
-    return ConnectionGuard.wrap(connections.openConnection(), connector);
+    return ConnectionGuard.wrap(connections.openConnection(), engine);
   }
 
   @Override

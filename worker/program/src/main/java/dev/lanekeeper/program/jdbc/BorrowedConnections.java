@@ -1,0 +1,67 @@
+package dev.lanekeeper.program.jdbc;
+
+import static dev.lanekeeper.program.jdbc.Proxies.call;
+import static dev.lanekeeper.program.jdbc.Proxies.proxy;
+
+import dev.lanekeeper.program.database.Engine;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+import javax.sql.DataSource;
+import org.jdbi.v3.core.ConnectionFactory;
+
+/**
+ * Opens connections with Lanekeeper's settings, and returns each one as it was. They start in
+ * auto-commit mode, because Jdbi would otherwise assume an open transaction and never commit.
+ * Thread-safe.
+ */
+final class BorrowedConnections implements ConnectionFactory {
+  private final DataSource dataSource;
+  private final SessionSetup setup;
+  private final Duration socketTimeout;
+  private final BooleanSupplier isShared;
+
+  /**
+   * Creates the factory.
+   *
+   * @param isShared false if the sessions already have the settings, and are passed on directly
+   */
+  BorrowedConnections(
+      DataSource dataSource, Engine engine, SessionSettings settings, BooleanSupplier isShared) {
+    this.dataSource = dataSource;
+    this.setup = SessionSetup.of(engine, settings);
+    this.socketTimeout = settings.socketTimeout();
+    this.isShared = isShared;
+  }
+
+  @Override
+  public Connection openConnection() throws SQLException {
+    Connection connection = dataSource.getConnection();
+    if (!isShared.getAsBoolean()) {
+      return connection;
+    }
+    ConnectionChanges changes = new ConnectionChanges(connection);
+    try {
+      changes.setNetworkTimeout(socketTimeout);
+      changes.setAutoCommit(true);
+      return restoringOnClose(setup.borrow(connection, changes), changes);
+    } catch (SQLException | RuntimeException failure) {
+      try (connection;
+          changes) {
+        throw failure;
+      }
+    }
+  }
+
+  private static Connection restoringOnClose(Connection connection, ConnectionChanges changes) {
+    return proxy(
+        Connection.class,
+        (proxy, method, arguments) -> {
+          if (method.getName().equals("close")) {
+            changes.close();
+          }
+          return call(connection, method, arguments);
+        });
+  }
+}

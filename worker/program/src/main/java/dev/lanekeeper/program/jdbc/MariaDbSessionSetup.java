@@ -1,0 +1,91 @@
+package dev.lanekeeper.program.jdbc;
+
+import static dev.lanekeeper.program.jdbc.PlainStatements.execute;
+import static java.util.stream.Collectors.joining;
+
+import java.math.BigDecimal;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.StringJoiner;
+
+/**
+ * Sets up sessions of MariaDB and MySQL. Their variables cannot be limited to a transaction, so
+ * those of a borrowed session are saved and restored. Immutable.
+ */
+record MariaDbSessionSetup(SessionSettings settings) implements SessionSetup {
+  /** One year, the maximum that the servers accept. */
+  private static final Duration NO_LIMIT = Duration.ofDays(365);
+
+  @Override
+  public void initialize(Connection connection) throws SQLException {
+    connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
+    set(connection, variables(connection));
+  }
+
+  @Override
+  public Connection borrow(Connection connection, ConnectionChanges changes) throws SQLException {
+    changes.setReadCommitted();
+    Map<String, Object> variables = variables(connection);
+    Map<String, Object> before = read(connection, variables.keySet());
+    changes.onClose(() -> set(connection, before));
+    set(connection, variables);
+    return connection;
+  }
+
+  private Map<String, Object> variables(Connection connection) throws SQLException {
+    Map<String, Object> variables = new LinkedHashMap<>();
+    variables.put("innodb_lock_wait_timeout", settings.lockTimeoutSeconds());
+    variables.put("lock_wait_timeout", settings.lockTimeoutSeconds());
+    // Names, even UTC, work only if the server's time zone tables are loaded.
+    settings
+        .timeZone()
+        .id()
+        .ifPresent(id -> variables.put("time_zone", id.equals("UTC") ? "+00:00" : id));
+    long statementMillis = settings.statementTimeout().toMillis();
+    Duration idle = settings.idleInTransactionTimeout();
+    long idleSeconds = SessionSettings.seconds(idle.isZero() ? NO_LIMIT : idle);
+    if (connection.getMetaData().getDatabaseProductVersion().contains("MariaDB")) {
+      variables.put("max_statement_time", BigDecimal.valueOf(statementMillis, 3));
+      variables.put("idle_transaction_timeout", idleSeconds);
+    } else {
+      variables.put("max_execution_time", statementMillis); // Limits only queries.
+      variables.put("wait_timeout", idleSeconds); // Also applies between transactions.
+      if (connection.getMetaData().getDatabaseMajorVersion() >= 8) {
+        variables.put("information_schema_stats_expiry", 0); // Avoids day-old table sizes.
+      }
+    }
+    return variables;
+  }
+
+  private static Map<String, Object> read(Connection connection, Set<String> names)
+      throws SQLException {
+    String sql =
+        names.stream()
+            .map(name -> "@@session." + name + " as " + name)
+            .collect(joining(", ", "select ", ""));
+    try (Statement statement = connection.createStatement();
+        ResultSet row = statement.executeQuery(sql)) {
+      row.next();
+      Map<String, Object> values = new LinkedHashMap<>();
+      for (String name : names) {
+        values.put(name, row.getObject(name));
+      }
+      return values;
+    }
+  }
+
+  private static void set(Connection connection, Map<String, Object> variables)
+      throws SQLException {
+    StringJoiner sql = new StringJoiner(", ", "set session ", "");
+    variables.forEach(
+        (name, value) ->
+            sql.add(name + " = " + (value instanceof Number ? value : "'" + value + "'")));
+    execute(connection, sql.toString());
+  }
+}

@@ -1,0 +1,27 @@
+package dev.lanekeeper.program.jdbc;
+
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.Optional;
+
+/**
+ * The time zone in which the statements of handlers run. Lanekeeper's own times do not depend on
+ * it. Immutable.
+ *
+ * @param zone the zone; empty to keep the zone that the session has
+ * @param isDefault whether the user has made no choice
+ */
+public record SessionTimeZone(Optional<ZoneId> zone, boolean isDefault) {
+  public static final SessionTimeZone DEFAULT =
+      new SessionTimeZone(Optional.of(ZoneOffset.UTC), true);
+  public static final SessionTimeZone KEEP = new SessionTimeZone(Optional.empty(), false);
+
+  public static SessionTimeZone of(ZoneId zone) {
+    return new SessionTimeZone(Optional.of(zone.normalized()), false);
+  }
+
+  /** Returns {@code UTC}, an offset such as {@code +08:00}, or a region. None contains a quote. */
+  public Optional<String> id() {
+    return zone.map(id -> id.equals(ZoneOffset.UTC) ? "UTC" : id.getId());
+  }
+}

@@ -1,0 +1,128 @@
+package dev.lanekeeper.program.jdbc;
+
+import dev.lanekeeper.program.database.Engine;
+import java.sql.Connection;
+import java.sql.DatabaseMetaData;
+import java.sql.SQLException;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import javax.sql.DataSource;
+import org.jdbi.v3.core.ConnectionFactory;
+import org.jdbi.v3.core.Jdbi;
+import org.jdbi.v3.core.statement.ColonPrefixSqlParser;
+import org.jdbi.v3.core.statement.SqlParser;
+
+/**
+ * Runs Lanekeeper's statements on a data source, which it neither configures nor closes. Statements
+ * are translated for the database, and run with {@code READ COMMITTED} and the {@link
+ * SessionSettings}. Thread-safe.
+ */
+public class SqlDatabase {
+  /** Shared for its cache, because parsing can take longer than executing a statement. */
+  private static final SqlParser PARSER = new ColonPrefixSqlParser();
+
+  private final Engine engine;
+  private final DataSource dataSource;
+  private final SessionSettings settings;
+  private final BooleanSupplier isShared;
+  private final Jdbi jdbi;
+  private final Jdbi reading;
+
+  /**
+   * Creates an instance for the owner of a pool.
+   *
+   * @param isShared false while all connections are in auto-commit mode and have passed {@link
+   *     SessionSetup#initialize}
+   * @param transactions the source of connections for {@link #jdbi}, if it is not the data source
+   */
+  protected SqlDatabase(
+      Engine engine,
+      DataSource dataSource,
+      SessionSettings settings,
+      BooleanSupplier isShared,
+      Optional<ConnectionFactory> transactions) {
+    this.engine = engine;
+    this.dataSource = dataSource;
+    this.settings = settings;
+    this.isShared = isShared;
+    ConnectionFactory connections = new BorrowedConnections(dataSource, engine, settings, isShared);
+    this.reading = createJdbi(connections);
+    this.jdbi = createJdbi(new GuardedConnections(transactions.orElse(connections), engine));
+  }
+
+  /**
+   * Returns an instance that borrows an application's connections, and returns each one as it was.
+   *
+   * @param dataSource provides connections with or without auto-commit, but never within a
+   *     transaction
+   * @throws IllegalArgumentException if the database is not supported
+   * @throws SQLException if the database cannot be reached
+   */
+  public static SqlDatabase borrowing(DataSource dataSource, SessionSettings settings)
+      throws SQLException {
+    try (Connection connection = dataSource.getConnection()) {
+      DatabaseMetaData metaData = connection.getMetaData();
+      String product = metaData.getDatabaseProductName();
+      Engine engine =
+          Engine.ofUrl(metaData.getURL())
+              .orElseThrow(
+                  () ->
+                      new IllegalArgumentException(
+                          "the data source connects to "
+                              + product
+                              + "; use a driver of H2, PostgreSQL, MariaDB or MySQL"));
+      return new SqlDatabase(engine, dataSource, settings, () -> true, Optional.empty());
+    }
+  }
+
+  private Jdbi createJdbi(ConnectionFactory connections) {
+    Jdbi created =
+        Jdbi.create(connections)
+            .setSqlParser(PARSER)
+            .setTemplateEngine(new StatementTranslator(engine, settings.schema()));
+    if (engine == Engine.MARIADB) {
+      created.registerArgument(new TimeArguments());
+      created.setStatementBuilderFactory(connection -> new UtcStatementBuilder());
+    }
+    return created;
+  }
+
+  public final Engine engine() {
+    return engine;
+  }
+
+  /** Returns whether the database runs inside this or another Lanekeeper process. */
+  public final boolean isEmbedded() {
+    return engine == Engine.H2;
+  }
+
+  /** Returns access for transactions. Its connections are {@link GuardedConnection}s. */
+  public final Jdbi jdbi() {
+    return jdbi;
+  }
+
+  /** Returns access for queries that take no locks. On H2, they do not wait for transactions. */
+  public final Jdbi reading() {
+    return reading;
+  }
+
+  /** Returns access without the statement, idle and socket timeouts, for migrations. */
+  public final Jdbi withoutTimeLimits() {
+    return createJdbi(
+        new BorrowedConnections(dataSource, engine, settings.withoutTimeLimits(), () -> true));
+  }
+
+  /** Returns the configured schema, or empty for the session's current schema. */
+  public final Optional<SchemaName> schema() {
+    return settings.schema();
+  }
+
+  public final SessionSettings sessionSettings() {
+    return settings;
+  }
+
+  /** Returns whether other clients may use the same sessions. */
+  public final boolean sharesSessions() {
+    return isShared.getAsBoolean();
+  }
+}

@@ -1,0 +1,42 @@
+package dev.lanekeeper.program.jdbc;
+
+import dev.lanekeeper.program.database.Engine;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import org.jdbi.v3.core.config.ConfigRegistry;
+import org.jdbi.v3.core.statement.DefinedAttributeTemplateEngine;
+import org.jdbi.v3.core.statement.StatementContext;
+import org.jdbi.v3.core.statement.TemplateEngine;
+
+/**
+ * Adapts Lanekeeper's statements to the schema and the syntax of a database. Jdbi caches each
+ * result. {@link ApplicationSql} turns the translation off for handlers. Immutable.
+ */
+final class StatementTranslator implements TemplateEngine.Parsing {
+  static final TemplateEngine.Parsing JDBI_DEFAULT = new DefinedAttributeTemplateEngine();
+
+  private static final Pattern TEMPLATE_SYNTAX = Pattern.compile("<\\w|\\\\");
+
+  private final Engine engine;
+  private final Optional<TableQualifier> qualifier;
+
+  StatementTranslator(Engine engine, Optional<SchemaName> schema) {
+    this.engine = engine;
+    this.qualifier = schema.map(name -> new TableQualifier(engine, name));
+  }
+
+  @Override
+  public Optional<Function<StatementContext, String>> parse(String sql, ConfigRegistry config) {
+    String translated = translate(sql);
+    // Jdbi's engine would copy even a constant text for each execution.
+    return TEMPLATE_SYNTAX.matcher(sql).find()
+        ? JDBI_DEFAULT.parse(translated, config)
+        : Optional.of(context -> translated);
+  }
+
+  String translate(String sql) {
+    String qualified = qualifier.map(tables -> tables.qualify(sql)).orElse(sql);
+    return engine == Engine.MARIADB ? MariaDbTranslator.translate(qualified) : qualified;
+  }
+}

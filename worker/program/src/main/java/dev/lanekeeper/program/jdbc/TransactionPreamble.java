@@ -1,0 +1,86 @@
+package dev.lanekeeper.program.jdbc;
+
+import static dev.lanekeeper.program.jdbc.Proxies.call;
+import static dev.lanekeeper.program.jdbc.Proxies.proxy;
+import static java.util.Objects.requireNonNull;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A connection proxy that runs a fixed SQL text at the start of each transaction. In auto-commit
+ * mode, each statement gets a transaction of its own for this purpose. Not thread-safe.
+ */
+final class TransactionPreamble implements InvocationHandler {
+  private final Connection connection;
+  private final String sql;
+  private boolean begun;
+
+  private TransactionPreamble(Connection connection, String sql) {
+    this.connection = connection;
+    this.sql = sql;
+  }
+
+  static Connection wrap(Connection connection, String sql) {
+    return proxy(Connection.class, new TransactionPreamble(connection, sql));
+  }
+
+  @Override
+  public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments)
+      throws Throwable {
+    switch (method.getName()) {
+      case "commit", "rollback" -> {
+        if (arguments == null) { // A rollback to a savepoint keeps the transaction.
+          begun = false;
+        }
+      }
+      case "setAutoCommit" -> {
+        if ((boolean) requireNonNull(arguments)[0]) {
+          begun = false;
+        }
+      }
+      case "setSavepoint" -> begin();
+      default -> {}
+    }
+    Object result = call(connection, method, arguments);
+    return result instanceof Statement statement
+        ? intercept(method.getReturnType(), statement)
+        : result;
+  }
+
+  private Object intercept(Class<?> type, Statement statement) {
+    return proxy(
+        type,
+        (proxy, method, arguments) ->
+            method.getName().startsWith("execute")
+                ? execute(statement, method, arguments)
+                : call(statement, method, arguments));
+  }
+
+  private @Nullable Object execute(
+      Statement statement, Method method, Object @Nullable [] arguments) throws Throwable {
+    if (!connection.getAutoCommit()) {
+      begin();
+      return call(statement, method, arguments);
+    }
+    statement.setFetchSize(0); // The commit would close a cursor.
+    try (ConnectionChanges changes = new ConnectionChanges(connection)) {
+      changes.setAutoCommit(false);
+      PlainStatements.execute(connection, sql);
+      Object result = call(statement, method, arguments);
+      connection.commit();
+      return result;
+    }
+  }
+
+  private void begin() throws SQLException {
+    if (!begun && !connection.getAutoCommit()) {
+      PlainStatements.execute(connection, sql);
+      begun = true;
+    }
+  }
+}
