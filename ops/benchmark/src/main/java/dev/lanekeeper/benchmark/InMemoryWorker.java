@@ -8,6 +8,7 @@ import dev.lanekeeper.worker.effect.OnUnknownEffect;
 import dev.lanekeeper.worker.failure.RetryPolicy;
 import dev.lanekeeper.worker.lane.Delivered;
 import dev.lanekeeper.worker.lane.LaneScheduler;
+import dev.lanekeeper.worker.lane.LaneSettings;
 import dev.lanekeeper.worker.message.Decoder;
 import dev.lanekeeper.worker.message.KeyRules;
 import dev.lanekeeper.worker.message.RawMessage;
@@ -69,6 +70,7 @@ final class InMemoryWorker implements AutoCloseable {
     this.scheduler =
         new LaneScheduler(
             CONSUMER_GROUP,
+            LaneSettings.STRICT,
             processing,
             new CrashDetection(System::nanoTime, () -> false),
             threads,

@@ -141,7 +141,7 @@ public class MicroBenchmarks {
   @Benchmark
   @OperationsPerInvocation(MESSAGES)
   public int handOff() {
-    worker.scheduler().submit(lost).forEach(CompletableFuture::join);
+    worker.scheduler().submit(lost).outcomes().forEach(CompletableFuture::join);
     return worker.scheduler().lanes();
   }
 

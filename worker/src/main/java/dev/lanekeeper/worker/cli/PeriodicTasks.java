@@ -8,6 +8,7 @@ import dev.lanekeeper.worker.observe.GroupMetrics;
 import dev.lanekeeper.worker.observe.HeadOfLine;
 import dev.lanekeeper.worker.operate.GroupCounts;
 import dev.lanekeeper.worker.operate.SlowestHeld;
+import dev.lanekeeper.worker.process.HandlerWatchdog;
 import dev.lanekeeper.worker.process.Processing;
 import dev.lanekeeper.worker.receive.CircuitBreaker;
 import dev.lanekeeper.worker.receive.PauseWatch;
@@ -41,6 +42,8 @@ final class PeriodicTasks {
   private final Heartbeat heartbeat;
   private final RequestTasks requests;
   private final MaintenanceTask tasks;
+  private final MaintenanceTask deferred;
+  private final ScheduledExecutorService laneTimer = Threads.lanes();
   private final ScheduledExecutorService maintenance = Threads.maintenance();
   private final ScheduledExecutorService pauseTimer = Threads.pause();
   private final ScheduledExecutorService recoveryTimer = Threads.recovery();
@@ -74,6 +77,9 @@ final class PeriodicTasks {
     this.groupMetrics = groupMetrics;
     this.brokers = brokers;
     this.requests = requests;
+    this.deferred =
+        new MaintenanceTask(
+            "deferred messages", List.of(lanes::continueDeferred), settling, onFatal);
     this.tasks =
         new MaintenanceTask(
             "held messages and gaps",
@@ -89,10 +95,16 @@ final class PeriodicTasks {
   }
 
   /** Schedules all tasks. */
-  void start(Recovery recovery, Optional<PurgeTask> purge, Optional<BacklogWatch> backlog) {
+  void start(
+      HandlerWatchdog.Limits handlerLimits,
+      Recovery recovery,
+      Optional<PurgeTask> purge,
+      Optional<BacklogWatch> backlog) {
     every(pauseTimer, this::checkPause, SECOND, SECOND);
     every(maintenance, heartbeat, SECOND, SECOND);
     requests.start();
+    every(laneTimer, unlessPaused(deferred), Duration.ZERO, SECOND);
+    every(laneTimer, () -> processing.watchdog().check(handlerLimits), SECOND, SECOND);
     every(maintenance, unlessPaused(tasks), PAUSE, PAUSE);
     every(recoveryTimer, recovery, POLL_INTERVAL, POLL_INTERVAL);
     purge.ifPresent(
@@ -143,6 +155,10 @@ final class PeriodicTasks {
     pauseTimer.shutdownNow();
     recoveryTimer.shutdownNow();
     backlogTimer.shutdownNow();
+    laneTimer.shutdown();
+    if (!processing.deferrals().isEmpty()) {
+      maintenance.execute(processing.deferrals()::releaseAll);
+    }
     new FinalMaintenance(maintenance, processing.pendingWrites(), heartbeat).run(limit);
   }
 

@@ -43,6 +43,11 @@ final class Threads {
     return new ScheduledThreadPoolExecutor(1, named("recovery"));
   }
 
+  /** Takes over deferred messages on one thread, and watches handlers on the other. */
+  static ScheduledExecutorService lanes() {
+    return new ScheduledThreadPoolExecutor(2, named("lanes"));
+  }
+
   /** Asks whether the consumer group is paused, and may wait for the database. */
   static ScheduledExecutorService pause() {
     return new ScheduledThreadPoolExecutor(1, named("pause"));

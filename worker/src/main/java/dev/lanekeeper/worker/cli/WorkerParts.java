@@ -28,6 +28,7 @@ import dev.lanekeeper.worker.observe.EventLog;
 import dev.lanekeeper.worker.observe.GroupMetrics;
 import dev.lanekeeper.worker.observe.Health;
 import dev.lanekeeper.worker.observe.HealthReport;
+import dev.lanekeeper.worker.observe.LaneMonitor;
 import dev.lanekeeper.worker.observe.OutageLog;
 import dev.lanekeeper.worker.observe.PauseLog;
 import dev.lanekeeper.worker.observe.PurgeMetrics;
@@ -40,6 +41,7 @@ import dev.lanekeeper.worker.operate.WorkerSettings;
 import dev.lanekeeper.worker.operate.request.RequestActions;
 import dev.lanekeeper.worker.order.OffsetExemption;
 import dev.lanekeeper.worker.process.CrashDetection;
+import dev.lanekeeper.worker.process.HandlerWatchdog;
 import dev.lanekeeper.worker.process.Processing;
 import dev.lanekeeper.worker.receive.CircuitBreaker;
 import dev.lanekeeper.worker.receive.IdleTimer;
@@ -81,6 +83,7 @@ final class WorkerParts {
   final RequestTasks requests;
   final Optional<PurgeTask> purge;
   final LaneScheduler lanes;
+  final HandlerWatchdog.Limits handlerLimits;
   final Receiver receiver;
   final OrderTask order;
   final IdleTimer idleTimer;
@@ -113,7 +116,7 @@ final class WorkerParts {
             process.configuredRules().with(Rule.TAGS, String.join(",", receive.tags())));
     Decoder decoder = new Decoder(receive.group(), consumerRules.keys());
     Processing.Rules rules = process.rules(receive.group(), handler, consumerRules.sequences());
-    ReceiveSettings settings = receive.settings(rules.messagesPerTransaction());
+    ReceiveSettings settings = receive.settings();
     String mode = receive.mode().name().toLowerCase(Locale.ROOT);
     this.registry = Registry.create(database.dataSource(), ProcessInfo.version(), mode);
     this.metrics = new WorkerMetrics(registry, Clock.systemUTC(), System::nanoTime);
@@ -153,6 +156,7 @@ final class WorkerParts {
                         System::nanoTime,
                         settling,
                         stopSignal::fail));
+    LaneMonitor laneMonitor = new LaneMonitor(registry);
     this.processing =
         Processing.of(
             database.jdbi(),
@@ -160,9 +164,11 @@ final class WorkerParts {
             decoder,
             handler,
             rules,
-            Listeners.of(new EventLog(settling), metrics),
+            Listeners.of(new EventLog(settling), metrics, laneMonitor),
             traces,
             faults);
+    laneMonitor.show(processing);
+    this.handlerLimits = HandlerWatchdog.Limits.of(receive.lanes().handlerTimeout());
     this.heartbeat =
         new Heartbeat(
             database.jdbi(),
@@ -183,13 +189,16 @@ final class WorkerParts {
     this.lanes =
         new LaneScheduler(
             receive.group(),
+            receive
+                .lanes()
+                .settings(
+                    PoolOptions.handlers(
+                        database.engine(),
+                        receive.concurrency(),
+                        database.dataSource().getMaximumPoolSize())),
             processing,
             new CrashDetection(System::nanoTime, heartbeat::mayHaveCrashed),
-            Threads.handlers(
-                PoolOptions.handlers(
-                    database.engine(),
-                    receive.concurrency(),
-                    database.dataSource().getMaximumPoolSize())),
+            Threads.handlers(receive.concurrency()),
             timer,
             System::nanoTime,
             stopSignal::fail);
@@ -259,10 +268,11 @@ final class WorkerParts {
             lanes,
             System::nanoTime,
             receiveListeners,
-            traces);
+            traces,
+            stopSignal::fail);
     this.receiver =
         switch (receive.mode()) {
-          case SIMPLE -> new SimpleReceiver(receiverParts, timer, stopSignal::fail);
+          case SIMPLE -> new SimpleReceiver(receiverParts, timer);
           case PUSH -> new PushReceiver(receiverParts, life.untilIdle().isPresent());
         };
     this.recovery =

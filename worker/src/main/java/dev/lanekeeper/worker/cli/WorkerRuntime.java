@@ -56,13 +56,14 @@ final class WorkerRuntime {
       if (parts.pause.isPaused()) {
         parts.lanes.pause();
       }
+      parts.processing.deferrals().refresh();
       parts.receiver.start();
       parts.health.receiving();
       parts.metrics.receivingBegins();
       LogEvent.RECEIVING
           .line()
           .log("receiving: {}; metrics at {}/metrics", parts.description, http.url());
-      parts.tasks.start(parts.recovery, parts.purge, parts.backlog);
+      parts.tasks.start(parts.handlerLimits, parts.recovery, parts.purge, parts.backlog);
       parts.order.start(parts.settling, parts.stopSignal::fail);
       awaitEnd();
       ExitCode exitCode = stop();
@@ -81,10 +82,12 @@ final class WorkerRuntime {
     while (!parts.stopSignal.await(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
       parts.lanes.lanes(); // Blocks if the lanes are deadlocked, so that /livez fails.
       parts.health.beat();
+      parts.health.setNeedsRestart(parts.processing.watchdog().hasLostTooManyThreads());
       if (untilIdle.isPresent()
           && parts.lanes.lanes() == 0
           && parts.receiver.isReceiving()
           && parts.order.isIdle()
+          && parts.processing.deferrals().isEmpty()
           && parts.idleTimer.isIdleFor(untilIdle.get())
           && parts.health.isTakingMessages()
           && parts.metrics.sinceDelivery() > untilIdle.get().toNanos()) {

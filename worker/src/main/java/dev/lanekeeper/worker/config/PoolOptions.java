@@ -15,7 +15,7 @@ public final class PoolOptions {
   /** Migrations need two connections at once. All other work needs one. */
   static final int MINIMUM = 2;
 
-  /** The connection that is reserved for maintenance and recovery. */
+  /** The connection that is reserved for deferring, maintenance and recovery. */
   private static final int RESERVED_CONNECTIONS = 1;
 
   /** The default number of additional connections, for held messages and maintenance. */
@@ -25,7 +25,7 @@ public final class PoolOptions {
       names = "--db-pool-size",
       paramLabel = "N",
       description =
-          "The maximum number of database connections, at least 2. With fewer than --concurrency + 1, the number of handlers that run at the same time is one less than the number of connections. Default: --concurrency + 3.")
+          "The maximum number of database connections, at least 2. With fewer than --concurrency + 1, one transaction less than this number runs at the same time. Calls to other services need no connection. Default: --concurrency + 3.")
   @InSection(Section.RARE)
   private @Nullable Integer size;
 

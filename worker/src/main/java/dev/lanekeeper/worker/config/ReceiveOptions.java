@@ -19,13 +19,14 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** What is received and how; a picocli mixin. Filled by picocli, then only read. */
 @InSection(Section.CONSUMER_GROUP)
 public final class ReceiveOptions {
   private static final int MAX_BATCH = 32;
-  private static final int MAX_PUSH_THREADS = 1024;
+  private static final int MAX_DEFAULT_LOOPS = 32;
 
   private static final Duration MIN_INVISIBLE = Duration.ofSeconds(10);
   private static final Duration MAX_INVISIBLE = Duration.ofHours(12);
@@ -50,8 +51,10 @@ public final class ReceiveOptions {
       paramLabel = "N",
       defaultValue = "16",
       description =
-          "How many message groups to process at the same time. Increase it for handlers that wait for other services. With the embedded H2, the worker always processes one at a time. Default: ${DEFAULT-VALUE}.")
+          "How many message groups to process at the same time. Increase it for handlers that wait for other services. With the embedded H2, only one transaction runs at a time. Default: ${DEFAULT-VALUE}.")
   private int concurrency = 16;
+
+  @Mixin private LaneOptions lanes = new LaneOptions();
 
   @Option(
       names = "--mode",
@@ -73,7 +76,7 @@ public final class ReceiveOptions {
       names = "--receive-batch",
       paramLabel = "N",
       description =
-          "How many messages to receive at once in simple mode, from 1 to 32. Use 1 for messages of several megabytes, because each receive loop keeps its messages in memory. Default: 1 to 16, as many as the worker can soon process.")
+          "How many messages to receive at once in simple mode, from 1 to 32. Use 1 for messages of several megabytes, because the worker keeps a batch of each queue in memory. Default: 1 to 16, as many as the worker can soon process.")
   private @Nullable Integer batch;
 
   @Option(
@@ -96,7 +99,7 @@ public final class ReceiveOptions {
       names = "--receive-loops",
       paramLabel = "N",
       description =
-          "How many receive loops to run in simple mode. Reduce it for a topic with few queues, because more loops than queues only wait. Default: the value of --concurrency.")
+          "How many receive loops to run in simple mode. Reduce it for a topic with few queues, because more loops than queues only wait. Default: the value of --concurrency, at most 32.")
   @InSection(Section.RARE)
   private @Nullable Integer loops;
 
@@ -136,6 +139,10 @@ public final class ReceiveOptions {
         : Stream.of(tags.split(",|\\|\\|", -1)).map(String::strip).sorted().toList();
   }
 
+  public LaneOptions lanes() {
+    return lanes;
+  }
+
   public Mode mode() {
     return mode;
   }
@@ -164,19 +171,7 @@ public final class ReceiveOptions {
    * @throws ProgramException when one is out of its bounds
    */
   public ReceiveSettings settings() {
-    return settings(1);
-  }
-
-  /**
-   * Returns the validated settings, with enough push threads to fill shared transactions.
-   *
-   * @param messagesPerTransaction the maximum number of messages in one transaction
-   * @throws ProgramException when one is out of its bounds
-   */
-  public ReceiveSettings settings(int messagesPerTransaction) {
-    int receiveLoops = loops == null ? concurrency : loops;
-    int threads =
-        Math.max(concurrency, Math.min(concurrency * messagesPerTransaction, MAX_PUSH_THREADS));
+    int receiveLoops = loops == null ? Math.min(concurrency, MAX_DEFAULT_LOOPS) : loops;
     int leastWatchdog = mode == Mode.PUSH ? 25 : 10;
     Problems problems = new Problems();
     Names.requireTopicAndGroup(problems, "--topic", topic, "--group", group);
@@ -203,7 +198,7 @@ public final class ReceiveOptions {
         tags().stream().noneMatch(tag -> tag.isEmpty() || tag.equals("*") || tag.contains("|")),
         "--tags",
         "a list such as paid,shipped");
-    problems.throwIfAny();
+    problems.collect(lanes::check).throwIfAny();
     return new ReceiveSettings(
         topic,
         group,
@@ -213,8 +208,7 @@ public final class ReceiveOptions {
         receiveLoops,
         batch == null ? OptionalInt.empty() : OptionalInt.of(batch),
         invisibleTime,
-        watchdog,
-        threads);
+        watchdog);
   }
 
   private static void require(Problems problems, boolean holds, String option, String bounds) {

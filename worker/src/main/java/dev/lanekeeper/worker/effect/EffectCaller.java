@@ -181,7 +181,8 @@ public final class EffectCaller {
     return effectHandler().settle(message, result.result(), handle);
   }
 
-  private Duration claimDuration(Message message) {
+  /** Returns how long the claim for a call lasts. */
+  public Duration claimDuration(Message message) {
     Duration longest = effectHandler().longestCall(message);
     if (longest.isNegative()) {
       throw new IllegalStateException("the handler's longestCall is negative: " + longest);

@@ -1,6 +1,7 @@
 package dev.lanekeeper.worker.effect;
 
 import dev.lanekeeper.program.Listeners;
+import dev.lanekeeper.worker.failure.AbandonedAttemptError;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 
@@ -12,6 +13,8 @@ public final class HandlerCode {
   public static <T> T guarded(Callable<T> code) throws Exception {
     try {
       return code.call();
+    } catch (AbandonedAttemptError abandoned) {
+      throw abandoned;
     } catch (Error error) {
       throw asFailure(error);
     } finally {

@@ -28,6 +28,12 @@ public enum Step {
   HANDLER_RAN,
   /** The outcome is committed, but not acknowledged. */
   COMMITTED,
+  /** The rows of deferred messages are written, but not committed. */
+  DEFERRING,
+  /** Deferred messages are committed, but not acknowledged. */
+  DEFERRED,
+  /** A worker has claimed a group and read its deferred messages. */
+  DEFERRED_LOADED,
   /** The broker has received the acknowledgement; in push mode, it is about to. */
   ACKNOWLEDGED,
   /** The broker has extended the lease. Simple mode only: the proxy does it for push clients. */

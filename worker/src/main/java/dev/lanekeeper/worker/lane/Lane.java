@@ -1,81 +1,233 @@
 package dev.lanekeeper.worker.lane;
 
+import dev.lanekeeper.worker.process.Outcome;
+import dev.lanekeeper.worker.process.ProcessingState;
+import dev.lanekeeper.worker.store.DeferredCopy;
 import dev.lanekeeper.worker.store.GroupKey;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * A message group while this process works on it: its tasks in the order of their arrival. Not
- * thread-safe: {@link Lanes} guards it.
+ * The tasks of one message group in their order: deferred messages first, then delivered ones. Only
+ * the first deferred messages are in memory, and the lane loads the others when it reaches them.
+ * Not thread-safe: {@link Lanes} guards it.
  */
 final class Lane {
-  private final Deque<Arrived> waiting = new ArrayDeque<>();
-  private boolean sleeping;
-  private long until;
 
-  /** A task with its arrival time, in nanoseconds of the monotonic clock. */
-  private record Arrived(LaneTask task, long at) {}
-
-  void add(LaneTask task, long now) {
-    waiting.addLast(new Arrived(task, now));
+  enum State {
+    READY,
+    RUNNING,
+    SLEEPING
   }
 
-  void addFirst(LaneTask task, long now) {
-    waiting.addFirst(new Arrived(task, now));
+  private final GroupKey key;
+  private final Deque<LaneTask> tasks = new ArrayDeque<>();
+  private final Set<DeferredCopy> settledCopies = new HashSet<>();
+  private State state = State.READY;
+  private long stateSince;
+  private long headSince;
+  private Duration delay = Duration.ZERO;
+  private int runningTasks;
+  private boolean mustLoad;
+  private boolean full;
+
+  Lane(GroupKey key, long now) {
+    this.key = key;
+    this.stateSince = now;
+    this.headSince = now;
   }
 
-  LaneTask current() {
-    return waiting.getFirst().task();
+  GroupKey key() {
+    return key;
   }
 
-  /** Returns the leading tasks that may share a transaction. */
-  Stream<LaneTask> shareable() {
-    return waiting.stream().map(Arrived::task).takeWhile(task -> task.shareable().isPresent());
+  State state() {
+    return state;
   }
 
-  void removeCurrent() {
-    waiting.removeFirst();
-  }
-
-  List<LaneTask> removeDelivered() {
-    List<LaneTask> delivered =
-        waiting.stream().map(Arrived::task).filter(LaneTask::isDelivered).toList();
-    waiting.removeIf(arrived -> arrived.task().isDelivered());
-    return delivered;
-  }
-
-  LaneView view(GroupKey key, long now) {
-    Arrived head = waiting.getFirst();
-    return new LaneView(
-        key,
-        Duration.ofNanos(now - head.at()),
-        head.task().number(),
-        sleeping ? Optional.of(Duration.ofNanos(Math.max(0, until - now))) : Optional.empty(),
-        waiting.size() - 1);
+  LaneTask head() {
+    return tasks.getFirst();
   }
 
   boolean isEmpty() {
-    return waiting.isEmpty();
+    return tasks.isEmpty();
+  }
+
+  void add(LaneTask task) {
+    tasks.addLast(task);
+  }
+
+  void ready(long now) {
+    enter(State.READY, now);
+  }
+
+  /** Marks the lane as running, with this number of its leading tasks. */
+  void run(int taskCount, long now) {
+    enter(State.RUNNING, now);
+    runningTasks = taskCount;
   }
 
   /**
    * Marks the lane as waiting for a retry.
    *
-   * @param until the time of the retry, in nanoseconds of the monotonic clock
+   * @param isFull whether the group cannot hold another message
    */
-  void sleep(long until) {
-    sleeping = true;
-    this.until = until;
+  void sleep(Duration time, boolean isFull, long now) {
+    enter(State.SLEEPING, now);
+    delay = time;
+    full = isFull;
   }
 
-  /** Wakes the lane. Returns false if another thread has already woken it. */
-  boolean wake() {
-    boolean slept = sleeping;
-    sleeping = false;
-    return slept;
+  private void enter(State next, long now) {
+    state = next;
+    stateSince = now;
+    runningTasks = 0;
+  }
+
+  Duration timeInState(long now) {
+    return Duration.ofNanos(now - stateSince);
+  }
+
+  /** Returns the time until the retry, or zero if the lane is not sleeping. */
+  Duration retryIn(long now) {
+    Duration left = delay.minus(timeInState(now));
+    return state != State.SLEEPING || left.isNegative() ? Duration.ZERO : left;
+  }
+
+  /** Returns the leading messages that may share a transaction. */
+  List<MessageTask> shareable(int limit) {
+    List<MessageTask> shareable = new ArrayList<>();
+    for (LaneTask task : tasks) {
+      // The database may have further messages between a deferred and a delivered one.
+      if (shareable.size() == limit
+          || !(task instanceof MessageTask message)
+          || !message.mayShare()
+          || isDelivered(task) != isDelivered(head())) {
+        break;
+      }
+      shareable.add(message);
+    }
+    return shareable;
+  }
+
+  /** Ends the first task, and returns the messages that leave the lane unsettled because of it. */
+  List<MessageTask> end(Outcome outcome, long now) {
+    LaneTask task = head();
+    headSince = now;
+    full = false;
+    if (outcome instanceof Outcome.Behind) {
+      mustLoad = true;
+      return remove(MessageTask::isDeferred);
+    }
+    if (task instanceof MessageTask message && outcome instanceof Outcome.Nothing) {
+      // Later deliveries would overtake a returned one. Deferred messages are loaded again.
+      boolean isDeferred = message.isDeferred();
+      return remove(later -> later.isDeferred() == isDeferred);
+    }
+    tasks.removeFirst();
+    if (task instanceof MessageTask message) {
+      message.state().deferredCopy().ifPresent(settledCopies::add);
+    }
+    if (outcome instanceof Outcome.Settled settled && settled.moreMayFollow()) {
+      tasks.addFirst(new LaneTask.NextHeld(new ProcessingState(true)));
+    }
+    return List.of();
+  }
+
+  private List<MessageTask> remove(Predicate<MessageTask> filter) {
+    List<MessageTask> removed = messages().filter(filter).toList();
+    tasks.removeAll(removed);
+    settledCopies.clear(); // The next page counts as taken over.
+    return removed;
+  }
+
+  Stream<MessageTask> messages() {
+    return tasks.stream().filter(MessageTask.class::isInstance).map(MessageTask.class::cast);
+  }
+
+  /** Returns the messages that block their queue. */
+  Stream<MessageTask> delivered() {
+    return messages().filter(Lane::isDelivered);
+  }
+
+  private static boolean isDelivered(LaneTask task) {
+    return task instanceof MessageTask message && !message.isDeferred();
+  }
+
+  /** Returns whether the group has deferred messages, as far as this process knows. */
+  boolean hasDeferred() {
+    return mustLoad || tasks.peekFirst() instanceof LaneTask.LoadDeferred;
+  }
+
+  /** Returns whether these messages can be stored without overtaking a delivered one. */
+  boolean mayDefer(List<MessageTask> messages) {
+    return !full && delivered().limit(messages.size()).toList().equals(messages);
+  }
+
+  /**
+   * Records that these messages are stored. Behind other deferred messages, they leave the memory.
+   */
+  void deferred(List<MessageTask> stored) {
+    if (hasDeferred()) {
+      tasks.removeAll(
+          tasks.stream().skip(Math.max(1, runningTasks)).filter(stored::contains).toList());
+    }
+    for (MessageTask message : stored) {
+      if (message.outcome().getNow(new Outcome.Nothing()) instanceof Outcome.Settled) {
+        settledCopies.add(message.state().deferredCopy().orElseThrow());
+      }
+      message.state().markDeferred();
+      message.complete(new Outcome.Deferred());
+    }
+    mustLoad = true;
+  }
+
+  /** Puts a load first if the group's next message may be in the database. */
+  void loadIfNecessary() {
+    if (mustLoad && (tasks.isEmpty() || isDelivered(head()))) {
+      mustLoad = false;
+      tasks.addFirst(new LaneTask.LoadDeferred());
+      delivered().forEach(MessageTask::markBlocked);
+    }
+  }
+
+  /** Returns the copies of the messages that this lane has settled since its last load. */
+  Set<DeferredCopy> settledCopies() {
+    return Set.copyOf(settledCopies);
+  }
+
+  /** Replaces the running load by its result. */
+  void loaded(List<MessageTask> page) {
+    tasks.removeFirst();
+    for (int i = page.size() - 1; i >= 0; i--) {
+      tasks.addFirst(page.get(i));
+    }
+    if (!page.isEmpty()) {
+      settledCopies.clear();
+      mustLoad = true;
+    }
+  }
+
+  LaneView view(long now) {
+    int failed = 0;
+    if (head() instanceof MessageTask message) {
+      failed = message.state().used();
+    } else if (head() instanceof LaneTask.NextHeld held) {
+      failed = held.state().used();
+    }
+    return new LaneView(
+        key,
+        Duration.ofNanos(now - headSince),
+        failed + 1,
+        state == State.SLEEPING ? Optional.of(retryIn(now)) : Optional.empty(),
+        tasks.size() - 1);
   }
 }

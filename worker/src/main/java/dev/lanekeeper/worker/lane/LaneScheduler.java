@@ -4,17 +4,14 @@ import dev.lanekeeper.worker.message.RawMessage;
 import dev.lanekeeper.worker.process.CrashDetection;
 import dev.lanekeeper.worker.process.Outcome;
 import dev.lanekeeper.worker.process.Processing;
-import dev.lanekeeper.worker.process.SharedTransaction;
+import dev.lanekeeper.worker.process.ProcessingState;
+import dev.lanekeeper.worker.store.DeferredGroup;
 import dev.lanekeeper.worker.store.GroupKey;
 import java.time.Duration;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -25,21 +22,37 @@ import java.util.function.LongSupplier;
  * lane, which would otherwise overtake it. Thread-safe.
  */
 public final class LaneScheduler {
+
+  /**
+   * The number of groups that one call of {@link #continueDeferred} takes over for each idle
+   * handler.
+   */
+  private static final int TAKEOVERS_PER_HANDLER = 16;
+
+  /** The largest message of a broker with default settings, and so about the largest page. */
+  private static final long MAX_PAGE_BYTES = 4 << 20;
+
   private final String consumerGroup;
   private final Processing processing;
   private final CrashDetection crashDetection;
+  private final LaneSettings settings;
+  private final LongSupplier nanoTime;
+  private final Capacity capacity;
   private final WorkerPool workerPool;
-  private final ScheduledExecutorService timer;
   private final Lanes lanes;
+  private final TurnRunner runner;
 
   /**
-   * @param threads run the attempts; their number also limits attempts in the threads of callers
+   * Creates the scheduler.
+   *
+   * @param threads run the attempts; their number is the concurrency
    * @param timer wakes lanes that wait for their next attempt
    * @param nanoTime a monotonic clock, in nanoseconds
    * @param onFatal receives errors that must stop the worker, such as an {@link OutOfMemoryError}
    */
   public LaneScheduler(
       String consumerGroup,
+      LaneSettings settings,
       Processing processing,
       CrashDetection crashDetection,
       ThreadPoolExecutor threads,
@@ -49,59 +62,51 @@ public final class LaneScheduler {
     this.consumerGroup = consumerGroup;
     this.processing = processing;
     this.crashDetection = crashDetection;
-    this.workerPool = new WorkerPool(threads, onFatal);
-    this.timer = timer;
+    this.settings = settings;
+    this.nanoTime = nanoTime;
+    this.capacity = new Capacity(threads.getMaximumPoolSize(), settings.connections(), nanoTime);
+    this.workerPool = new WorkerPool(threads, settings.connections(), capacity, onFatal);
     this.lanes =
-        new Lanes(processing.shared().messages(), key -> LaneTask.held(processing, key), nanoTime);
+        new Lanes(
+            capacity,
+            settings.deferAfter().orElse(Duration.ZERO),
+            this::scheduleTurn,
+            processing.processor()::handBack,
+            nanoTime);
+    this.runner =
+        new TurnRunner(
+            lanes,
+            processing,
+            crashDetection,
+            new Throttle(settings.maxRate(), lanes, capacity, nanoTime),
+            timer,
+            nanoTime);
   }
 
-  /** Submits a delivered message; see {@link #submit(List)}. */
+  private void scheduleTurn() {
+    workerPool.execute(runner::runNext);
+  }
+
+  /** Submits one message, which is never deferred. */
   public CompletableFuture<Outcome> submit(Delivered message) {
-    return submit(List.of(message)).get(0);
+    return submit(List.of(message)).outcomes().get(0);
   }
 
-  /**
-   * Submits a batch in its order. All messages are in their lanes before the first one starts.
-   *
-   * @return the outcomes. {@link Outcome.Nothing} means that the worker stops or pauses, or that
-   *     the message or an earlier one of its lane lost its lease
-   */
-  public List<CompletableFuture<Outcome>> submit(List<Delivered> together) {
-    List<LaneTask> tasks = together.stream().map(this::task).toList();
-    scheduleRuns(lanes.add(tasks));
-    return tasks.stream().map(LaneTask::outcome).toList();
+  /** Submits messages in their order. All are in their lanes before the first one starts. */
+  public Batch submit(List<Delivered> messages) {
+    List<MessageTask> tasks = messages.stream().map(this::task).toList();
+    Batch batch = new Batch(tasks, lanes, capacity, processing.deferrals(), settings, nanoTime);
+    lanes.add(tasks);
+    return batch;
   }
 
-  /**
-   * Submits a delivered message and waits for its outcome. The calling thread runs the attempt
-   * itself if the concurrency allows it and no other message could share the transaction.
-   */
-  public Outcome settle(Delivered message) throws InterruptedException {
-    LaneTask task = task(message);
-    int ready = lanes.add(List.of(task));
-    boolean alone = ready > 0 && (processing.shared().messages() == 1 || lanes.size() == 1);
-    if (!alone || !workerPool.runHere(() -> runOwnLane(task.key()))) {
-      scheduleRuns(ready);
-    }
-    return await(task.outcome());
-  }
-
-  /** Waits for the outcome of a submitted message. */
-  public static Outcome await(CompletableFuture<Outcome> outcome) throws InterruptedException {
-    try {
-      return outcome.get();
-    } catch (ExecutionException impossible) {
-      throw new IllegalStateException("lanes complete with an outcome", impossible);
-    }
-  }
-
-  private LaneTask task(Delivered delivered) {
+  private MessageTask task(Delivered delivered) {
     RawMessage raw = processing.processor().grouped(delivered.raw());
-    return new LaneTask(
-        processing,
+    return new MessageTask(
         new GroupKey(consumerGroup, raw.topic(), raw.messageGroup()),
+        raw,
         crashDetection.begin(raw, delivered.isOurs()),
-        new Delivered(raw, delivered.isOurs(), delivered.trace()));
+        delivered.trace());
   }
 
   /**
@@ -109,7 +114,29 @@ public final class LaneScheduler {
    * the maintenance task then calls again later.
    */
   public void drain(GroupKey key) {
-    scheduleRuns(lanes.addDrain(key));
+    lanes.open(key, new LaneTask.NextHeld(new ProcessingState(true)));
+  }
+
+  /**
+   * Renews this worker's claims, and takes over groups with deferred messages that no worker
+   * continues. Call it every second.
+   */
+  public void continueDeferred() {
+    processing.deferrals().renew(lanes.claimsToRenew());
+    // A busy worker takes some too, so that new messages cannot starve deferred ones.
+    int groups = Math.max(1, idleHandlers()) * TAKEOVERS_PER_HANDLER;
+    long bytes = lanes.freeBytes();
+    for (DeferredGroup group : processing.deferrals().refresh().available()) {
+      if (groups > 0 && bytes > 0 && lanes.open(group.key(), new LaneTask.LoadDeferred())) {
+        groups--;
+        bytes -= Math.min(group.bytes(), MAX_PAGE_BYTES);
+      }
+    }
+  }
+
+  /** Returns how many more groups could be processed now. */
+  public int idleHandlers() {
+    return capacity.idleHandlers();
   }
 
   /** Returns the number of groups with work in this process. */
@@ -129,12 +156,12 @@ public final class LaneScheduler {
 
   /** Lets running attempts finish and starts no new ones. Waiting messages end unsettled. */
   public void stop() {
-    scheduleRuns(lanes.stop());
+    lanes.stop();
   }
 
   /** Halts the lanes like {@link #stop}, until {@link #resume} is called. */
   public void pause() {
-    scheduleRuns(lanes.pause());
+    lanes.pause();
   }
 
   public void resume() {
@@ -153,89 +180,5 @@ public final class LaneScheduler {
    */
   public boolean awaitIdle(Duration limit) throws InterruptedException {
     return lanes.awaitNone(limit);
-  }
-
-  private void scheduleRuns(int number) {
-    for (int i = 0; i < number; i++) {
-      workerPool.run(this::runNext);
-    }
-  }
-
-  private void reschedule(GroupKey key) {
-    lanes.makeReady(key);
-    scheduleRuns(1);
-  }
-
-  @SuppressWarnings("ThreadPriorityCheck") // The yield only affects throughput.
-  private void runNext() {
-    if (processing.shared().messages() > 1) {
-      Thread.yield(); // Lets other threads submit messages that can share the transaction.
-    }
-    List<GroupKey> taken = lanes.take();
-    List<LaneTask> tasks = lanes.next(taken);
-    if (tasks.size() > 1) {
-      runShared(taken, tasks);
-    } else if (!taken.isEmpty()) {
-      runSingle(taken.get(0));
-    }
-  }
-
-  /** Runs only this lane, because the calling thread must not wait for other messages. */
-  private void runOwnLane(GroupKey key) {
-    if (lanes.take(key)) {
-      runSingle(key);
-    } else {
-      scheduleRuns(1); // The thread that took this lane was scheduled for another one.
-    }
-  }
-
-  /**
-   * Runs the tasks in a shared transaction. If that fails, runs the first one by itself and
-   * schedules the other lanes again.
-   */
-  private void runShared(List<GroupKey> keys, List<LaneTask> tasks) {
-    List<SharedTransaction.Part> parts =
-        tasks.stream().flatMap(task -> task.shareable().stream()).toList();
-    boolean applied =
-        !lanes.isHalted() && parts.size() == tasks.size() && processing.shared().apply(parts);
-    if (applied) {
-      Set<GroupKey> continuing = new LinkedHashSet<>(keys);
-      for (LaneTask task : tasks) {
-        if (!end(task, new Outcome.Applied(false))) {
-          continuing.remove(task.key());
-        }
-      }
-      continuing.forEach(this::reschedule);
-    } else {
-      keys.subList(1, keys.size()).forEach(this::reschedule);
-      runSingle(keys.get(0));
-    }
-  }
-
-  private void runSingle(GroupKey key) {
-    LaneTask task = lanes.current(key);
-    Outcome outcome = lanes.isHalted() ? task.handBack() : task.attempt();
-    if (outcome instanceof Outcome.TryAgain again) {
-      sleep(key, again.delay());
-    } else if (end(task, outcome)) {
-      reschedule(key);
-    }
-  }
-
-  private void sleep(GroupKey key, Duration delay) {
-    if (lanes.sleep(key, delay)) {
-      timer.schedule(
-          () -> scheduleRuns(lanes.wake(key) ? 1 : 0), delay.toNanos(), TimeUnit.NANOSECONDS);
-    } else {
-      reschedule(key);
-    }
-  }
-
-  /** Completes a task, and returns whether its lane has another one. */
-  private boolean end(LaneTask task, Outcome outcome) {
-    Lanes.End end = lanes.end(task, outcome);
-    task.outcome().complete(outcome);
-    end.cancelled().forEach(behind -> behind.outcome().complete(behind.handBack()));
-    return end.laneContinues();
   }
 }

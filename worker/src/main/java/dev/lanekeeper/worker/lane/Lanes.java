@@ -1,201 +1,335 @@
 package dev.lanekeeper.worker.lane;
 
+import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.groupingBy;
+
+import dev.lanekeeper.worker.process.Deferrals;
 import dev.lanekeeper.worker.process.Outcome;
+import dev.lanekeeper.worker.process.ProcessingState;
+import dev.lanekeeper.worker.store.DeferredCopy;
 import dev.lanekeeper.worker.store.GroupKey;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The lanes of this process, and the queue of those that are ready. A lane exists only while its
- * group has work. One thread owns it from {@link #take} until {@link #end}, {@link #sleep} or
- * {@link #makeReady}. Callers must schedule one run for each lane that they make ready.
+ * group has work. It returns to the end of the queue after each turn, so no group starves another.
  * Thread-safe.
  */
 final class Lanes {
-  private final Function<GroupKey, LaneTask> drain;
-  private final LongSupplier nanoTime;
-  private final Map<GroupKey, Lane> lanes = new HashMap<>();
-  private final Deque<GroupKey> ready = new ArrayDeque<>();
-  private final int maxShared;
-  private boolean stopping;
-  private boolean paused;
+
+  private static final long MAX_DEFERRED_BYTES_IN_MEMORY = 32L << 20;
 
   /**
-   * @param maxShared how many tasks may share a transaction, and how many lanes may be taken at
-   *     once
-   * @param drain makes the task that processes a group's held messages
-   * @param nanoTime a monotonic clock, in nanoseconds
+   * A lane that waits longer for a handler lets its claim expire, so that another worker can
+   * continue.
    */
-  Lanes(int maxShared, Function<GroupKey, LaneTask> drain, LongSupplier nanoTime) {
-    this.maxShared = maxShared;
-    this.drain = drain;
+  private static final Duration MAX_READY_TIME = Duration.ofSeconds(1);
+
+  /** The leading tasks of a lane, which one thread has taken. */
+  record Turn(GroupKey key, List<? extends LaneTask> tasks) {}
+
+  private final Map<GroupKey, Lane> lanes = new HashMap<>();
+  private final Deque<Lane> ready = new ArrayDeque<>();
+
+  /** The lanes that sleep after a failure of the environment, with no message applied since. */
+  private final Set<Lane> stalled = new HashSet<>();
+
+  private final Capacity capacity;
+  private final Duration deferAfter;
+  private final Runnable onReady;
+  private final Consumer<ProcessingState> onUnsettled;
+  private final LongSupplier nanoTime;
+  private int sleeping;
+  private volatile boolean stopping;
+  private volatile boolean paused;
+
+  /**
+   * Creates the lanes. The callbacks run under their lock.
+   *
+   * @param deferAfter the retry delay above which the messages of a lane count as blocked
+   * @param onReady is called once each time a lane becomes ready
+   * @param onUnsettled receives each message that leaves its lane unsettled
+   */
+  Lanes(
+      Capacity capacity,
+      Duration deferAfter,
+      Runnable onReady,
+      Consumer<ProcessingState> onUnsettled,
+      LongSupplier nanoTime) {
+    this.capacity = capacity;
+    this.deferAfter = deferAfter;
+    this.onReady = onReady;
+    this.onUnsettled = onUnsettled;
     this.nanoTime = nanoTime;
   }
 
-  /** The result of ending a task: whether the lane continues, and the tasks that end with it. */
-  record End(boolean laneContinues, List<LaneTask> cancelled) {}
-
-  /**
-   * Puts tasks into their lanes, all of them before the first lane can be taken.
-   *
-   * @return the number of lanes that became ready
-   */
-  synchronized int add(List<LaneTask> tasks) {
-    int opened = 0;
-    for (LaneTask task : tasks) {
-      Lane lane = lanes.get(task.key());
-      if (lane == null) {
-        lane = new Lane();
-        lanes.put(task.key(), lane);
-        ready.addLast(task.key());
-        opened++;
+  /** Appends messages to their lanes, all of them before the first one can be taken. */
+  synchronized void add(List<MessageTask> messages) {
+    for (MessageTask message : messages) {
+      Lane lane = laneOrNew(message.key());
+      lane.add(message);
+      if (lane.hasDeferred() || sleepsLong(lane)) {
+        message.markBlocked();
       }
-      lane.add(task, nanoTime.getAsLong());
     }
-    return opened;
   }
 
   /**
-   * Opens a lane for a group's held messages, unless it has one. Returns the number of new lanes.
+   * Opens a lane with this task. Returns false if the group has a lane, or the lanes are halted.
    */
-  synchronized int addDrain(GroupKey key) {
-    return isHalted() || lanes.containsKey(key) ? 0 : add(List.of(drain.apply(key)));
-  }
-
-  /** Puts a taken lane at the end of the ready queue. */
-  synchronized void makeReady(GroupKey key) {
-    ready.addLast(key);
-  }
-
-  /**
-   * Takes the first ready lane, if there is one, and the next ones that may share its transaction.
-   */
-  synchronized List<GroupKey> take() {
-    List<GroupKey> taken = new ArrayList<>();
-    do {
-      GroupKey next = ready.pollFirst();
-      if (next == null) {
-        return taken; // Another thread took the lane for its shared transaction.
-      }
-      taken.add(next);
-    } while (taken.size() < maxShared
-        && isShareable(taken.get(0))
-        && isShareable(ready.peekFirst()));
-    return taken;
-  }
-
-  private boolean isShareable(@Nullable GroupKey key) {
-    return key != null && lane(key).current().shareable().isPresent();
-  }
-
-  /**
-   * Returns the first task of each taken lane, then later tasks that may share their transaction.
-   */
-  synchronized List<LaneTask> next(List<GroupKey> taken) {
-    return Stream.concat(
-            taken.stream().map(key -> lane(key).current()),
-            taken.stream().flatMap(key -> lane(key).shareable().skip(1)))
-        .limit(maxShared)
-        .toList();
-  }
-
-  /** Takes this lane. Returns false if another thread has taken it. */
-  synchronized boolean take(GroupKey key) {
-    return ready.removeLastOccurrence(key);
-  }
-
-  /** Returns the first task of a taken lane. */
-  synchronized LaneTask current(GroupKey key) {
-    return lane(key).current();
-  }
-
-  /**
-   * Lets a lane that was taken sleep, so that its message is tried again later.
-   *
-   * @return false if the lanes are stopped or paused
-   */
-  synchronized boolean sleep(GroupKey key, Duration delay) {
-    if (isHalted()) {
+  synchronized boolean open(GroupKey key, LaneTask task) {
+    if (isHalted() || lanes.containsKey(key)) {
       return false;
     }
-    lane(key).sleep(nanoTime.getAsLong() + delay.toNanos());
+    laneOrNew(key).add(task);
     return true;
   }
 
-  /** Makes a sleeping lane ready, and returns whether it was sleeping. */
-  synchronized boolean wake(GroupKey key) {
-    Lane lane = lanes.get(key);
-    boolean slept = lane != null && lane.wake();
-    if (slept) {
-      ready.addLast(key);
-    }
-    return slept;
-  }
-
-  /** Removes the current task. If it returns to the broker, also removes the later deliveries. */
-  synchronized End end(LaneTask task, Outcome outcome) {
-    GroupKey key = task.key();
-    Lane lane = lane(key);
-    lane.removeCurrent();
-    boolean goesBack = task.isDelivered() && outcome instanceof Outcome.Nothing;
-    List<LaneTask> cancelled = goesBack ? lane.removeDelivered() : List.of();
-    if (outcome instanceof Outcome.Settled settled && settled.moreMayFollow()) {
-      lane.addFirst(drain.apply(key), nanoTime.getAsLong());
-    }
-    if (lane.isEmpty()) {
-      lanes.remove(key);
-      notifyAll();
-    }
-    return new End(!lane.isEmpty(), cancelled);
-  }
-
-  private Lane lane(GroupKey key) {
+  private Lane laneOrNew(GroupKey key) {
     Lane lane = lanes.get(key);
     if (lane == null) {
-      throw new IllegalStateException("a pass for a group without a lane: " + key);
+      lane = new Lane(key, nanoTime.getAsLong());
+      lanes.put(key, lane);
+      makeReady(lane);
     }
     return lane;
   }
 
-  /** Halts all lanes, and returns the number of sleeping lanes that became ready. */
-  synchronized int stop() {
-    stopping = true;
-    return wakeAll();
+  private void makeReady(Lane lane) {
+    lane.ready(nanoTime.getAsLong());
+    ready.addLast(lane);
+    updateCapacity();
+    onReady.run();
   }
 
-  /** Halts the lanes like {@link #stop}, until {@link #resume} is called. */
-  synchronized int pause() {
+  /**
+   * Takes the next task, or several messages that may share a transaction. The caller owns their
+   * lanes until it calls {@link #end}, {@link #loaded}, {@link #sleep} or {@link #putBack} for
+   * each.
+   */
+  synchronized List<Turn> take(int maxShared) {
+    List<Lane> taken = new ArrayList<>();
+    while (!ready.isEmpty()
+        && taken.size() < maxShared
+        && (taken.isEmpty() || (mayShare(taken.get(0)) && mayShare(ready.getFirst())))) {
+      taken.add(ready.removeFirst());
+    }
+    List<Turn> turns = new ArrayList<>();
+    int spare = maxShared - taken.size();
+    for (Lane lane : taken) {
+      List<MessageTask> shareable = lane.shareable(1 + spare);
+      List<? extends LaneTask> tasks = shareable.isEmpty() ? List.of(lane.head()) : shareable;
+      spare -= tasks.size() - 1;
+      lane.run(tasks.size(), nanoTime.getAsLong());
+      turns.add(new Turn(lane.key(), tasks));
+    }
+    return turns;
+  }
+
+  private static boolean mayShare(Lane lane) {
+    return lane.head() instanceof MessageTask message && message.mayShare();
+  }
+
+  /** Ends all tasks of a turn with this outcome. */
+  synchronized void end(Turn turn, Outcome outcome) {
+    Lane lane = lane(turn.key());
+    for (LaneTask task : turn.tasks()) {
+      for (MessageTask unsettled : lane.end(outcome, nanoTime.getAsLong())) {
+        onUnsettled.accept(unsettled.state());
+        unsettled.complete(new Outcome.Nothing());
+      }
+      if (task instanceof MessageTask message && outcome.isDurable()) {
+        message.complete(outcome);
+      }
+    }
+    if (outcome instanceof Outcome.Applied) {
+      stalled.clear();
+    }
+    proceed(lane);
+  }
+
+  /** Ends a load with the messages that it has read. */
+  synchronized void loaded(GroupKey key, List<MessageTask> page) {
+    Lane lane = lane(key);
+    lane.loaded(page);
+    proceed(lane);
+  }
+
+  private void proceed(Lane lane) {
+    if (!isHalted()) {
+      lane.loadIfNecessary();
+    }
+    if (lane.isEmpty()) {
+      lanes.remove(lane.key());
+      updateCapacity();
+      notifyAll();
+    } else {
+      makeReady(lane);
+    }
+  }
+
+  /** Returns a lane unchanged. */
+  synchronized void putBack(GroupKey key) {
+    makeReady(lane(key));
+  }
+
+  /**
+   * Lets a lane sleep until {@link #wake} is called.
+   *
+   * @param isStalled whether the environment caused the failure
+   * @param isFull whether the group cannot hold another message
+   */
+  synchronized void sleep(GroupKey key, Duration delay, boolean isStalled, boolean isFull) {
+    Lane lane = lane(key);
+    if (isHalted()) {
+      makeReady(lane);
+      return;
+    }
+    lane.sleep(delay, isFull, nanoTime.getAsLong());
+    sleeping++;
+    if (isStalled) {
+      stalled.add(lane);
+    }
+    updateCapacity();
+    if (sleepsLong(lane)) {
+      lane.delivered().forEach(MessageTask::markBlocked);
+    }
+  }
+
+  private boolean sleepsLong(Lane lane) {
+    return lane.state() == Lane.State.SLEEPING
+        && lane.retryIn(nanoTime.getAsLong()).compareTo(deferAfter) > 0;
+  }
+
+  synchronized void wake(GroupKey key) {
+    Lane lane = lanes.get(key);
+    if (lane != null && lane.state() == Lane.State.SLEEPING) {
+      sleeping--;
+      stalled.remove(lane);
+      makeReady(lane);
+    }
+  }
+
+  private void updateCapacity() {
+    capacity.setLanes(lanes.size() - sleeping, stalled.size());
+  }
+
+  /**
+   * Returns the unsettled messages of a batch in their order, or none if it cannot be deferred now.
+   */
+  synchronized Map<MessageTask, Deferrals.Request> toDefer(List<MessageTask> batch) {
+    List<MessageTask> unsettled =
+        batch.stream()
+            .filter(message -> !message.outcome().getNow(new Outcome.Nothing()).isDurable())
+            .toList();
+    if (isHalted()
+        || unsettled.stream()
+            .anyMatch(message -> message.outcome().isDone() || !message.state().isOurs())
+        || !byGroup(unsettled).entrySet().stream()
+            .allMatch(group -> lane(group.getKey()).mayDefer(group.getValue()))
+        || freeBytes() <= 0) {
+      return Map.of();
+    }
+    Map<MessageTask, Deferrals.Request> requests = new LinkedHashMap<>();
+    for (MessageTask message : unsettled) {
+      Lane lane = lane(message.key());
+      Duration retryIn =
+          lane.head().equals(message) ? lane.retryIn(nanoTime.getAsLong()) : Duration.ZERO;
+      requests.put(
+          message, new Deferrals.Request(message.key(), message.raw(), message.state(), retryIn));
+    }
+    return requests;
+  }
+
+  /** Records that these messages are stored. Some may have ended in the meantime. */
+  synchronized void deferred(Collection<MessageTask> stored) {
+    byGroup(stored)
+        .forEach(
+            (key, messages) -> {
+              Lane lane = laneOrNew(key);
+              lane.deferred(messages);
+              if (lane.isEmpty()) {
+                lane.loadIfNecessary();
+              }
+            });
+  }
+
+  private static Map<GroupKey, List<MessageTask>> byGroup(Collection<MessageTask> messages) {
+    return messages.stream().collect(groupingBy(MessageTask::key));
+  }
+
+  /** Returns how many more bytes of deferred messages may be kept in memory. */
+  synchronized long freeBytes() {
+    return MAX_DEFERRED_BYTES_IN_MEMORY
+        - lanes.values().stream()
+            .flatMap(Lane::messages)
+            .filter(MessageTask::isDeferred)
+            .mapToLong(message -> message.raw().body().length)
+            .sum();
+  }
+
+  synchronized Set<DeferredCopy> settledCopies(GroupKey key) {
+    return lane(key).settledCopies();
+  }
+
+  /** Returns whether a message of this lane blocks its queue. */
+  synchronized boolean hasDelivered(GroupKey key) {
+    return lane(key).delivered().findAny().isPresent();
+  }
+
+  /** Returns the groups whose deferred messages this process is working on. */
+  synchronized List<GroupKey> claimsToRenew() {
+    long now = nanoTime.getAsLong();
+    return lanes.values().stream()
+        .filter(Lane::hasDeferred)
+        .filter(
+            lane ->
+                lane.state() != Lane.State.READY
+                    || lane.timeInState(now).compareTo(MAX_READY_TIME) < 0)
+        .map(Lane::key)
+        .toList();
+  }
+
+  private Lane lane(GroupKey key) {
+    return requireNonNull(lanes.get(key));
+  }
+
+  synchronized void stop() {
+    stopping = true;
+    wakeAll();
+  }
+
+  synchronized void pause() {
     paused = true;
-    return wakeAll();
+    wakeAll();
   }
 
   synchronized void resume() {
     paused = false;
   }
 
-  synchronized boolean isHalted() {
-    return stopping || paused;
+  private void wakeAll() {
+    lanes.keySet().forEach(this::wake);
+    notifyAll();
   }
 
-  private int wakeAll() {
-    int woken = 0;
-    for (GroupKey key : lanes.keySet()) {
-      if (wake(key)) {
-        woken++;
-      }
-    }
-    return woken;
+  boolean isHalted() {
+    return stopping || paused;
   }
 
   synchronized int size() {
@@ -205,22 +339,32 @@ final class Lanes {
   /** Returns the lanes whose first messages have waited longest, in descending order. */
   synchronized List<LaneView> slowest(int limit) {
     long now = nanoTime.getAsLong();
-    return lanes.entrySet().stream()
-        .map(entry -> entry.getValue().view(entry.getKey(), now))
+    return lanes.values().stream()
+        .map(lane -> lane.view(now))
         .sorted(Comparator.comparing(LaneView::waited).reversed())
         .limit(limit)
         .toList();
   }
 
   /** Waits until no lane is left. Returns false after the time limit. */
-  synchronized boolean awaitNone(Duration limit) throws InterruptedException {
+  boolean awaitNone(Duration limit) throws InterruptedException {
+    return await(lanes::isEmpty, limit);
+  }
+
+  /** Waits until the lanes are halted or the time has passed. */
+  void awaitHalt(Duration limit) throws InterruptedException {
+    await(this::isHalted, limit);
+  }
+
+  private synchronized boolean await(BooleanSupplier condition, Duration limit)
+      throws InterruptedException {
     long deadline = nanoTime.getAsLong() + limit.toNanos();
-    while (!lanes.isEmpty()) {
-      long left = TimeUnit.NANOSECONDS.toMillis(deadline - nanoTime.getAsLong());
+    while (!condition.getAsBoolean()) {
+      long left = deadline - nanoTime.getAsLong();
       if (left <= 0) {
         return false;
       }
-      wait(left);
+      TimeUnit.NANOSECONDS.timedWait(this, left);
     }
     return true;
   }

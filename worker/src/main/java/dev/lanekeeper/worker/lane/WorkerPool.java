@@ -1,65 +1,113 @@
 package dev.lanekeeper.worker.lane;
 
+import dev.lanekeeper.worker.failure.AbandonedAttemptError;
+import dev.lanekeeper.worker.process.HandlerSlot;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /**
- * Runs a limited number of tasks at once. A caller that would otherwise wait may run its task
- * itself, which saves two context switches. Thread-safe.
+ * The threads that run attempts. Each attempt also holds a permit for a connection, except while it
+ * calls another service. A thread whose attempt was abandoned is replaced. Thread-safe.
  */
 final class WorkerPool {
+
   private final ThreadPoolExecutor threads;
+  private final Semaphore connections;
+  private final Capacity capacity;
   private final Consumer<Throwable> onFatal;
-  private final int size;
-  private final Semaphore permits;
+  private final AtomicInteger busy = new AtomicInteger();
 
   /**
-   * @param threads a dedicated pool, whose size is the limit
-   * @param onFatal receives the exceptions of tasks. They do not reach the caller, which could
-   *     otherwise answer the broker for an unsettled message
+   * Creates the pool.
+   *
+   * @param threads a dedicated executor, whose size is the concurrency
+   * @param onFatal receives the exceptions of tasks
    */
-  WorkerPool(ThreadPoolExecutor threads, Consumer<Throwable> onFatal) {
+  WorkerPool(
+      ThreadPoolExecutor threads, int connections, Capacity capacity, Consumer<Throwable> onFatal) {
     this.threads = threads;
+    this.connections = new Semaphore(connections, true);
+    this.capacity = capacity;
     this.onFatal = onFatal;
-    this.size = threads.getMaximumPoolSize();
-    this.permits = new Semaphore(size);
   }
 
-  /** Runs a task in the pool as soon as a permit is free. */
-  void run(Runnable task) {
+  /** Runs a task as soon as a thread and a connection are free. */
+  void execute(Consumer<Slot> task) {
     threads.execute(
         () -> {
-          permits.acquireUninterruptibly(); // A calling thread may hold the permit.
-          runWithPermit(task);
+          connections.acquireUninterruptibly();
+          busy.incrementAndGet();
+          Slot slot = new Slot();
+          try {
+            task.accept(slot);
+            slot.free();
+          } catch (AbandonedAttemptError returnedLate) {
+            resize(-1);
+          } catch (Throwable failure) {
+            slot.free();
+            onFatal.accept(failure);
+          }
         });
-  }
-
-  /**
-   * Runs a task in the calling thread. Returns false if no permit is free, or other threads wait
-   * for one.
-   */
-  boolean runHere(Runnable task) {
-    boolean free = !permits.hasQueuedThreads() && permits.tryAcquire();
-    if (free) {
-      runWithPermit(task);
-      Thread.interrupted(); // Clears a handler's interrupt, as a thread pool would.
-    }
-    return free;
-  }
-
-  private void runWithPermit(Runnable task) {
-    try {
-      task.run();
-    } catch (Throwable failure) {
-      onFatal.accept(failure);
-    } finally {
-      permits.release();
-    }
   }
 
   /** Returns the number of running tasks. */
   int busy() {
-    return size - permits.availablePermits();
+    return busy.get();
+  }
+
+  private synchronized void resize(int change) {
+    int size = threads.getCorePoolSize() + change;
+    threads.setMaximumPoolSize(Math.max(size, threads.getCorePoolSize()));
+    threads.setCorePoolSize(size);
+    threads.setMaximumPoolSize(size);
+  }
+
+  /** The resources of one task. The watchdog uses them only while the task is inside a handler. */
+  final class Slot implements HandlerSlot {
+
+    private boolean hasConnection = true;
+    private boolean abandoned;
+    private Runnable takeOver = () -> {};
+
+    /** Sets the action that lets another thread continue the task's work. */
+    void onAbandon(Runnable action) {
+      takeOver = action;
+    }
+
+    @Override
+    public void releaseConnection() {
+      hasConnection = false;
+      capacity.addExternalCalls(1);
+      connections.release();
+    }
+
+    @Override
+    public void acquireConnection() {
+      if (!abandoned) {
+        capacity.addExternalCalls(-1);
+        connections.acquireUninterruptibly();
+        hasConnection = true;
+      }
+    }
+
+    @Override
+    public boolean abandon() {
+      abandoned = true;
+      resize(1);
+      free();
+      takeOver.run();
+      return true;
+    }
+
+    private void free() {
+      busy.decrementAndGet();
+      if (hasConnection) {
+        connections.release();
+      } else {
+        capacity.addExternalCalls(-1);
+      }
+    }
   }
 }

@@ -90,7 +90,7 @@ public final class EventLog implements ProcessListener {
     }
   }
 
-  private static RateLimiter atMostOnceAMinute() {
+  static RateLimiter atMostOnceAMinute() {
     return RateLimiter.of(
         "resent",
         RateLimiterConfig.custom()

@@ -28,6 +28,7 @@ public final class Health {
   private final LongSupplier nanoTime;
   private final AtomicLong lastBeat;
   private volatile boolean started;
+  private volatile boolean needsRestart;
   private volatile Stage stage = Stage.STARTING;
 
   /**
@@ -85,10 +86,18 @@ public final class Health {
     return started;
   }
 
-  /** Returns false if the main loop is stuck. Starting and stopping have their own timeouts. */
+  /** Records whether only a restart can recover the worker's threads. */
+  public void setNeedsRestart(boolean value) {
+    needsRestart = value;
+  }
+
+  /**
+   * Returns false if the main loop or too many handlers are stuck. Starting and stopping have their
+   * own timeouts.
+   */
   public boolean isAlive() {
     return stage != Stage.RECEIVING
-        || nanoTime.getAsLong() - lastBeat.get() < LIVENESS_TIMEOUT.toNanos();
+        || (!needsRestart && nanoTime.getAsLong() - lastBeat.get() < LIVENESS_TIMEOUT.toNanos());
   }
 
   private String status() {

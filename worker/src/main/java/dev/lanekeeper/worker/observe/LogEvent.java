@@ -37,6 +37,12 @@ public enum LogEvent {
   GROUP_FULL(
       Level.ERROR,
       "a group holds as many messages as `--max-held` allows; logged once for each group"),
+  DEFERRAL_REFUSED(
+      Level.WARN,
+      "messages block their queue because they cannot be deferred; logged at most once a minute"),
+  HANDLER_HANGS(
+      Level.ERROR,
+      "a handler has run for a minute or past its timeout; the line has its stack trace"),
   UNDECIDED(Level.ERROR, "a message can be neither applied nor held; logged once for each message"),
   CONNECTION_LOST(
       Level.WARN,

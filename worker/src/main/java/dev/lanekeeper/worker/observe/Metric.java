@@ -34,6 +34,27 @@ public enum Metric {
   LAG(Type.SECONDS, "lag", "age of the last message when its result was committed"),
   LANES(Type.GAUGE, "lanes", "message groups with a message in this worker"),
   LANES_BUSY(Type.GAUGE, "lanes.busy", "threads that are processing"),
+  HANDLERS_HANGING(
+      Type.GAUGE,
+      "handlers.hanging",
+      "handlers that have run for a minute or past their timeout, and have not returned"),
+  DEFERRALS(
+      Type.COUNTER,
+      "deferrals",
+      "messages that were stored and acknowledged before they were settled"),
+  DEFERRALS_REFUSED(
+      Type.COUNTER,
+      "deferrals.refused",
+      "attempts to defer that a limit or an older worker prevented"),
+  DEFERRED(
+      Type.GAUGE,
+      "deferred",
+      "deferred messages of the consumer group, which the backlog does not include"),
+  DEFERRED_GROUPS(Type.GAUGE, "deferred.groups", "groups with deferred messages"),
+  DEFERRED_LARGEST_GROUP(
+      Type.GAUGE, "deferred.largest.group", "deferred messages of the hottest group"),
+  DEFERRED_OLDEST(
+      Type.SECONDS, "deferred.oldest", "time since the oldest deferred message was received"),
   RECEIVED(Type.COUNTER, "received", "messages that the broker delivered"),
   RECEIVE_FAILURES(Type.COUNTER, "receive.failures", "receives that failed"),
   UNORDERED_DELIVERIES(

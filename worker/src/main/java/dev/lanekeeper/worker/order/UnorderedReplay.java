@@ -186,8 +186,12 @@ public final class UnorderedReplay implements Runnable {
 
   private void submit(QueueKey queue, List<Ready> ready) {
     List<CompletableFuture<Outcome>> outcomes =
-        lanes.submit(
-            ready.stream().map(next -> new Delivered(next.entry().message(), () -> true)).toList());
+        lanes
+            .submit(
+                ready.stream()
+                    .map(next -> new Delivered(next.entry().message(), () -> true))
+                    .toList())
+            .outcomes();
     running.put(
         queue,
         IntStream.range(0, ready.size())

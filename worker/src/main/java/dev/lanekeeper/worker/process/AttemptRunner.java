@@ -97,6 +97,8 @@ final class AttemptRunner {
           .resolve(message.incoming().key(), state)
           .or(() -> record(message, state))
           .orElseGet(() -> attemptRecorded(message, state));
+    } catch (BehindDeferredException behind) {
+      return new Outcome.Behind();
     } catch (RuntimeException unavailable) {
       return failures.undecided(message, state, unavailable);
     } finally {
@@ -113,7 +115,7 @@ final class AttemptRunner {
       return Optional.empty();
     }
     return groups.inTransaction(
-        message.incoming().key(),
+        message,
         (handle, group) ->
             settleUnlessNext(handle, group, message, state)
                 .or(() -> attempts.start(handle, message, group, state)));
@@ -123,7 +125,12 @@ final class AttemptRunner {
     int number = state.recorded().map(ProcessingState.RecordedAttempt::number).orElse(1);
     state.begin(number);
     try {
+      state.throwIfTimedOut();
       return apply(message, state);
+    } catch (BehindDeferredException behind) {
+      attempts.release(state, behind);
+      effects.keep(state.unrecordedEffect(), behind);
+      return new Outcome.Behind();
     } catch (LostLeaseException lost) {
       attempts.release(state, lost);
       attempts.handBack(state);
@@ -184,7 +191,7 @@ final class AttemptRunner {
   private Outcome slowPath(MessageTransaction transaction, Candidate message, ProcessingState state)
       throws Exception {
     Handle handle = transaction.handle();
-    MessageGroup group = groups.lock(handle, message.incoming().key());
+    MessageGroup group = groups.lock(handle, message);
     Optional<Outcome> settled = settleUnlessNext(handle, group, message, state);
     if (settled.isPresent()) {
       return settled.get();
@@ -207,7 +214,7 @@ final class AttemptRunner {
       Candidate message, ProcessingState state, Reason reason, int attempts, Throwable failure) {
     try {
       return groups.inTransaction(
-          message.incoming().key(),
+          message,
           (handle, group) -> {
             effects.keep(handle, state.effect());
             return message
@@ -221,6 +228,8 @@ final class AttemptRunner {
                             attempts,
                             ErrorText.of(failure)));
           });
+    } catch (BehindDeferredException behind) {
+      return new Outcome.Behind();
     } catch (RuntimeException unavailable) {
       unavailable.addSuppressed(failure);
       return failures.undecided(message, state, unavailable);

@@ -1,6 +1,7 @@
 package dev.lanekeeper.worker.process;
 
 import dev.lanekeeper.worker.message.RawMessage;
+import dev.lanekeeper.worker.store.DeferredMessages;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -30,8 +31,28 @@ public final class CrashDetection {
   public ProcessingState begin(RawMessage raw, BooleanSupplier isOurs) {
     long delivered = nanoTime.getAsLong();
     return new ProcessingState(
-        raw.deliveryAttempt() > 1 || mayHaveCrashed.getAsBoolean(),
-        isOurs,
-        () -> Duration.ofNanos(nanoTime.getAsLong() - delivered));
+        isSuspect(raw), isOurs, () -> Duration.ofNanos(nanoTime.getAsLong() - delivered));
+  }
+
+  /**
+   * Returns the initial state of a deferred message that was read from the database.
+   *
+   * @param isTakenOver whether an earlier lane, perhaps of another worker, may have started it
+   */
+  public ProcessingState begin(DeferredMessages.Row row, boolean isTakenOver) {
+    long read = nanoTime.getAsLong();
+    Duration age = row.message().age();
+    ProcessingState state =
+        new ProcessingState(
+            isTakenOver || isSuspect(row.message().raw()),
+            () -> true,
+            () -> age.plusNanos(nanoTime.getAsLong() - read));
+    state.setDeferredCopy(row.copy());
+    state.markDeferred();
+    return state;
+  }
+
+  private boolean isSuspect(RawMessage raw) {
+    return raw.deliveryAttempt() > 1 || mayHaveCrashed.getAsBoolean();
   }
 }

@@ -3,6 +3,7 @@ package dev.lanekeeper.worker.process;
 import dev.lanekeeper.worker.consumer.ReceivingPeriods;
 import dev.lanekeeper.worker.failure.FailureClassifier;
 import dev.lanekeeper.worker.store.ClosedGaps;
+import dev.lanekeeper.worker.store.DeferredMessages;
 import dev.lanekeeper.worker.store.GroupHistory;
 import dev.lanekeeper.worker.store.GroupKey;
 import dev.lanekeeper.worker.store.GroupState;
@@ -33,6 +34,7 @@ public final class GapTimeout {
   private final LockedGroups groups;
   private final HeldMessages heldMessages = new HeldMessages();
   private final MessageGroups messageGroups = new MessageGroups();
+  private final DeferredMessages deferred = new DeferredMessages();
   private final HeldKeys heldKeys = new HeldKeys();
   private final ClosedGaps closedGaps = new ClosedGaps();
   private final GroupHistory history = new GroupHistory();
@@ -103,7 +105,9 @@ public final class GapTimeout {
             heldKeys.stopWaitingForGaps(handle, key);
             return false;
           }
-          boolean isGapOpen = heldMessages.next(handle, key, group.lastSequence()).isEmpty();
+          boolean isGapOpen =
+              heldMessages.next(handle, key, group.lastSequence()).isEmpty()
+                  && deferred.count(handle, key) == 0;
           if (group.state() == GroupState.WAITING && isGapOpen) {
             groups.change(
                 handle,

@@ -12,14 +12,18 @@ import dev.lanekeeper.worker.effect.Results;
 import dev.lanekeeper.worker.fault.FaultPoints;
 import dev.lanekeeper.worker.fault.Step;
 import dev.lanekeeper.worker.store.Attempts;
+import dev.lanekeeper.worker.store.DeferredMessages;
 import dev.lanekeeper.worker.store.Inbox;
 import dev.lanekeeper.worker.store.IncomingMessage;
 import dev.lanekeeper.worker.store.TransactionCheck;
 import dev.lanekeeper.worker.transaction.MessageTransaction;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +33,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class HandlerInvoker {
   private final Inbox inbox = new Inbox();
+  private final DeferredMessages deferred = new DeferredMessages();
   private final LockedGroups groups;
+  private final HandlerWatchdog watchdog;
   private final MessageHandler handler;
   private final EffectCaller effects;
   private final TransactionCheck check;
@@ -39,6 +45,7 @@ final class HandlerInvoker {
 
   HandlerInvoker(
       LockedGroups groups,
+      HandlerWatchdog watchdog,
       MessageHandler handler,
       EffectCaller effects,
       TransactionCheck check,
@@ -46,6 +53,7 @@ final class HandlerInvoker {
       Listeners<ProcessListener> listeners,
       FaultPoints faults) {
     this.groups = groups;
+    this.watchdog = watchdog;
     this.handler = handler;
     this.effects = effects;
     this.check = check;
@@ -70,7 +78,7 @@ final class HandlerInvoker {
     AtomicReference<@Nullable ClaimAttempt> claimed = new AtomicReference<>();
     Optional<Outcome> settled =
         groups.inTransaction(
-            candidate.incoming().key(),
+            candidate,
             (handle, group) -> {
               Optional<Outcome> other = candidate.settleUnlessNext(handle, group);
               if (other.isEmpty()) {
@@ -82,8 +90,19 @@ final class HandlerInvoker {
     ClaimAttempt claim = claimed.get();
     if (claim != null) {
       state.reachHandler();
-      state.effectHappened(
-          effects.make(message, claim, again -> ifStillNext(candidate, state, again)));
+      HandlerSlot slot = state.slot();
+      Duration callTime = effects.claimDuration(message);
+      slot.releaseConnection();
+      try {
+        state.effectHappened(
+            watchdog.watch(
+                new Attempt(candidate.incoming(), state, state.current()),
+                Optional.of(callTime),
+                failure -> {},
+                () -> effects.make(message, claim, again -> ifStillNext(candidate, state, again))));
+      } finally {
+        slot.acquireConnection();
+      }
     }
     return settled;
   }
@@ -91,7 +110,7 @@ final class HandlerInvoker {
   private OptionalLong ifStillNext(
       Candidate message, ProcessingState state, EffectCaller.Claim claim) {
     return groups.inTransaction(
-        message.incoming().key(),
+        message,
         (handle, group) -> {
           if (message.settleUnlessNext(handle, group).isPresent()) {
             throw ClaimedEffectException.changed(); // Rolls back; the next attempt settles it.
@@ -108,24 +127,40 @@ final class HandlerInvoker {
    * @throws Exception what the handler threw, or why the transaction cannot commit
    */
   void handle(MessageTransaction transaction, List<Attempt> attempts) throws Exception {
+    Consumer<Throwable> onUnverified = failure -> partialCommits.suspect(attempts, failure);
+    Consumer<Throwable> abort =
+        failure -> {
+          transaction.abort();
+          onUnverified.accept(failure);
+        };
     transaction.runHandlers(
         check,
         attempts.get(0).message(),
         handle -> {
           for (Attempt attempt : attempts) {
             try {
-              handle(handle, attempt.message(), attempt.state());
+              handle(handle, attempt, abort);
             } catch (Exception failure) {
               attempt.state().excludeFromSharing();
               throw failure;
             }
           }
+          // Last, so that these rows are not locked while handlers run.
+          attempts.forEach(attempt -> removeDeferredCopy(handle, attempt));
         },
-        failure -> partialCommits.suspect(attempts, failure));
+        onUnverified);
   }
 
-  private void handle(Handle handle, IncomingMessage incoming, ProcessingState state)
-      throws Exception {
+  private void removeDeferredCopy(Handle handle, Attempt attempt) {
+    attempt
+        .state()
+        .deferredCopy()
+        .ifPresent(copy -> deferred.remove(handle, attempt.message().key(), copy));
+  }
+
+  private void handle(Handle handle, Attempt attempt, Consumer<Throwable> abort) throws Exception {
+    IncomingMessage incoming = attempt.message();
+    ProcessingState state = attempt.state();
     faults.passed(Step.INBOX_WRITTEN);
     Message message = incoming.message().withAttempt(state.current());
     Optional<EffectResult> effect = state.effect();
@@ -133,12 +168,13 @@ final class HandlerInvoker {
       state.requireOurs();
     }
     state.reachHandler();
+    Callable<Optional<String>> code =
+        () ->
+            effect.isPresent()
+                ? effects.settle(handle, message, effect.get())
+                : apply(handle, message);
     Optional<String> result =
-        HandlerCode.guarded(
-            () ->
-                effect.isPresent()
-                    ? effects.settle(handle, message, effect.get())
-                    : apply(handle, message));
+        watchdog.watch(attempt, Optional.empty(), abort, () -> HandlerCode.guarded(code));
 
     faults.passed(Step.HANDLER_RAN);
     if (result.isPresent()) {

@@ -45,14 +45,33 @@ final class LockedGroups {
   /** Runs the work in a new transaction that has locked the group's row. */
   <T, E extends Exception> T inTransaction(GroupKey key, Work<T, E> work) throws E {
     return MessageTransaction.call(
-        jdbi, transaction -> work.with(transaction.handle(), lock(transaction.handle(), key)));
+        jdbi,
+        transaction -> work.with(transaction.handle(), groups.lock(transaction.handle(), key)));
   }
 
-  /** Locks and reads a group's row. */
-  MessageGroup lock(Handle handle, GroupKey key) {
-    MessageGroup group = groups.lock(handle, key);
-    faults.passed(Step.GROUP_LOCKED);
-    return group;
+  /** Runs the work in a new transaction that has locked the group's row for this message. */
+  <T, E extends Exception> T inTransaction(Candidate message, Work<T, E> work) throws E {
+    return MessageTransaction.call(
+        jdbi, transaction -> work.with(transaction.handle(), lock(transaction.handle(), message)));
+  }
+
+  /**
+   * Locks and reads the row of a message's group.
+   *
+   * @throws BehindDeferredException if deferred messages precede the message
+   */
+  MessageGroup lock(Handle handle, Candidate message) {
+    IncomingMessage incoming = message.incoming();
+    Optional<MessageGroup> group =
+        groups.lockIfFirst(handle, incoming.key(), incoming.deferredPosition());
+    if (group.isPresent()) {
+      faults.passed(Step.GROUP_LOCKED);
+      return group.get();
+    }
+    if (message.incoming().deferredPosition() == incoming.deferredPosition()) {
+      throw new BehindDeferredException();
+    }
+    return lock(handle, message); // The query may have seen the message's own new copy.
   }
 
   /** Sets the group's last settled sequence. */

@@ -7,6 +7,7 @@ import dev.lanekeeper.worker.message.Decoder;
 import dev.lanekeeper.worker.message.RawMessage;
 import dev.lanekeeper.worker.store.AttemptCounter;
 import dev.lanekeeper.worker.store.Attempts;
+import dev.lanekeeper.worker.store.DeferredMessages;
 import dev.lanekeeper.worker.store.InboxBody;
 import dev.lanekeeper.worker.store.IncomingMessage;
 import dev.lanekeeper.worker.store.MessageGroup;
@@ -15,11 +16,12 @@ import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Processes messages from the broker (worker/design.md, "The path of a message"). Thread-safe. The
- * caller submits one message of a group at a time; between processes, the lock on the group's row
- * ensures this.
+ * Processes delivered and deferred messages (worker/design.md, "The path of a message").
+ * Thread-safe. The caller submits one message of a group at a time; between processes, the lock on
+ * the group's row ensures this.
  */
 public final class MessageProcessor {
+  private final DeferredMessages deferred = new DeferredMessages();
   private final Decoder decoder;
   private final InboxTransaction transaction;
   private final AttemptRecorder attempts;
@@ -64,15 +66,17 @@ public final class MessageProcessor {
 
   private final class Delivered implements Candidate {
     private final IncomingMessage incoming;
+    private final ProcessingState state;
 
     Delivered(DecodedMessage decoded, ProcessingState state) {
       IncomingMessage complete = IncomingMessage.of(decoded, state.sinceDelivery());
+      this.state = state;
       this.incoming = state.isTooLarge() ? InboxBody.HASH.of(complete) : complete;
     }
 
     @Override
     public IncomingMessage incoming() {
-      return incoming;
+      return incoming.atDeferredPosition(state.deferredPosition());
     }
 
     @Override
@@ -82,7 +86,15 @@ public final class MessageProcessor {
 
     @Override
     public Optional<Outcome> settleUnlessNext(Handle handle, MessageGroup group) {
-      return transaction.settleUnlessNext(handle, incoming, group);
+      if (state.isDeferred()
+          && !deferred.contains(handle, incoming.key(), state.deferredCopy().orElseThrow())) {
+        return Optional.of(new Outcome.Nothing()); // Another worker has settled it.
+      }
+      Optional<Outcome> settled = transaction.settleUnlessNext(handle, incoming, group);
+      if (settled.isPresent()) {
+        removeDeferredCopy(handle);
+      }
+      return settled;
     }
 
     @Override
@@ -93,7 +105,12 @@ public final class MessageProcessor {
     @Override
     public Outcome giveUp(
         Handle handle, MessageGroup group, Reason reason, int attempts, String error) {
+      removeDeferredCopy(handle);
       return transaction.giveUp(handle, incoming, group, reason, attempts, error);
+    }
+
+    private void removeDeferredCopy(Handle handle) {
+      state.deferredCopy().ifPresent(copy -> deferred.remove(handle, incoming.key(), copy));
     }
   }
 }

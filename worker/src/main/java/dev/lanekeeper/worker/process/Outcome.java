@@ -8,6 +8,17 @@ import java.util.Optional;
 /** The result of one attempt on a message. */
 public sealed interface Outcome {
 
+  /** Returns whether the database has the message or its result, so that it may be acknowledged. */
+  default boolean isDurable() {
+    return this instanceof Settled || this instanceof Deferred;
+  }
+
+  /** The message is not settled yet, but is stored, and its group continues from the database. */
+  record Deferred() implements Outcome {}
+
+  /** Deferred messages of the group must be settled first. */
+  record Behind() implements Outcome {}
+
   /**
    * The message's fate is committed in the database: it may be acknowledged (worker/design.md, G3).
    */

@@ -62,4 +62,17 @@ public interface ProcessListener extends EffectListener {
    * @param committed whether they are applied; otherwise each is tried alone
    */
   default void shared(boolean committed) {}
+
+  /**
+   * Called once for an attempt whose handler runs for too long.
+   *
+   * @param stack has the handler's stack trace
+   */
+  default void handlerHangs(RawMessage raw, Throwable stack) {}
+
+  /** Called when this number of messages was deferred. */
+  default void deferred(int messages) {}
+
+  /** Called when messages block their queue because they cannot be deferred. */
+  default void deferralRefused(GroupKey key, String reason) {}
 }

@@ -7,6 +7,7 @@ import dev.lanekeeper.worker.effect.OnUnknownEffect;
 import dev.lanekeeper.worker.failure.RetryPolicy;
 import dev.lanekeeper.worker.fault.FaultPoints;
 import dev.lanekeeper.worker.message.Decoder;
+import dev.lanekeeper.worker.store.DeferredClaims;
 import dev.lanekeeper.worker.store.Dialect;
 import dev.lanekeeper.worker.store.FastPath;
 import dev.lanekeeper.worker.store.InboxBody;
@@ -24,6 +25,8 @@ import org.jdbi.v3.core.Jdbi;
  * @param processor for messages that the broker delivers
  * @param shared for several of them at once
  * @param heldMessages for held messages, of groups that move and of parked ones
+ * @param deferrals stores and loads deferred messages
+ * @param watchdog for handlers that hang
  * @param deadLetters applied on an operator's demand
  * @param gapTimeout for groups that wait too long
  * @param pendingWrites corrections that wait for the database
@@ -32,6 +35,8 @@ public record Processing(
     MessageProcessor processor,
     SharedTransaction shared,
     HeldMessageProcessor heldMessages,
+    Deferrals deferrals,
+    HandlerWatchdog watchdog,
     DeadLetterReplay deadLetters,
     GapTimeout gapTimeout,
     PendingWrites pendingWrites) {
@@ -101,9 +106,11 @@ public record Processing(
             listeners,
             faults,
             System::nanoTime);
+    HandlerWatchdog watchdog = new HandlerWatchdog(jdbi, listeners, System::nanoTime);
     HandlerInvoker invoker =
         new HandlerInvoker(
             groups,
+            watchdog,
             handler,
             effects,
             dialect.transactionCheck(),
@@ -138,9 +145,13 @@ public record Processing(
             partialCommits,
             listeners,
             faults,
-            rules),
+            rules,
+            traces),
         new HeldMessageProcessor(
             jdbi, rules.consumerGroup(), decoder, groups, transaction, runner, failures, self),
+        new Deferrals(
+            jdbi, new DeferredClaims(rules.consumerGroup(), self), decoder, listeners, faults),
+        watchdog,
         new DeadLetterReplay(decoder, runner, effects.records(), rules.inboxBody()),
         new GapTimeout(jdbi, rules, groups),
         pendingWrites);

@@ -2,6 +2,8 @@ package dev.lanekeeper.worker.process;
 
 import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.worker.effect.EffectResult;
+import dev.lanekeeper.worker.failure.HandlerTimeoutException;
+import dev.lanekeeper.worker.store.DeferredCopy;
 import dev.lanekeeper.worker.store.IncomingMessage;
 import java.time.Duration;
 import java.util.Optional;
@@ -31,6 +33,10 @@ public final class ProcessingState {
   private @Nullable EffectResult effect;
   private @Nullable TimeoutStreak timeoutStreak;
   private @Nullable String lastError;
+  private HandlerSlot slot = HandlerSlot.NONE;
+  private @Nullable HandlerTimeoutException timeout;
+  private volatile @Nullable DeferredCopy deferredCopy;
+  private volatile boolean deferred;
 
   /** An attempt that is recorded and was not used up. */
   record RecordedAttempt(Candidate candidate, int number) {
@@ -66,9 +72,60 @@ public final class ProcessingState {
     return sinceDelivery.get();
   }
 
-  /** Returns whether this worker still has the message's lease. */
+  /** Returns whether the message has a valid lease, or needs none because it is deferred. */
   public boolean isOurs() {
-    return isOurs.getAsBoolean();
+    return deferred || isOurs.getAsBoolean();
+  }
+
+  /** Returns the message's row among the deferred ones, which may not be committed yet. */
+  public Optional<DeferredCopy> deferredCopy() {
+    return Optional.ofNullable(deferredCopy);
+  }
+
+  long deferredPosition() {
+    DeferredCopy copy = deferredCopy;
+    return copy == null ? DeferredCopy.LAST_POSITION : copy.position();
+  }
+
+  /** Sets or clears the deferred copy. Any thread may call this, also during an attempt. */
+  void setDeferredCopy(@Nullable DeferredCopy copy) {
+    deferredCopy = copy;
+  }
+
+  /** Records that the deferred copy is committed. Any thread may call this. */
+  public void markDeferred() {
+    deferred = true;
+  }
+
+  public boolean isDeferred() {
+    return deferred;
+  }
+
+  /** Sets the slot in which the next attempt runs. */
+  public void runIn(HandlerSlot next) {
+    slot = next;
+  }
+
+  HandlerSlot slot() {
+    return slot;
+  }
+
+  /** Keeps the failure of an abandoned attempt for the thread that takes the message over. */
+  void timedOut(HandlerTimeoutException failure) {
+    timeout = failure;
+  }
+
+  void throwIfTimedOut() {
+    HandlerTimeoutException failure = timeout;
+    timeout = null;
+    if (failure != null) {
+      throw failure;
+    }
+  }
+
+  /** Returns whether the environment caused the last failure. */
+  public boolean waitsForEnvironment() {
+    return environmentFailures > 0;
   }
 
   /** Throws if the lease has ended, which can happen while the transaction waits for a lock. */

@@ -13,6 +13,7 @@ import dev.lanekeeper.worker.message.RawMessage;
 import dev.lanekeeper.worker.store.FastPath;
 import dev.lanekeeper.worker.store.GroupKey;
 import dev.lanekeeper.worker.store.IncomingMessage;
+import dev.lanekeeper.worker.trace.MessageTraces;
 import dev.lanekeeper.worker.transaction.MessageTransaction;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -44,6 +45,7 @@ public final class SharedTransaction {
   private final Listeners<ProcessListener> listeners;
   private final FaultPoints faults;
   private final Processing.Rules rules;
+  private final int maxMessages;
   private final Set<Class<?>> loggedFailures = ConcurrentHashMap.newKeySet();
 
   SharedTransaction(
@@ -56,7 +58,8 @@ public final class SharedTransaction {
       PartialCommits partialCommits,
       Listeners<ProcessListener> listeners,
       FaultPoints faults,
-      Processing.Rules rules) {
+      Processing.Rules rules,
+      MessageTraces traces) {
     this.jdbi = jdbi;
     this.decoder = decoder;
     this.handler = handler;
@@ -67,6 +70,8 @@ public final class SharedTransaction {
     this.listeners = listeners;
     this.faults = faults;
     this.rules = rules;
+    // A traced message needs its own span around its transaction.
+    this.maxMessages = traces.areOn() ? 1 : rules.messagesPerTransaction();
   }
 
   /** A message of a shared transaction, with its state. */
@@ -74,7 +79,7 @@ public final class SharedTransaction {
 
   /** Returns the maximum number of messages in one transaction. */
   public int messages() {
-    return rules.messagesPerTransaction();
+    return maxMessages;
   }
 
   /**
@@ -124,10 +129,15 @@ public final class SharedTransaction {
   private List<Attempt> attemptsInLockOrder(List<Part> parts) {
     record Ranked(Attempt attempt, int rank) {}
     Map<String, Integer> counts = new HashMap<>();
+    Map<String, Long> positions = new HashMap<>();
     List<Ranked> ranked = new ArrayList<>();
     for (Part part : parts) {
       int rank = counts.merge(part.raw().messageGroup(), 1, Integer::sum);
-      attemptOf(part)
+      // The rows of a group's earlier parts are removed only at the end of the transaction.
+      long position =
+          positions.computeIfAbsent(
+              part.raw().messageGroup(), group -> part.run().deferredPosition());
+      attemptOf(part, position)
           .ifPresentOrElse(
               attempt -> ranked.add(new Ranked(attempt, rank)), part.run()::excludeFromSharing);
     }
@@ -139,7 +149,7 @@ public final class SharedTransaction {
         .toList();
   }
 
-  private Optional<Attempt> attemptOf(Part part) {
+  private Optional<Attempt> attemptOf(Part part, long deferredPosition) {
     try {
       DecodedMessage decoded = decoder.decode(part.raw()).orThrow();
       Message message = decoded.message();
@@ -149,7 +159,9 @@ public final class SharedTransaction {
           || HandlerCode.guarded(() -> effects.hasEffect(message))) {
         return Optional.empty();
       }
-      IncomingMessage incoming = IncomingMessage.of(decoded, part.run().sinceDelivery());
+      IncomingMessage incoming =
+          IncomingMessage.of(decoded, part.run().sinceDelivery())
+              .atDeferredPosition(deferredPosition);
       return Optional.of(new Attempt(rules.inboxBody().of(incoming), part.run(), 1));
     } catch (Exception failure) {
       return Optional.empty(); // The message's own attempt fails in the same way, and reports it.

@@ -9,10 +9,8 @@ import apache.rocketmq.v2.Status;
 import dev.lanekeeper.program.broker.ClientCalls;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import net.javacrumbs.futureconverter.java8guava.FutureConverter;
-import org.apache.rocketmq.client.apis.consumer.SimpleConsumer;
 import org.apache.rocketmq.client.apis.message.MessageView;
 import org.apache.rocketmq.client.java.impl.ClientImpl;
 import org.apache.rocketmq.client.java.message.MessageViewImpl;
@@ -25,16 +23,9 @@ final class BatchAcknowledge {
   private final ClientImpl client;
   private final Resource consumerGroup;
 
-  private BatchAcknowledge(ClientImpl client, String consumerGroup) {
+  BatchAcknowledge(ClientImpl client, String consumerGroup) {
     this.client = client;
     this.consumerGroup = resource(consumerGroup);
-  }
-
-  /** Returns an instance that uses the consumer's connection, if the consumer exposes one. */
-  static Optional<BatchAcknowledge> with(SimpleConsumer consumer) {
-    return consumer instanceof ClientImpl client
-        ? Optional.of(new BatchAcknowledge(client, consumer.getConsumerGroup()))
-        : Optional.empty();
   }
 
   private Resource resource(String name) {

@@ -25,9 +25,9 @@ final class BatchSize {
     this.size = minSize;
   }
 
-  /** Returns the size of the next request. */
-  int next() {
-    return size;
+  /** Returns the size of the next request, given this loop's share of the idle handlers. */
+  int next(int idleHandlers) {
+    return Math.min(maxSize, Math.max(size, idleHandlers));
   }
 
   /** Adapts the batch size to the size and duration of the last batch. */

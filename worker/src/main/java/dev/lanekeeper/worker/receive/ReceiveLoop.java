@@ -1,219 +1,111 @@
 package dev.lanekeeper.worker.receive;
 
-import dev.lanekeeper.program.Listeners;
-import dev.lanekeeper.program.broker.Lease;
-import dev.lanekeeper.worker.lane.LaneScheduler;
-import dev.lanekeeper.worker.message.RawMessage;
-import dev.lanekeeper.worker.process.Outcome;
-import dev.lanekeeper.worker.trace.MessageTraces;
+import dev.lanekeeper.program.broker.ClientCalls;
 import io.github.resilience4j.core.IntervalFunction;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Consumer;
-import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 import org.apache.rocketmq.client.apis.ClientException;
+import org.apache.rocketmq.client.apis.consumer.SimpleConsumer;
 import org.apache.rocketmq.client.apis.message.MessageView;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Receives a batch, submits it to the lanes and acknowledges it, repeatedly in one thread. Messages
- * may settle in any order, but are acknowledged in the order of receipt. If the broker has lost its
- * order lock, a later acknowledgement would move the offset past an unsettled message
- * (worker/design.md, "The two receivers").
+ * Receives batches for the dispatcher, in one thread. While all handlers are busy, the loop waits
+ * for its last batch, so that the backlog stays in the broker.
  */
 final class ReceiveLoop implements Runnable {
 
-  /** The dependencies and settings of a loop. */
-  record Parts(
-      SimpleCalls calls,
-      LaneScheduler lanes,
-      OptionalInt batch,
-      Duration invisibleTime,
-      ScheduledExecutorService timer,
-      LongSupplier nanoTime,
-      ReceiveSwitch receiving,
-      ClientWatchdog watchdog,
-      Sleeper sleeper,
-      Listeners<ReceiveListener> listeners,
-      MessageTraces traces) {}
+  /** How long a batch may keep the loop from receiving for idle handlers. */
+  private static final Duration MAX_BATCH_WAIT = Duration.ofMillis(250);
 
-  private static final Logger log = LoggerFactory.getLogger(ReceiveLoop.class);
-
-  private static final IntervalFunction PAUSES =
+  private static final IntervalFunction BACKOFF =
       IntervalFunction.ofExponentialRandomBackoff(
           Duration.ofMillis(200), 2, 0.5, Duration.ofSeconds(10));
 
-  private final Parts parts;
-  private final Consumer<Throwable> onFatal;
-  private final BatchSize batch;
-  private volatile boolean cutOff;
-  private int failuresInARow;
+  private final SimpleConsumer consumer;
+  private final Duration receiveTimeout;
+  private final Dispatcher dispatcher;
+  private final ReceiveSwitch receiving;
+  private final ClientWatchdog watchdog;
+  private final Receiver.Parts parts;
+  private final BatchSize batchSize;
+  private int consecutiveFailures;
 
-  ReceiveLoop(Parts parts, Consumer<Throwable> onFatal) {
+  ReceiveLoop(
+      SimpleConsumer consumer,
+      Duration receiveTimeout,
+      Dispatcher dispatcher,
+      ReceiveSwitch receiving,
+      ClientWatchdog watchdog,
+      Receiver.Parts parts) {
+    this.consumer = consumer;
+    this.receiveTimeout = receiveTimeout;
+    this.dispatcher = dispatcher;
+    this.receiving = receiving;
+    this.watchdog = watchdog;
     this.parts = parts;
-    this.onFatal = onFatal;
-    this.batch = new BatchSize(parts.batch());
+    this.batchSize = new BatchSize(parts.settings().batch());
   }
 
   @Override
   public void run() {
     try {
-      while (parts.receiving().awaitRunning()) {
-        List<SimpleDelivery> received = receive();
-        long began = parts.nanoTime().getAsLong();
-        work(received);
-        batch.settled(received.size(), Duration.ofNanos(parts.nanoTime().getAsLong() - began));
+      while (receiving.awaitRunning()) {
+        Instant requestedAt = parts.traces().now();
+        List<MessageView> batch = receive();
+        long start = parts.nanoTime().getAsLong();
+        boolean answered = awaitAnswerOrIdleHandler(dispatcher.dispatch(batch, requestedAt));
+        batchSize.settled(
+            answered ? batch.size() : 0, Duration.ofNanos(parts.nanoTime().getAsLong() - start));
       }
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
     } catch (Throwable failure) {
-      // Stop the worker, because the messages of a dead loop would block their queues.
-      onFatal.accept(failure);
-      throw failure;
+      parts.onFatal().accept(failure);
     }
   }
 
-  private List<SimpleDelivery> receive() throws InterruptedException {
-    parts.watchdog().receiveStarted();
+  private List<MessageView> receive() throws InterruptedException {
+    watchdog.receiveStarted();
     parts.listeners().notifyListeners(ReceiveListener::receiveStarted);
-    Instant asked = parts.traces().now();
-    List<MessageView> views;
+    int size = batchSize.next(parts.lanes().idleHandlers() / parts.settings().loops());
+    List<MessageView> batch;
     try {
-      views = parts.calls().receive(batch.next(), parts.invisibleTime());
+      batch =
+          ClientCalls.await(
+              consumer.receiveAsync(size, parts.settings().invisibleTime()),
+              receiveTimeout,
+              dispatcher::handBackLate);
     } catch (ClientException | RuntimeException failure) {
-      failuresInARow++;
+      consecutiveFailures++;
       parts.listeners().notifyListeners(listener -> listener.receiveFailed(failure));
-      parts.receiving().sleep(Duration.ofMillis(PAUSES.apply(failuresInARow)));
+      receiving.sleep(Duration.ofMillis(BACKOFF.apply(consecutiveFailures)));
       return List.of();
     }
-    failuresInARow = 0;
-    parts.watchdog().receiveEnded();
-    parts.listeners().notifyListeners(listener -> listener.received(views.size()));
-    return parts.calls().admit(views).stream().map(view -> delivery(view, asked)).toList();
+    consecutiveFailures = 0;
+    watchdog.receiveEnded();
+    parts.listeners().notifyListeners(listener -> listener.received(batch.size()));
+    return batch;
   }
 
-  private SimpleDelivery delivery(MessageView view, Instant asked) {
-    Lease lease =
-        new Lease(
-            parts.calls()::changeInvisibleTime,
-            view,
-            parts.invisibleTime(),
-            parts.nanoTime(),
-            parts.timer(),
-            accepted -> parts.listeners().notifyListeners(listener -> listener.extended(accepted)));
-    RawMessage message = Views.raw(view);
-    return new SimpleDelivery(
-        parts.calls(),
-        view,
-        message,
-        lease,
-        parts.sleeper(),
-        parts.listeners(),
-        parts.traces().received(message, asked));
-  }
-
-  private void work(List<SimpleDelivery> deliveries) throws InterruptedException {
-    List<CompletableFuture<Outcome>> outcomes =
-        parts.lanes().submit(deliveries.stream().map(SimpleDelivery::delivered).toList());
-    List<SimpleDelivery> acknowledged = new ArrayList<>();
-    List<CompletableFuture<Void>> handedBack = new ArrayList<>();
-    int done = 0;
-    try {
-      while (done < deliveries.size()) {
-        awaitOutcome(outcomes.get(done), acknowledged);
-        LaneScheduler.await(outcomes.get(done));
-        int settled = settled(outcomes.subList(done, outcomes.size()));
-        if (settled > 0 && handedBack.isEmpty()) {
-          List<SimpleDelivery> together = deliveries.subList(done, done + settled);
-          SimpleDelivery.acknowledge(together);
-          acknowledged.addAll(together);
-          done += settled;
-        } else {
-          handedBack.add(deliveries.get(done).handBack());
-          done++;
+  /**
+   * Returns true when the batch is answered, and false if it is blocked while a handler is idle.
+   */
+  private boolean awaitAnswerOrIdleHandler(CompletableFuture<Void> answered)
+      throws InterruptedException, ExecutionException {
+    while (true) {
+      try {
+        answered.get(MAX_BATCH_WAIT.toMillis(), TimeUnit.MILLISECONDS);
+        return true;
+      } catch (TimeoutException blocked) {
+        if (parts.lanes().idleHandlers() > 0) {
+          return false;
         }
       }
-      awaitAnswers(List.copyOf(acknowledged), acknowledged);
-      awaitHandedBack(handedBack);
-    } catch (InterruptedException stopped) {
-      acknowledged.forEach(SimpleDelivery::leave);
-      cutOff(deliveries.subList(done, deliveries.size()), handedBack);
-      throw stopped;
     }
-  }
-
-  /** Returns the number of leading messages that are settled. */
-  private static int settled(List<CompletableFuture<Outcome>> outcomes) {
-    int settled = 0;
-    while (settled < outcomes.size()
-        && outcomes.get(settled).getNow(new Outcome.Nothing()) instanceof Outcome.Settled) {
-      settled++;
-    }
-    return settled;
-  }
-
-  /**
-   * Waits for an outcome. Meanwhile retries failed acknowledgements, whose leases would otherwise
-   * end.
-   */
-  private static void awaitOutcome(
-      CompletableFuture<Outcome> outcome, List<SimpleDelivery> acknowledged)
-      throws InterruptedException {
-    while (!outcome.isDone() && !acknowledged.isEmpty()) {
-      SimpleDelivery.awaitFirst(outcome, acknowledged);
-      awaitAnswers(acknowledged.stream().filter(SimpleDelivery::isAnswered).toList(), acknowledged);
-    }
-  }
-
-  /** Waits for each acknowledgement, and removes it from the pending list. */
-  private static void awaitAnswers(List<SimpleDelivery> some, List<SimpleDelivery> acknowledged)
-      throws InterruptedException {
-    for (SimpleDelivery delivery : some) {
-      delivery.awaitAcknowledged();
-      acknowledged.remove(delivery);
-    }
-  }
-
-  private static void awaitHandedBack(List<CompletableFuture<Void>> handedBack)
-      throws InterruptedException {
-    try {
-      CompletableFuture.allOf(handedBack.toArray(CompletableFuture<?>[]::new)).get();
-    } catch (ExecutionException impossible) {
-      throw new IllegalStateException("a failure to hand back is told as an answer", impossible);
-    }
-  }
-
-  /**
-   * Returns interrupted messages to the broker, so that other workers need not wait for their
-   * leases.
-   */
-  private void cutOff(List<SimpleDelivery> left, List<CompletableFuture<Void>> handedBack) {
-    cutOff = !left.isEmpty() || !handedBack.stream().allMatch(CompletableFuture::isDone);
-    CompletableFuture<?>[] goingBack =
-        Stream.concat(left.stream().map(SimpleDelivery::cutOff), handedBack.stream())
-            .toArray(CompletableFuture<?>[]::new);
-    try {
-      CompletableFuture.allOf(goingBack)
-          .get(parts.calls().limit().toMillis(), TimeUnit.MILLISECONDS);
-    } catch (ExecutionException | TimeoutException failure) {
-      log.debug("interrupted messages are delivered again when their leases end", failure);
-    } catch (InterruptedException hurried) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
-  /** Returns whether the loop had unfinished messages when it was interrupted. */
-  boolean wasCutOff() {
-    return cutOff;
   }
 }

@@ -15,7 +15,6 @@ import org.apache.rocketmq.client.apis.consumer.FilterExpression;
  * @param invisibleTime the duration of a lease, from 10 s to 12 h
  * @param watchdog the time without a completed receive call after which push mode counts as
  *     disconnected
- * @param threads the consumption threads of push mode, each of which handles one message
  */
 public record ReceiveSettings(
     String topic,
@@ -24,5 +23,4 @@ public record ReceiveSettings(
     int loops,
     OptionalInt batch,
     Duration invisibleTime,
-    Duration watchdog,
-    int threads) {}
+    Duration watchdog) {}

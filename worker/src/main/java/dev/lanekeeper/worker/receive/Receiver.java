@@ -5,12 +5,13 @@ import dev.lanekeeper.program.broker.ClientStart;
 import dev.lanekeeper.worker.lane.LaneScheduler;
 import dev.lanekeeper.worker.trace.MessageTraces;
 import java.time.Duration;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
 
 /**
- * Takes messages off RocketMQ, passes them through the lanes, and acknowledges each once its fate
- * is committed (worker/design.md, G3). Started and stopped once.
+ * Takes messages off RocketMQ, passes them through the lanes, and acknowledges each once it is
+ * settled or deferred (worker/design.md, G3). Started and stopped once.
  */
 public interface Receiver {
 
@@ -27,7 +28,8 @@ public interface Receiver {
       LaneScheduler lanes,
       LongSupplier nanoTime,
       Listeners<ReceiveListener> listeners,
-      MessageTraces traces) {}
+      MessageTraces traces,
+      Consumer<Throwable> onFatal) {}
 
   /**
    * Connects and begins to receive.

@@ -1,16 +1,16 @@
 package dev.lanekeeper.worker.receive;
 
 import dev.lanekeeper.program.broker.BoundedClose;
+import dev.lanekeeper.program.broker.Lease;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
 import org.apache.rocketmq.client.apis.consumer.SimpleConsumer;
+import org.apache.rocketmq.client.apis.message.MessageView;
 import org.apache.rocketmq.client.java.impl.consumer.OrderedSimpleConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -27,17 +27,17 @@ public final class SimpleReceiver implements Receiver {
 
   private final Parts parts;
   private final ScheduledExecutorService timer;
-  private final Consumer<Throwable> onFatal;
+
   private final ExecutorService threads;
   private final ClientWatchdog watchdog;
   private final ReceiveSwitch receiving;
-  private final List<ReceiveLoop> loops = new ArrayList<>();
+  private volatile @Nullable Dispatcher dispatcher;
   private @Nullable SimpleConsumer consumer;
 
-  public SimpleReceiver(Parts parts, ScheduledExecutorService timer, Consumer<Throwable> onFatal) {
+  public SimpleReceiver(Parts parts, ScheduledExecutorService timer) {
     this.parts = parts;
     this.timer = timer;
-    this.onFatal = onFatal;
+
     this.watchdog = new ClientWatchdog(parts.nanoTime());
     this.receiving = new ReceiveSwitch(watchdog);
     AtomicInteger number = new AtomicInteger();
@@ -49,26 +49,31 @@ public final class SimpleReceiver implements Receiver {
   @Override
   public void start() {
     OrderedSimpleConsumer built = build();
-    consumer = built;
-    ReceiveLoop.Parts loopParts =
-        new ReceiveLoop.Parts(
-            new SimpleCalls(built, parts.filter(), LONG_POLL, parts.client().getRequestTimeout()),
-            parts.lanes(),
-            parts.settings().batch(),
-            parts.settings().invisibleTime(),
-            timer,
-            parts.nanoTime(),
-            receiving,
-            watchdog,
-            duration -> TimeUnit.NANOSECONDS.sleep(duration.toNanos()),
-            parts.listeners(),
-            parts.traces());
-    int loopCount = Math.max(parts.settings().loops(), built.brokerCount());
-    for (int i = 0; i < loopCount; i++) {
-      loops.add(new ReceiveLoop(loopParts, onFatal));
+    start(built, Math.max(parts.settings().loops(), built.brokerCount()), LONG_POLL);
+  }
+
+  /** Starts the loops on a connected consumer. */
+  void start(SimpleConsumer connected, int loops, Duration longPoll) {
+    BrokerCalls calls =
+        BrokerCalls.of(connected, parts.filter(), parts.client().getRequestTimeout());
+    consumer = connected;
+    dispatcher = new Dispatcher(calls, view -> Optional.of(lease(calls, view)), parts);
+    for (int i = 0; i < loops; i++) {
+      threads.execute(
+          new ReceiveLoop(
+              connected, longPoll.plus(calls.limit()), dispatcher, receiving, watchdog, parts));
     }
-    loops.forEach(threads::execute);
     threads.shutdown();
+  }
+
+  private Lease lease(BrokerCalls calls, MessageView view) {
+    return new Lease(
+        calls::changeInvisibleTime,
+        view,
+        parts.settings().invisibleTime(),
+        parts.nanoTime(),
+        timer,
+        accepted -> parts.listeners().notifyListeners(listener -> listener.extended(accepted)));
   }
 
   private OrderedSimpleConsumer build() {
@@ -86,7 +91,8 @@ public final class SimpleReceiver implements Receiver {
 
   @Override
   public boolean isReceiving() {
-    return watchdog.silentFor().compareTo(LONG_POLL.multipliedBy(3)) < 0;
+    return (dispatcher == null || dispatcher.isIdle())
+        && watchdog.silentFor().compareTo(LONG_POLL.multipliedBy(3)) < 0;
   }
 
   @Override
@@ -106,25 +112,24 @@ public final class SimpleReceiver implements Receiver {
 
   @Override
   public boolean close(Duration work, Duration disconnectTimeout) {
-    long end = parts.nanoTime().getAsLong() + work.plus(disconnectTimeout).toNanos();
-    boolean ended = awaitLoops(work);
-    if (!ended) {
-      threads.shutdownNow();
-      ended = awaitLoops(disconnectTimeout.dividedBy(2));
+    if (consumer == null || dispatcher == null) {
+      return true;
     }
-    if (consumer != null) {
-      Duration left = Duration.ofNanos(end - parts.nanoTime().getAsLong());
-      BoundedClose.close(consumer, left.compareTo(CLIENT_CLOSE) < 0 ? left : CLIENT_CLOSE);
-    }
-    return ended && loops.stream().noneMatch(ReceiveLoop::wasCutOff);
+    long start = parts.nanoTime().getAsLong();
+    awaitLoops(work);
+    dispatcher.awaitIdle(work.minusNanos(parts.nanoTime().getAsLong() - start));
+    threads.shutdownNow();
+    boolean finished = dispatcher.close(disconnectTimeout.dividedBy(2));
+    Duration left = work.plus(disconnectTimeout).minusNanos(parts.nanoTime().getAsLong() - start);
+    BoundedClose.close(consumer, left.compareTo(CLIENT_CLOSE) < 0 ? left : CLIENT_CLOSE);
+    return finished;
   }
 
-  private boolean awaitLoops(Duration limit) {
+  private void awaitLoops(Duration limit) {
     try {
-      return threads.awaitTermination(limit.toMillis(), TimeUnit.MILLISECONDS);
+      threads.awaitTermination(limit.toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException hurried) {
       Thread.currentThread().interrupt();
-      return false;
     }
   }
 }

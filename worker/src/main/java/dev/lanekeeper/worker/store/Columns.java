@@ -56,6 +56,7 @@ public final class Columns {
         .bind("json_fingerprint", incoming.storedJsonFingerprint().orElse(null))
         .bind("message_keys", incoming.searchableKeys().orElse(null))
         .bind("attempts", attempts)
+        .bind("deferred_position", incoming.deferredPosition())
         .bind("received_at", incoming.receivedAt().map(Timestamp::from))
         .bind("seconds_here", incoming.sinceDelivery().toNanos() / 1e9)
         .bind("message_id", raw.messageId())

@@ -18,6 +18,7 @@ import java.util.concurrent.ThreadLocalRandom;
  * @param receivedAt when the broker delivered it, for one that was held
  * @param keepsBody whether its inbox row has its body
  * @param attemptId a random number by which an attempt recognizes the inbox row that it wrote
+ * @param deferredPosition deferred messages of its group with a lower position must settle first
  */
 public record IncomingMessage(
     DecodedMessage decoded,
@@ -25,7 +26,8 @@ public record IncomingMessage(
     OptionalLong heldPosition,
     Optional<Instant> receivedAt,
     boolean keepsBody,
-    long attemptId) {
+    long attemptId,
+    long deferredPosition) {
 
   private static final int MAX_KEYS_LENGTH = 512;
 
@@ -37,7 +39,8 @@ public record IncomingMessage(
         OptionalLong.empty(),
         Optional.empty(),
         true,
-        ThreadLocalRandom.current().nextLong());
+        ThreadLocalRandom.current().nextLong(),
+        DeferredCopy.LAST_POSITION);
   }
 
   public static IncomingMessage held(DecodedMessage decoded, HeldRow row) {
@@ -47,12 +50,22 @@ public record IncomingMessage(
         OptionalLong.of(row.position()),
         Optional.of(row.receivedAt()),
         true,
-        ThreadLocalRandom.current().nextLong());
+        ThreadLocalRandom.current().nextLong(),
+        DeferredCopy.HELD_POSITION);
   }
 
   /** Returns a copy whose inbox row contains only the fingerprint of the body. */
   IncomingMessage withoutBody() {
-    return new IncomingMessage(decoded, sinceDelivery, heldPosition, receivedAt, false, attemptId);
+    return new IncomingMessage(
+        decoded, sinceDelivery, heldPosition, receivedAt, false, attemptId, deferredPosition);
+  }
+
+  /** Returns a copy with another position among the deferred messages. */
+  public IncomingMessage atDeferredPosition(long position) {
+    return position == deferredPosition
+        ? this
+        : new IncomingMessage(
+            decoded, sinceDelivery, heldPosition, receivedAt, keepsBody, attemptId, position);
   }
 
   public Message message() {

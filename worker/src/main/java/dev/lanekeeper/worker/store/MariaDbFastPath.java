@@ -63,7 +63,7 @@ final class MariaDbFastPath implements FastPath {
   /** Creates the group if this message may start one. Its inbox row is already written. */
   private boolean opens(Handle handle, IncomingMessage incoming, int attempt) {
     return sequences.opens(incoming.message())
-        && PlainFastPath.areNew(() -> PlainFastPath.createGroup(handle, incoming, attempt));
+        && PlainFastPath.createGroups(handle, List.of(incoming), attempt);
   }
 
   @Override
@@ -87,6 +87,7 @@ final class MariaDbFastPath implements FastPath {
         Map.entry("sequence", sequence.isPresent() ? "" + sequence.getAsLong() : "null"),
         Map.entry("fingerprint", text(incoming.fingerprint())),
         Map.entry("json_fingerprint", text(incoming.storedJsonFingerprint().orElse(null))),
+        Map.entry("deferred_position", Long.toString(incoming.deferredPosition())),
         Map.entry("attempts", Integer.toString(attempt)),
         Map.entry("attempt_id", Long.toString(incoming.attemptId())),
         Map.entry("micros_here", Long.toString(incoming.sinceDelivery().toNanos() / 1000)),

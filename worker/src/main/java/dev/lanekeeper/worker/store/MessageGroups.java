@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.Query;
 
@@ -18,20 +19,21 @@ public final class MessageGroups {
       """
       insert into message_group
         (consumer_group, topic, name, state, last_sequence, held_count, changed_by, changed_at)
-      values
-        (:consumer_group, :topic, :message_group, 'open', 0, 0, 'worker', current_timestamp)
-      on conflict do nothing
-      """;
+      select :consumer_group, :topic, :message_group, 'open', 0, 0, 'worker', current_timestamp
+       where
+      """
+          + DeferredMessages.NONE_AHEAD
+          + "on conflict do nothing";
 
-  private static final String LOCK =
+  private static final String READ =
       """
       select state, first_sequence, last_sequence, held_count, reason
         from message_group
        where consumer_group = :consumer_group and topic = :topic and name = :message_group
-         for update
       """;
 
-  private static final String READ = LOCK.replace("for update", "");
+  private static final String LOCK =
+      READ + "   and " + DeferredMessages.NONE_AHEAD + "   for update";
 
   private static final String ADVANCE =
       """
@@ -116,17 +118,29 @@ public final class MessageGroups {
 
   /** Locks a group's row until the transaction ends. Creates the row if it is missing. */
   public MessageGroup lock(Handle handle, GroupKey key) {
-    Optional<MessageGroup> locked = query(handle, LOCK, key);
-    if (locked.isPresent()) {
-      return locked.get();
-    }
-    Columns.bindGroup(handle.createUpdate(CREATE_IF_ABSENT), key).execute();
-    return query(handle, LOCK, key).orElseThrow();
+    return lockIfFirst(handle, key, DeferredCopy.HELD_POSITION).orElseThrow();
+  }
+
+  /**
+   * Locks a group's row like {@link #lock}. Returns empty, without waiting for the lock, if a
+   * deferred message has a lower position.
+   */
+  public Optional<MessageGroup> lockIfFirst(Handle handle, GroupKey key, long deferredPosition) {
+    Supplier<Optional<MessageGroup>> lock =
+        () -> query(handle.createQuery(LOCK).bind("deferred_position", deferredPosition), key);
+    return lock.get()
+        .or(
+            () -> {
+              Columns.bindGroup(handle.createUpdate(CREATE_IF_ABSENT), key)
+                  .bind("deferred_position", deferredPosition)
+                  .execute();
+              return lock.get();
+            });
   }
 
   /** Reads a group's row without a lock, so the result may be outdated. */
   public Optional<MessageGroup> read(Handle handle, GroupKey key) {
-    return query(handle, READ, key);
+    return query(handle.createQuery(READ), key);
   }
 
   /** Sets the number with which a group's sequence starts, and returns the changed row. */
@@ -194,8 +208,8 @@ public final class MessageGroups {
         .list();
   }
 
-  private static Optional<MessageGroup> query(Handle handle, String sql, GroupKey key) {
-    return Columns.bindGroup(handle.createQuery(sql), key)
+  private static Optional<MessageGroup> query(Query query, GroupKey key) {
+    return Columns.bindGroup(query, key)
         .map(
             (row, context) ->
                 new MessageGroup(

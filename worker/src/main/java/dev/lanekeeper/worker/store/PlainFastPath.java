@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.PreparedBatch;
@@ -21,7 +22,10 @@ final class PlainFastPath implements FastPath {
   /** The SQL state class of integrity constraint violations. */
   private static final String CONSTRAINT_VIOLATION_CLASS = "23";
 
-  /** The state is changed last: MariaDB's later assignments see the earlier ones. */
+  /**
+   * The state is changed last: MariaDB's later assignments see the earlier ones. The check for
+   * deferred messages is part of the key, because MariaDB would otherwise first wait for the row.
+   */
   private static final String ADVANCE =
       """
       update message_group
@@ -34,6 +38,7 @@ final class PlainFastPath implements FastPath {
          and state = 'open'
          and held_count = 0
          and (:sequence is null or %s)
+         and name = case when %s then :message_group end
       """;
 
   private static final String CREATE =
@@ -41,10 +46,11 @@ final class PlainFastPath implements FastPath {
       insert into message_group
         (consumer_group, topic, name, state, last_sequence, held_count, changed_by, changed_at,
          first_sequence)
-      values
-        (:consumer_group, :topic, :message_group, :state, :last_sequence, 0, 'worker',
-         current_timestamp, :sequence)
-      """;
+      select :consumer_group, :topic, :message_group, :state, :last_sequence, 0, 'worker',
+             current_timestamp, :sequence
+       where
+      """
+          + DeferredMessages.NONE_AHEAD;
 
   private final SequencePolicy sequences;
   private final String advance;
@@ -56,7 +62,8 @@ final class PlainFastPath implements FastPath {
 
   /** Returns the statement that advances an existing group if the message is next. */
   static String advanceSql(SequencePolicy sequences) {
-    return String.format(Locale.ROOT, ADVANCE, sequences.isNextSql(""));
+    return String.format(
+        Locale.ROOT, ADVANCE, sequences.isNextSql(""), DeferredMessages.NONE_AHEAD);
   }
 
   @Override
@@ -76,7 +83,7 @@ final class PlainFastPath implements FastPath {
     if (!early.isEmpty()) {
       return early;
     }
-    if (!areNew(() -> execute(handle, CREATE, first, attempt))) {
+    if (!createGroups(handle, first, attempt)) {
       return first;
     }
     List<IncomingMessage> next = behind.stream().filter(it -> !first.contains(it)).toList();
@@ -111,8 +118,13 @@ final class PlainFastPath implements FastPath {
     }
   }
 
-  static void createGroup(Handle handle, IncomingMessage incoming, int attempt) {
-    execute(handle, CREATE, List.of(incoming), attempt);
+  /**
+   * Creates the groups of these messages. Returns false if one exists, or has deferred messages.
+   */
+  static boolean createGroups(Handle handle, List<IncomingMessage> messages, int attempt) {
+    AtomicInteger created = new AtomicInteger();
+    return areNew(() -> created.set(IntStream.of(execute(handle, CREATE, messages, attempt)).sum()))
+        && created.get() == messages.size();
   }
 
   /** Returns how many rows each message changed. */

@@ -41,17 +41,16 @@ final class PostgresFastPath implements FastPath {
         insert into message_group as known
           (consumer_group, topic, name, state, last_sequence, held_count, changed_by, changed_at,
            first_sequence)
-        values
-          (:consumer_group, :topic, :message_group, :state, :sequence, 0, 'worker',
-           current_timestamp, :sequence)
+        select :consumer_group, :topic, :message_group, :state, :sequence, 0, 'worker',
+               current_timestamp, :sequence
+         where %2$s
         on conflict (consumer_group, topic, name) do update
            set last_sequence = excluded.last_sequence,
                state = excluded.state,
                changed_at = case when excluded.state = known.state then known.changed_at
                                  else excluded.changed_at end
          where known.state = 'open'
-           and known.held_count = 0
-           and %s
+           and known.held_count = 0 and %1$s
         returning consumer_group, topic, name
       )
       """
@@ -69,8 +68,8 @@ final class PostgresFastPath implements FastPath {
            and topic = :topic
            and name = :message_group
            and state = 'open'
-           and held_count = 0
-           and %s
+           and held_count = 0 and %1$s
+           and %2$s
         returning consumer_group, topic, name
       )
       """
@@ -81,8 +80,8 @@ final class PostgresFastPath implements FastPath {
       with advanced as (
         insert into message_group as known
           (consumer_group, topic, name, state, last_sequence, held_count, changed_by, changed_at)
-        values
-          (:consumer_group, :topic, :message_group, :state, 0, 0, 'worker', current_timestamp)
+        select :consumer_group, :topic, :message_group, :state, 0, 0, 'worker', current_timestamp
+         where %s
         on conflict (consumer_group, topic, name) do update
            set state = excluded.state,
                changed_at = case when excluded.state = known.state then known.changed_at
@@ -97,11 +96,17 @@ final class PostgresFastPath implements FastPath {
   private final SequencePolicy sequences;
   private final String enterFirst;
   private final String enterNext;
+  private final String enterUnsequenced =
+      String.format(Locale.ROOT, ENTER_UNSEQUENCED, DeferredMessages.NONE_AHEAD);
 
   PostgresFastPath(SequencePolicy sequences) {
     this.sequences = sequences;
-    this.enterFirst = String.format(Locale.ROOT, ENTER_FIRST, sequences.isNextSql("known."));
-    this.enterNext = String.format(Locale.ROOT, ENTER_NEXT, sequences.isNextSql(""));
+    this.enterFirst =
+        String.format(
+            Locale.ROOT, ENTER_FIRST, sequences.isNextSql("known."), DeferredMessages.NONE_AHEAD);
+    this.enterNext =
+        String.format(
+            Locale.ROOT, ENTER_NEXT, sequences.isNextSql(""), DeferredMessages.NONE_AHEAD);
   }
 
   @Override
@@ -140,7 +145,7 @@ final class PostgresFastPath implements FastPath {
 
   private String sql(IncomingMessage incoming) {
     if (incoming.message().sequence().isEmpty()) {
-      return ENTER_UNSEQUENCED;
+      return enterUnsequenced;
     }
     return sequences.opens(incoming.message()) ? enterFirst : enterNext;
   }

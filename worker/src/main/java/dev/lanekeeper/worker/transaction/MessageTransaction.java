@@ -81,6 +81,19 @@ public final class MessageTransaction {
   }
 
   /**
+   * Closes the physical connection, so that the transaction can never commit, and frees its place
+   * in the pool. Another thread may call this while a handler hangs.
+   */
+  public void abort() {
+    try (handle;
+        Connection physical = connection.unwrap(Connection.class)) {
+      physical.abort(Runnable::run);
+    } catch (SQLException | RuntimeException failure) {
+      log.debug("an aborted connection did not close cleanly", failure);
+    }
+  }
+
+  /**
    * Runs code of handlers, then verifies that this is still the same transaction and that it can
    * commit.
    *

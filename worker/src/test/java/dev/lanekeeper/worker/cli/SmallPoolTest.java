@@ -8,6 +8,7 @@ import dev.lanekeeper.worker.config.PoolOptions;
 import dev.lanekeeper.worker.failure.FailureClassifier;
 import dev.lanekeeper.worker.lane.Delivered;
 import dev.lanekeeper.worker.lane.LaneScheduler;
+import dev.lanekeeper.worker.lane.LaneSettings;
 import dev.lanekeeper.worker.observe.OutageLog;
 import dev.lanekeeper.worker.process.CrashDetection;
 import dev.lanekeeper.worker.process.OnExhausted;
@@ -48,6 +49,7 @@ class SmallPoolTest {
   private final LaneScheduler lanes =
       new LaneScheduler(
           ProcessingFixture.CONSUMER_GROUP,
+          LaneSettings.STRICT,
           fixture.processing(),
           new CrashDetection(System::nanoTime, () -> true),
           threads,
@@ -90,10 +92,12 @@ class SmallPoolTest {
           return Optional.empty();
         });
     List<CompletableFuture<Outcome>> outcomes =
-        lanes.submit(
-            IntStream.range(0, ORDERS)
-                .mapToObj(order -> new Delivered(sequenced("order-" + order, 1), () -> true))
-                .toList());
+        lanes
+            .submit(
+                IntStream.range(0, ORDERS)
+                    .mapToObj(order -> new Delivered(sequenced("order-" + order, 1), () -> true))
+                    .toList())
+            .outcomes();
     CompletableFuture<Void> all =
         CompletableFuture.allOf(outcomes.toArray(CompletableFuture[]::new));
     while (!all.isDone()) {

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.settings.DurationConverter;
-import dev.lanekeeper.worker.receive.ReceiveSettings;
 import java.time.Duration;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
@@ -58,14 +57,17 @@ class BoundsTest {
     assertThat(enough.drainTime(lastReceive).work()).isGreaterThanOrEqualTo(lastReceive);
   }
 
-  /** Else a thread would share its transaction with whatever few messages happen to be there. */
   @ParameterizedTest
-  @CsvSource({"16, 1, 16", "16, 4, 64", "16, 64, 1024", "1024, 4, 1024"})
-  void messagesOfTheNextTransactionsAreInHandWhereTheyAreShared(
-      int concurrency, int messagesPerTransaction, int threads) {
-    ReceiveSettings settings =
-        receive("--topic", "t", "--concurrency=" + concurrency).settings(messagesPerTransaction);
-    assertThat(settings.threads()).isEqualTo(threads);
+  @CsvSource({
+    "--defer-after, soon",
+    "--max-rate, 0",
+    "--max-rate, NaN",
+    "--max-deferred, 0",
+    "--handler-timeout, 0s"
+  })
+  void invalidLimitOfTheLanesIsRefused(String option, String value) {
+    assertThatThrownBy(() -> receive(option, value).settings())
+        .hasMessageContaining(option + " has to be");
   }
 
   @Test

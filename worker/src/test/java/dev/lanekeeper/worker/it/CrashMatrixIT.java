@@ -44,12 +44,20 @@ class CrashMatrixIT {
 
   /** More than the lives of a worker here, so that no crash uses up the attempts of a message. */
   private static final String[] ARGUMENTS = {
-    "--receive-loops", "1",
-    "--invisible-time", "10s",
-    "--max-attempts", "20",
-    "--backoff-initial", "1ms",
-    "--backoff-max", "10ms",
-    "--receive-batch", "1"
+    "--receive-loops",
+    "1",
+    "--invisible-time",
+    "10s",
+    "--max-attempts",
+    "20",
+    "--backoff-initial",
+    "1ms",
+    "--backoff-max",
+    "10ms",
+    "--receive-batch",
+    "1",
+    "--defer-after",
+    "off"
   };
 
   private static final String PART = System.getProperty("crash.matrix", "");

@@ -10,11 +10,13 @@ import dev.lanekeeper.worker.testing.Jars;
 import dev.lanekeeper.worker.testing.JavaProcess;
 import dev.lanekeeper.worker.testing.LedgerDatabase;
 import dev.lanekeeper.worker.testing.OnceAndInOrder;
+import dev.lanekeeper.worker.testing.PlainStream;
 import dev.lanekeeper.worker.testing.Programs;
 import dev.lanekeeper.worker.testing.TestBroker;
 import dev.lanekeeper.worker.testing.TestLedger;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Random;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -61,7 +63,10 @@ class SideBySideIT {
 
   private static JavaProcess ready(
       Programs programs, Path jar, LedgerDatabase database, String mode) {
-    JavaProcess worker = programs.worker(jar, database, "--mode", mode, "--invisible-time", "10s");
+    return ready(programs.worker(jar, database, "--mode", mode, "--invisible-time", "10s"));
+  }
+
+  private static JavaProcess ready(JavaProcess worker) {
     try (HealthWatch health = HealthWatch.of(worker)) {
       await().atMost(SOON).until(health::isReady);
     }
@@ -73,5 +78,30 @@ class SideBySideIT {
     JavaProcess.Result result = worker.await(SOON);
     assertThat(result.exitCode()).as(result.stderr()).isZero();
     return JsonMapper.shared().readTree(result.stdout()).get(0).path("applied").asInt();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"simple", "push"})
+  void slowGroupsWithoutSequenceNumbersKeepTheirOrder(String mode, TestBroker broker)
+      throws Exception {
+    LedgerDatabase database = new LedgerDatabase(Engine.POSTGRESQL, folder);
+    Random random = new Random(1);
+    try (PlainStream stream =
+            new PlainStream(folder, broker, "plain-versions-" + mode, 4, database);
+        JavaProcess older =
+            ready(stream.worker(Path.of(System.getProperty(OTHER_JAR)), "--mode", mode));
+        JavaProcess newer = ready(stream.worker(Jars.worker(), "--mode", mode))) {
+      for (int round = 0; round < 8; round++) {
+        stream.sendMixed(20, random);
+        await().atMost(SOON).until(() -> stream.pending() < 10);
+      }
+      assertThat(appliedBy(older)).isPositive();
+      stream.sendMixed(60, random);
+      await().atMost(SOON).until(() -> stream.deferred() > 0);
+      await().atMost(SOON).until(() -> stream.pending() == 0);
+
+      assertThat(appliedBy(newer)).isPositive();
+      stream.assertOnceAndInOrder();
+    }
   }
 }

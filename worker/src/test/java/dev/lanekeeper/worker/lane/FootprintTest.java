@@ -51,6 +51,7 @@ class FootprintTest {
   private final LaneScheduler lanes =
       new LaneScheduler(
           ProcessingFixture.CONSUMER_GROUP,
+          LaneSettings.STRICT,
           fixture.processing(),
           new CrashDetection(System::nanoTime, () -> false),
           threads,

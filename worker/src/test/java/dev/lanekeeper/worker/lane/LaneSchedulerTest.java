@@ -39,10 +39,11 @@ class LaneSchedulerTest {
   private final ThreadPoolExecutor threads =
       new ThreadPoolExecutor(THREADS, THREADS, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>());
   private final ScheduledExecutorService timer = Executors.newScheduledThreadPool(1);
-  private final List<Throwable> fatal = new ArrayList<>();
+  private final List<Throwable> fatal = new CopyOnWriteArrayList<>();
   private final LaneScheduler lanes =
       new LaneScheduler(
           ProcessingFixture.CONSUMER_GROUP,
+          LaneSettings.STRICT,
           fixture.processing(),
           new CrashDetection(System::nanoTime, () -> false),
           threads,
@@ -115,18 +116,17 @@ class LaneSchedulerTest {
   }
 
   @Test
-  void callerThatWaitsMakesThePassItself() throws Exception {
-    List<Thread> ranIn = new CopyOnWriteArrayList<>();
+  void errorOfTheJvmStopsTheWorker() {
+    OutOfMemoryError failure = new OutOfMemoryError("in a handler");
     fixture.handlerDoes(
         (message, handle) -> {
-          ranIn.add(Thread.currentThread());
-          return Optional.empty();
+          throw failure;
         });
 
-    Outcome outcome = lanes.settle(new Delivered(sequenced("A", 1), () -> true));
+    CompletableFuture<Outcome> outcome = lanes.submit(new Delivered(sequenced("A", 1), () -> true));
 
-    assertThat(outcome).isInstanceOf(Outcome.Applied.class);
-    assertThat(ranIn).containsExactly(Thread.currentThread());
+    await().until(() -> fatal.remove(failure));
+    assertThat(outcome).isNotDone();
     assertThat(lanes.busy()).isZero();
   }
 
@@ -150,7 +150,7 @@ class LaneSchedulerTest {
       List<CompletableFuture<Outcome>> submitted = new ArrayList<>();
       for (int group = 0; group < 10 * THREADS; group++) {
         Delivered called = new Delivered(sequenced("C-" + group, 1), () -> true);
-        waited.add(callers.submit(() -> lanes.settle(called)));
+        waited.add(callers.submit(() -> lanes.submit(called).get()));
         submitted.add(lanes.submit(new Delivered(sequenced("S-" + group, 1), () -> true)));
       }
       assertThat(Stream.concat(waited.stream(), submitted.stream()))
@@ -207,12 +207,14 @@ class LaneSchedulerTest {
   @Test
   void messageWhoseLeaseIsGoneTakesAlongThoseBehindIt() throws Exception {
     List<CompletableFuture<Outcome>> outcomes =
-        lanes.submit(
-            List.of(
-                new Delivered(unsequenced("A", "1"), () -> false),
-                new Delivered(unsequenced("A", "2"), () -> true),
-                new Delivered(unsequenced("B", "1"), () -> true),
-                new Delivered(unsequenced("A", "3"), () -> true)));
+        lanes
+            .submit(
+                List.of(
+                    new Delivered(unsequenced("A", "1"), () -> false),
+                    new Delivered(unsequenced("A", "2"), () -> true),
+                    new Delivered(unsequenced("B", "1"), () -> true),
+                    new Delivered(unsequenced("A", "3"), () -> true)))
+            .outcomes();
     for (int i : new int[] {0, 1, 3}) {
       assertThat(outcomes.get(i).get(30, TimeUnit.SECONDS)).isInstanceOf(Outcome.Nothing.class);
     }
@@ -233,10 +235,12 @@ class LaneSchedulerTest {
           return Optional.empty();
         });
     List<CompletableFuture<Outcome>> outcomes =
-        lanes.submit(
-            Stream.of("0", "1", "2", "3")
-                .map(id -> new Delivered(unsequenced("A", id), () -> true))
-                .toList());
+        lanes
+            .submit(
+                Stream.of("0", "1", "2", "3")
+                    .map(id -> new Delivered(unsequenced("A", id), () -> true))
+                    .toList())
+            .outcomes();
     CompletableFuture<Void> resumed = outcomes.get(1).thenRun(lanes::resume);
     assertThat(started.await(30, TimeUnit.SECONDS)).isTrue();
     lanes.pause();

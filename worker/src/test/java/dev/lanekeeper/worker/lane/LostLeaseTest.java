@@ -99,6 +99,7 @@ class LostLeaseTest {
   private LaneScheduler lanes(boolean afterACrash) {
     return new LaneScheduler(
         ProcessingFixture.CONSUMER_GROUP,
+        LaneSettings.STRICT,
         fixture.processing(),
         new CrashDetection(System::nanoTime, () -> afterACrash),
         threads,

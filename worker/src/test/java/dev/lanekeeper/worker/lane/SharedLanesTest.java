@@ -137,11 +137,13 @@ class SharedLanesTest {
     LaneScheduler lanes = lanes(false);
     threads.execute(this::standStill);
     List<CompletableFuture<Outcome>> outcomes =
-        lanes.submit(
-            List.of(
-                new Delivered(sequenced("A", 1), () -> true),
-                new Delivered(sequenced("B", 1), () -> false),
-                new Delivered(sequenced("C", 1), () -> true)));
+        lanes
+            .submit(
+                List.of(
+                    new Delivered(sequenced("A", 1), () -> true),
+                    new Delivered(sequenced("B", 1), () -> false),
+                    new Delivered(sequenced("C", 1), () -> true)))
+            .outcomes();
     goOn.countDown();
     assertThat(isApplied(outcomes.get(0))).isTrue();
     assertThat(outcomes.get(1).get(30, TimeUnit.SECONDS)).isInstanceOf(Outcome.Nothing.class);
@@ -153,6 +155,7 @@ class SharedLanesTest {
     fixture.shares(TOGETHER);
     return new LaneScheduler(
         ProcessingFixture.CONSUMER_GROUP,
+        LaneSettings.STRICT,
         fixture.processing(),
         new CrashDetection(System::nanoTime, () -> afterACrash),
         threads,
@@ -165,7 +168,9 @@ class SharedLanesTest {
   private List<CompletableFuture<Outcome>> submit(LaneScheduler lanes, List<RawMessage> messages) {
     threads.execute(this::standStill);
     List<CompletableFuture<Outcome>> outcomes =
-        lanes.submit(messages.stream().map(raw -> new Delivered(raw, () -> true)).toList());
+        lanes
+            .submit(messages.stream().map(raw -> new Delivered(raw, () -> true)).toList())
+            .outcomes();
     goOn.countDown();
     return outcomes;
   }

@@ -41,6 +41,18 @@ final class Workers implements AutoCloseable {
     running.set(index, starter.get());
   }
 
+  /** Freezes a worker while the action runs, so that it loses its leases and claims. */
+  void freeze(int number, Runnable meanwhile) throws InterruptedException {
+    JavaProcess worker = running.get(number % running.size());
+    await().atMost(SOON).until(() -> isReceiving(worker));
+    worker.standStill();
+    try {
+      meanwhile.run();
+    } finally {
+      worker.goOn();
+    }
+  }
+
   /** Starts anew what could not start for lack of a broker or a database. */
   void keepRunning() {
     for (int i = 0; i < running.size(); i++) {

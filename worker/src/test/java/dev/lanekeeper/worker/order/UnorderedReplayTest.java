@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.lanekeeper.program.broker.ReceiptHandle;
 import dev.lanekeeper.program.database.Engine;
 import dev.lanekeeper.worker.lane.LaneScheduler;
+import dev.lanekeeper.worker.lane.LaneSettings;
 import dev.lanekeeper.worker.message.Decoder;
 import dev.lanekeeper.worker.message.KeyRules;
 import dev.lanekeeper.worker.message.RawMessage;
@@ -232,6 +233,7 @@ class UnorderedReplayTest {
       LaneScheduler lanes =
           new LaneScheduler(
               CONSUMER_GROUP,
+              LaneSettings.STRICT,
               fixture.processing(),
               new CrashDetection(now::get, () -> false),
               threads,

@@ -20,6 +20,7 @@ import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 import org.apache.rocketmq.client.apis.consumer.SimpleConsumer;
 import org.apache.rocketmq.client.apis.message.MessageView;
 import org.apache.rocketmq.client.apis.producer.Producer;
+import org.apache.rocketmq.client.java.impl.ClientImpl;
 import org.apache.rocketmq.client.java.impl.consumer.OrderedSimpleConsumer;
 import org.apache.rocketmq.client.java.message.MessageViewImpl;
 import org.junit.jupiter.api.Test;
@@ -40,7 +41,8 @@ class BatchAcknowledgeIT {
         ClientConfiguration.newBuilder().setEndpoints(broker.endpoints()).enableSsl(false).build();
     send(configuration, "1", "2", "3", "4");
     try (SimpleConsumer consumer = consumer(configuration)) {
-      BatchAcknowledge together = BatchAcknowledge.with(consumer).orElseThrow();
+      BatchAcknowledge together =
+          new BatchAcknowledge((ClientImpl) consumer, consumer.getConsumerGroup());
 
       List<MessageView> first = receive(consumer, 3);
       together.send(first).forEach(answer -> assertThat(answer).succeedsWithin(5, SECONDS));
@@ -78,7 +80,9 @@ class BatchAcknowledgeIT {
         sender.send("A", id);
       }
 
-      assertThat(BatchAcknowledge.with(consumer).orElseThrow().send(receive(consumer, 2)))
+      assertThat(
+              new BatchAcknowledge(consumer, consumer.getConsumerGroup())
+                  .send(receive(consumer, 2)))
           .allSatisfy(result -> assertThat(result).succeedsWithin(20, SECONDS));
       assertThat(receive(consumer, 1).get(0).getMessageId()).hasToString("next");
     }

@@ -31,25 +31,31 @@ class BatchSizeTest {
     sizes(QUICK, 3);
     size.settled(1, QUICK);
     size.settled(0, QUICK);
-    assertThat(size.next()).isEqualTo(8);
+    assertThat(size.next(0)).isEqualTo(8);
   }
 
   @Test
   void numberThatIsAskedForStays() {
     BatchSize fixed = new BatchSize(OptionalInt.of(5));
     fixed.settled(5, QUICK);
-    assertThat(fixed.next()).isEqualTo(5);
+    assertThat(fixed.next(0)).isEqualTo(5);
     fixed.settled(5, SLOW);
-    assertThat(fixed.next()).isEqualTo(5);
+    assertThat(fixed.next(0)).isEqualTo(5);
   }
 
   /** What is asked for, batch after batch, when all are full and take so long. */
   private List<Integer> sizes(Duration took, int batches) {
     List<Integer> sizes = new ArrayList<>();
     for (int i = 0; i < batches; i++) {
-      sizes.add(size.next());
-      size.settled(size.next(), took);
+      sizes.add(size.next(0));
+      size.settled(size.next(0), took);
     }
     return sizes;
+  }
+
+  @Test
+  void requestsAMessageForEachIdleHandlerUnlessTheSizeIsFixed() {
+    assertThat(new BatchSize(OptionalInt.empty()).next(6)).isEqualTo(6);
+    assertThat(new BatchSize(OptionalInt.of(2)).next(6)).isEqualTo(2);
   }
 }

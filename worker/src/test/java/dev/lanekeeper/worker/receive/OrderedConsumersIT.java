@@ -3,7 +3,6 @@ package dev.lanekeeper.worker.receive;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import apache.rocketmq.v2.Settings;
-import dev.lanekeeper.program.broker.DeliveryCalls;
 import dev.lanekeeper.worker.testing.BrokerExtension;
 import dev.lanekeeper.worker.testing.TestBroker;
 import dev.lanekeeper.worker.testing.WireSender;
@@ -12,7 +11,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
-import org.apache.rocketmq.client.apis.consumer.ConsumeResult;
 import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 import org.apache.rocketmq.client.apis.message.MessageView;
 import org.apache.rocketmq.client.java.impl.ClientImpl;
@@ -36,14 +34,14 @@ class OrderedConsumersIT {
     try (OrderedSimpleConsumer simple =
             OrderedSimpleConsumer.start(client, NAME, NAME, FilterExpression.SUB_ALL, poll);
         OrderedPushConsumer push =
-            OrderedPushConsumer.start(
+            new OrderedPushConsumer(
                 client,
                 NAME,
                 NAME,
                 FilterExpression.SUB_ALL,
-                1,
                 Optional.of(poll),
                 new IgnoringListener())) {
+      push.connect();
       for (ClientImpl consumer : List.<ClientImpl>of(simple, push)) {
         Settings sent = consumer.settingsCommand().getSettings();
         assertThat(sent.getSubscription().getFifo()).isTrue();
@@ -53,10 +51,6 @@ class OrderedConsumersIT {
   }
 
   private static final class IgnoringListener implements OrderedPushConsumer.Listener {
-    @Override
-    public ConsumeResult consume(MessageView message) {
-      return ConsumeResult.SUCCESS;
-    }
 
     @Override
     public void receiveStarted() {}
@@ -65,12 +59,11 @@ class OrderedConsumersIT {
     public void receiveFailed(Throwable cause) {}
 
     @Override
-    public CompletableFuture<List<MessageView>> received(
-        List<MessageView> batch, DeliveryCalls calls) {
-      return CompletableFuture.completedFuture(batch);
+    public CompletableFuture<Void> received(List<MessageView> batch) {
+      return CompletableFuture.completedFuture(null);
     }
 
     @Override
-    public void acknowledging(MessageView message, CompletableFuture<Void> result) {}
+    public void awaitAnswers() {}
   }
 }

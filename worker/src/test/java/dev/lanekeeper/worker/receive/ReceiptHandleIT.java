@@ -50,12 +50,7 @@ class ReceiptHandleIT {
       MessageView first = receive(consumer);
       Lease lease =
           new Lease(
-              new SimpleCalls(
-                      consumer,
-                      (batch, unused) -> batch,
-                      LONG_POLL,
-                      configuration.getRequestTimeout())
-                  ::changeInvisibleTime,
+              consumer::changeInvisibleDurationAsync,
               first,
               TOO_LONG,
               timer::nanoTime,

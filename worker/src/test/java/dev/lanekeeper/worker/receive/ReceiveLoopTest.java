@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.lanekeeper.program.Listeners;
 import dev.lanekeeper.program.database.Engine;
 import dev.lanekeeper.worker.lane.LaneScheduler;
+import dev.lanekeeper.worker.lane.LaneSettings;
 import dev.lanekeeper.worker.message.RawMessage;
 import dev.lanekeeper.worker.observe.WorkerMetrics;
 import dev.lanekeeper.worker.process.CrashDetection;
@@ -21,9 +22,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -35,7 +34,7 @@ import org.junit.jupiter.api.Test;
 
 /** A batch of two messages of one group on its way through a receive loop, the first in work. */
 class ReceiveLoopTest {
-  private static final Duration LEASE = Duration.ofSeconds(30);
+  private static final Duration LEASE = ScriptedReceiver.LEASE;
   private static final Duration SOON = Duration.ofSeconds(30);
 
   private final ProcessingFixture fixture =
@@ -47,6 +46,7 @@ class ReceiveLoopTest {
   private final LaneScheduler lanes =
       new LaneScheduler(
           ProcessingFixture.CONSUMER_GROUP,
+          LaneSettings.STRICT,
           fixture.processing(),
           new CrashDetection(System::nanoTime, () -> false),
           threads,
@@ -58,32 +58,20 @@ class ReceiveLoopTest {
   private final List<CompletableFuture<List<MessageView>>> unanswered = new ArrayList<>();
   private final CountDownLatch inWork = new CountDownLatch(1);
   private final CountDownLatch goOn = new CountDownLatch(1);
-  private final ClientWatchdog watchdog = new ClientWatchdog(timer::nanoTime);
-  private final ReceiveSwitch receiving = new ReceiveSwitch(watchdog);
-  private final ReceiveLoop receiveLoop =
-      new ReceiveLoop(
-          new ReceiveLoop.Parts(
-              new SimpleCalls(
-                  consumer, (batch, unused) -> batch, Duration.ofMillis(10), Duration.ZERO),
-              lanes,
-              OptionalInt.of(2),
-              LEASE,
-              timer,
-              timer::nanoTime,
-              receiving,
-              watchdog,
-              duration -> {},
-              Listeners.of(new WorkerMetrics(registry, Clock.systemUTC(), timer::nanoTime)),
-              MessageTraces.OFF),
+  private final SimpleReceiver receiver =
+      ScriptedReceiver.create(
+          lanes,
+          timer,
+          Listeners.of(new WorkerMetrics(registry, Clock.systemUTC(), timer::nanoTime)),
+          MessageTraces.OFF,
           fatal::add);
-  private final Thread loop = new Thread(receiveLoop);
 
   @AfterEach
   void close() throws InterruptedException {
-    receiving.stop();
+    receiver.stopReceiving();
     goOn.countDown();
     unanswered.forEach(receive -> receive.complete(List.of()));
-    loop.join(SOON.toMillis());
+    receiver.close(Duration.ZERO, SOON);
     threads.shutdownNow();
     timer.shutdownNow();
     fixture.close();
@@ -133,21 +121,30 @@ class ReceiveLoopTest {
   }
 
   @Test
-  void acknowledgesOfABatchAreUnderWayTogetherAndAllAnsweredBeforeTheNextReceive()
-      throws Exception {
-    consumer.holdsAcknowledges(true);
+  void blockedBatchDoesNotBlockTheLoopWhileAHandlerIsIdle() throws Exception {
     takeTwo();
-    consumer.delivers(views(sequenced("A", 3)));
-    goOn.countDown();
-    await().atMost(SOON).until(() -> consumer.calls().size() == 2);
 
-    assertThat(consumer.calls()).containsOnly("acknowledge handle-0");
-    assertThat(fixture.effects("A")).as("not received yet").containsExactly("1", "2");
+    consumer.delivers(views(sequenced("B", 1)));
 
-    consumer.holdsAcknowledges(false);
-    consumer.answersAcknowledges();
-    await().atMost(SOON).until(() -> acknowledged("accepted") == 3);
-    assertThat(fixture.effects("A")).containsExactly("1", "2", "3");
+    await().atMost(SOON).until(() -> acknowledged("accepted") == 1);
+    assertThat(fixture.effects("B")).containsExactly("1");
+    assertThat(fixture.effects("A")).isEmpty();
+  }
+
+  @Test
+  void loopDoesNotReceiveWhileAllHandlersAreBusy() throws Exception {
+    fixture.handlerDoes(
+        (message, handle) -> {
+          inWork.countDown();
+          goOn.await();
+          return Optional.empty();
+        });
+    consumer.delivers(views(sequenced("A", 1), sequenced("B", 1)));
+    consumer.delivers(views(sequenced("C", 1)));
+
+    start();
+
+    await().during(Duration.ofMillis(600)).until(() -> lanes.lanes() == 2);
   }
 
   /** Its lease would end while others of its batch are in work. */
@@ -172,19 +169,17 @@ class ReceiveLoopTest {
   void acknowledgeThatIsUnderWayIsCountedWhenTheLoopIsCutOff() throws Exception {
     consumer.holdsAcknowledges(true);
     consumer.delivers(views(sequenced("B", 1)));
-    loop.start();
+    receiver.start(consumer, 1, Duration.ZERO);
     await().atMost(SOON).until(() -> consumer.calls().size() == 1);
-    loop.interrupt();
-    awaitEndOfBatch();
+    assertThat(cutOff()).as("its message is settled").isFalse();
 
     assertThat(acknowledged("refused")).isEqualTo(1);
-    assertThat(receiveLoop.wasCutOff()).as("its message is settled").isFalse();
   }
 
   @Test
   void stopAcknowledgesWhatIsInWorkAndHandsBackWhatWaits() throws Exception {
     takeTwo();
-    receiving.stop();
+    receiver.stopReceiving();
     lanes.stop();
     assertFirstIsAcknowledgedAndSecondHandedBack();
   }
@@ -196,16 +191,14 @@ class ReceiveLoopTest {
   void messagesOfABatchAreHandedBackTogether() throws Exception {
     handlerOfGroupAWaits();
     consumer.holdsExtensions(true);
-    List<Double> answeredBefore = new CopyOnWriteArrayList<>();
-    consumer.onChange(() -> answeredBefore.add(handedBack()));
+
     consumer.delivers(views(sequenced("A", 1), sequenced("A", 2), sequenced("A", 3)));
     start();
-    receiving.stop();
+    receiver.stopReceiving();
     lanes.stop();
     goOn.countDown();
-    awaitEndOfBatch();
-
-    assertThat(answeredBefore).containsExactly(0.0, 0.0);
+    await().atMost(SOON).until(() -> consumer.calls().size() == 3);
+    assertThat(receiver.isReceiving()).as("no return is answered yet").isFalse();
     assertThat(handedBack()).isEqualTo(2);
   }
 
@@ -215,12 +208,11 @@ class ReceiveLoopTest {
     consumer.holdsExtensions(true);
     consumer.delivers(views(sequenced("A", 1), sequenced("A", 2)));
     start();
-    receiving.stop();
+    receiver.stopReceiving();
     lanes.stop();
     goOn.countDown();
     await().atMost(SOON).until(() -> acknowledged("accepted") == 1);
-    loop.interrupt();
-    awaitEndOfBatch();
+    cutOff();
 
     assertThat(acknowledged("accepted")).isEqualTo(1);
     assertThat(handedBack()).isEqualTo(1);
@@ -239,14 +231,11 @@ class ReceiveLoopTest {
   @Test
   void cutOffHandsBackWhatIsInWorkAndWhatWaitsBehindIt() throws Exception {
     takeTwo();
-    assertThat(receiveLoop.wasCutOff()).isFalse();
-    loop.interrupt();
-    awaitEndOfBatch();
+    assertThat(cutOff()).isTrue();
 
     assertThat(consumer.calls())
         .containsExactly("change handle-0 PT0.01S", "change handle-0 PT0.01S");
     assertThat(handedBack()).isEqualTo(2);
-    assertThat(receiveLoop.wasCutOff()).isTrue();
 
     goOn.countDown();
     assertThat(lanes.awaitIdle(SOON)).isTrue();
@@ -256,10 +245,8 @@ class ReceiveLoopTest {
   @Test
   void loopThatHasNothingInHandIsNotCutOff() throws Exception {
     unanswered.add(consumer.leavesUnanswered());
-    loop.start();
-    loop.interrupt();
-    awaitEndOfBatch();
-    assertThat(receiveLoop.wasCutOff()).isFalse();
+    receiver.start(consumer, 1, Duration.ZERO);
+    assertThat(cutOff()).isFalse();
   }
 
   /** A client that is closed while a receive is under way may leave it without an end. */
@@ -319,7 +306,7 @@ class ReceiveLoopTest {
   }
 
   private void start() throws InterruptedException {
-    loop.start();
+    receiver.start(consumer, 1, Duration.ZERO);
     assertThat(inWork.await(SOON.toSeconds(), TimeUnit.SECONDS)).isTrue();
   }
 
@@ -328,9 +315,14 @@ class ReceiveLoopTest {
   }
 
   private void awaitEndOfBatch() throws InterruptedException {
-    receiving.stop();
-    loop.join(SOON.toMillis());
-    assertThat(loop.isAlive()).isFalse();
+    receiver.stopReceiving();
+    assertThat(receiver.close(SOON, SOON)).isTrue();
+  }
+
+  /** Stops at once, and returns whether a message was unfinished. */
+  private boolean cutOff() {
+    receiver.stopReceiving();
+    return !receiver.close(Duration.ZERO, SOON);
   }
 
   private double failures() {

@@ -7,6 +7,7 @@ import dev.lanekeeper.program.broker.ClientStart;
 import dev.lanekeeper.program.broker.Endpoints;
 import dev.lanekeeper.program.database.Engine;
 import dev.lanekeeper.worker.lane.LaneScheduler;
+import dev.lanekeeper.worker.lane.LaneSettings;
 import dev.lanekeeper.worker.observe.OrderMonitor;
 import dev.lanekeeper.worker.observe.OutageLog;
 import dev.lanekeeper.worker.observe.ReceiveOutage;
@@ -66,6 +67,7 @@ final class ReceiverFixture implements AutoCloseable {
   private final LaneScheduler lanes =
       new LaneScheduler(
           ProcessingFixture.CONSUMER_GROUP,
+          LaneSettings.STRICT,
           processing.processing(),
           new CrashDetection(System::nanoTime, () -> false),
           threads,
@@ -89,8 +91,7 @@ final class ReceiverFixture implements AutoCloseable {
             LOOPS,
             OptionalInt.of(1),
             INVISIBLE_TIME,
-            WATCHDOG,
-            LOOPS);
+            WATCHDOG);
     this.client =
         ClientConfiguration.newBuilder()
             .setEndpoints(proxy.endpoints())
@@ -104,7 +105,7 @@ final class ReceiverFixture implements AutoCloseable {
   }
 
   Receiver simple() {
-    return new SimpleReceiver(parts(), timer, fatal::add);
+    return new SimpleReceiver(parts(), timer);
   }
 
   Receiver push() {
@@ -121,7 +122,15 @@ final class ReceiverFixture implements AutoCloseable {
     OrderFilter filter =
         new OrderFilter(order, lanes::isHalted, INVISIBLE_TIME, timer, this::nanoTime, listeners);
     return new Receiver.Parts(
-        client, start, settings, filter, lanes, this::nanoTime, listeners, MessageTraces.OFF);
+        client,
+        start,
+        settings,
+        filter,
+        lanes,
+        this::nanoTime,
+        listeners,
+        MessageTraces.OFF,
+        fatal::add);
   }
 
   ProcessingFixture processing() {

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.lanekeeper.program.database.Engine;
 import dev.lanekeeper.worker.lane.Delivered;
 import dev.lanekeeper.worker.lane.LaneScheduler;
+import dev.lanekeeper.worker.lane.LaneSettings;
 import dev.lanekeeper.worker.observe.OutageLog;
 import dev.lanekeeper.worker.process.CrashDetection;
 import dev.lanekeeper.worker.process.OnExhausted;
@@ -38,6 +39,7 @@ class RecoveryTest {
   private final LaneScheduler lanes =
       new LaneScheduler(
           ProcessingFixture.CONSUMER_GROUP,
+          LaneSettings.STRICT,
           fixture.processing(),
           new CrashDetection(System::nanoTime, () -> false),
           threads,

@@ -11,6 +11,7 @@ import dev.lanekeeper.program.database.Engine;
 import dev.lanekeeper.program.tracing.SendSpan;
 import dev.lanekeeper.program.tracing.TracedMessage;
 import dev.lanekeeper.worker.lane.LaneScheduler;
+import dev.lanekeeper.worker.lane.LaneSettings;
 import dev.lanekeeper.worker.message.RawMessage;
 import dev.lanekeeper.worker.process.CrashDetection;
 import dev.lanekeeper.worker.process.OnExhausted;
@@ -27,7 +28,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
  * goes through a receive loop, its lane and the processor.
  */
 class TraceTest {
-  private static final Duration LEASE = Duration.ofSeconds(30);
+
   private static final Duration SOON = Duration.ofSeconds(30);
 
   private final RecordedSpans recorded = new RecordedSpans();
@@ -52,8 +52,7 @@ class TraceTest {
       new ThreadPoolExecutor(2, 2, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>());
   private final ManualTimer timer = new ManualTimer();
   private final ScriptedConsumer consumer = new ScriptedConsumer();
-  private final ClientWatchdog watchdog = new ClientWatchdog(System::nanoTime);
-  private final ReceiveSwitch receiving = new ReceiveSwitch(watchdog);
+
   private final List<Throwable> fatal = new ArrayList<>();
   private final AtomicReference<String> inTheHandler = new AtomicReference<>("");
 
@@ -174,38 +173,24 @@ class TraceTest {
           return Optional.empty();
         });
     consumer.delivers(List.of(TestViews.view(message)));
-    Thread loop = new Thread(loop(with));
-    loop.start();
+    SimpleReceiver receiver = receiver(with);
+    receiver.start(consumer, 1, Duration.ZERO);
     await().atMost(SOON).until(() -> consumer.calls().contains("acknowledge handle-0"));
-    receiving.stop();
-    loop.join(SOON.toMillis());
-    assertThat(loop.isAlive()).isFalse();
+    receiver.stopReceiving();
+    assertThat(receiver.close(SOON, SOON)).isTrue();
   }
 
-  private ReceiveLoop loop(MessageTraces with) {
+  private SimpleReceiver receiver(MessageTraces with) {
     LaneScheduler lanes =
         new LaneScheduler(
             ProcessingFixture.CONSUMER_GROUP,
+            LaneSettings.STRICT,
             fixture.processing(),
             new CrashDetection(System::nanoTime, () -> false),
             threads,
             timer,
             timer::nanoTime,
             fatal::add);
-    return new ReceiveLoop(
-        new ReceiveLoop.Parts(
-            new SimpleCalls(
-                consumer, (batch, unused) -> batch, Duration.ofMillis(10), Duration.ZERO),
-            lanes,
-            OptionalInt.of(1),
-            LEASE,
-            timer,
-            timer::nanoTime,
-            receiving,
-            watchdog,
-            duration -> {},
-            Listeners.of(),
-            with),
-        fatal::add);
+    return ScriptedReceiver.create(lanes, timer, Listeners.of(), with, fatal::add);
   }
 }

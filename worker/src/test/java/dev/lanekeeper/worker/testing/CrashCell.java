@@ -117,6 +117,7 @@ public record CrashCell(Step step, Way way, Engine engine) {
       case LEASE_EXTENDED ->
           entry.order().equals("O-0") && entry.sequence() == 1 ? "pause-once:6000" : "";
       case PARKED, REDRIVEN -> entry.order().equals("O-1") && entry.sequence() == 2 ? "fail:3" : "";
+      case DEFERRING, DEFERRED, DEFERRED_LOADED -> entry.order().equals("O-1") ? "fail:2" : "";
       case RECEIVED,
           DECODED,
           GROUP_LOCKED,
@@ -146,7 +147,7 @@ public record CrashCell(Step step, Way way, Engine engine) {
   private String fault() {
     int passing =
         switch (step) {
-          case LEASE_EXTENDED, PARKED -> 1;
+          case LEASE_EXTENDED, PARKED, DEFERRING, DEFERRED, DEFERRED_LOADED -> 1;
           case RECEIVED, HELD, DRAINED, REDRIVEN -> 2;
           // In the middle of a transaction that is shared.
           case INBOX_WRITTEN, HANDLER_RAN -> way == Way.SHARED ? 2 : 3;
@@ -171,6 +172,9 @@ public record CrashCell(Step step, Way way, Engine engine) {
       programs.drain(worker(programs, database, "8s"));
       death = programs.dyingRedrive(database, fault(), "O-1").await(LIFE);
     } else {
+      if (step == Step.DEFERRED_LOADED) { // Otherwise the lane may have all messages in memory.
+        programs.dyingWorker(database, "deferred:1", arguments("60s")).await(LIFE);
+      }
       death = programs.dyingWorker(database, fault(), arguments("60s")).await(LIFE);
     }
     assertThat(death.exitCode()).as("%s: %s", this, death.stderr()).isEqualTo(SIGKILL);
@@ -196,7 +200,14 @@ public record CrashCell(Step step, Way way, Engine engine) {
   private String[] arguments(String untilIdle) {
     List<String> arguments = new ArrayList<>(way.options);
     arguments.addAll(List.of("--concurrency", "3", "--invisible-time", "10s"));
-    arguments.addAll(List.of("--max-attempts", "3", "--until-idle", untilIdle));
+    arguments.addAll(List.of("--until-idle", untilIdle));
+    arguments.addAll(
+        switch (step) {
+          // A deferred message has no lease.
+          case LEASE_EXTENDED -> List.of("--max-attempts", "3", "--defer-after", "off");
+          case DEFERRING, DEFERRED, DEFERRED_LOADED -> List.of("--max-attempts", "5");
+          default -> List.of("--max-attempts", "3");
+        });
     return arguments.toArray(String[]::new);
   }
 

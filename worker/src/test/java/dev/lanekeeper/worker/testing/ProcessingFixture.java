@@ -110,6 +110,11 @@ public final class ProcessingFixture implements AutoCloseable {
     this.processing = wire();
   }
 
+  /** Returns the components of another worker process on the same database. */
+  public Processing newProcess() {
+    return wire();
+  }
+
   private Processing wire() {
     return Processing.of(
         database.jdbi(),

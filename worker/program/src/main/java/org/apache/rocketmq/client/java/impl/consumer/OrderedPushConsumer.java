@@ -1,6 +1,5 @@
 package org.apache.rocketmq.client.java.impl.consumer;
 
-import apache.rocketmq.v2.AckMessageRequest;
 import apache.rocketmq.v2.AckMessageResponse;
 import apache.rocketmq.v2.ReceiveMessageRequest;
 import apache.rocketmq.v2.Settings;
@@ -12,22 +11,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import net.javacrumbs.futureconverter.java8guava.FutureConverter;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
+import org.apache.rocketmq.client.apis.consumer.ConsumeResult;
 import org.apache.rocketmq.client.apis.consumer.FilterExpression;
-import org.apache.rocketmq.client.apis.consumer.MessageListener;
 import org.apache.rocketmq.client.apis.message.MessageView;
 import org.apache.rocketmq.client.java.message.MessageViewImpl;
 import org.apache.rocketmq.client.java.route.MessageQueueImpl;
-import org.apache.rocketmq.client.java.rpc.RpcFuture;
 import org.apache.rocketmq.shaded.com.google.common.util.concurrent.Futures;
 import org.apache.rocketmq.shaded.com.google.common.util.concurrent.ListenableFuture;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * A PushConsumer of one topic that requests an {@link OrderedSubscription}, and exposes the receive
- * calls and acknowledgements that the client makes by itself. Thread-safe.
+ * A PushConsumer of one topic that requests an {@link OrderedSubscription}, and passes each
+ * received batch to a listener, which answers the broker itself. The client's own consumption would
+ * need a thread for each waiting message, and its retries and dead-letter queue break the order.
+ * Thread-safe.
  */
 @NullMarked
 public final class OrderedPushConsumer extends PushConsumerImpl implements DeliveryCalls {
@@ -35,42 +36,44 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements Deliv
   private static final int MAX_CACHED_MESSAGES = 4096;
   private static final int MAX_CACHED_BYTES = 64 << 20;
 
-  /** Consumes messages and observes the calls to the proxy. Only {@code consume} may block. */
-  public interface Listener extends MessageListener {
+  /** Receives the batches, and observes the calls to the proxy. */
+  public interface Listener {
     void receiveStarted();
 
     void receiveFailed(Throwable cause);
 
-    /**
-     * Selects the messages of a batch that go to {@code consume}. The listener is responsible for
-     * the others. The next receive call waits for the result.
-     */
-    CompletableFuture<List<MessageView>> received(List<MessageView> batch, DeliveryCalls calls);
+    /** Takes a batch without blocking. The queue's next receive call waits for the result. */
+    CompletableFuture<Void> received(List<MessageView> batch);
 
-    /** Called for each attempt to acknowledge a message. */
-    void acknowledging(MessageView message, CompletableFuture<Void> result);
+    /** Waits until all batches are answered. A closing client stays connected until then. */
+    void awaitAnswers();
   }
 
   private final ReceivePacer pacer = new ReceivePacer();
+  private final Map<MessageQueueImpl, Long> batchCounts = new ConcurrentHashMap<>();
   private final Listener listener;
   private final PushSubscriptionSettings settings;
 
-  private OrderedPushConsumer(
+  /**
+   * Creates a consumer that is not connected.
+   *
+   * @param longPoll how long the proxy waits for a message; empty for the proxy's maximum
+   */
+  public OrderedPushConsumer(
       ClientConfiguration configuration,
       String group,
       String topic,
       FilterExpression filter,
-      int threads,
       Optional<Duration> longPoll,
       Listener listener) {
     super(
         configuration,
         group,
         Map.of(topic, filter),
-        listener,
+        unreachable -> ConsumeResult.FAILURE,
         MAX_CACHED_MESSAGES,
         MAX_CACHED_BYTES,
-        threads,
+        /* consumptionThreadCount= */ 1,
         /* enableFifoConsumeAccelerator= */ true);
     this.listener = listener;
     this.settings =
@@ -94,24 +97,15 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements Deliv
         };
   }
 
-  /**
-   * Connects a consumer. Fails in the same way as the client's builder.
-   *
-   * @param threads how many messages are consumed at the same time
-   * @param longPoll how long the proxy waits for a message; empty for the proxy's maximum
-   */
-  public static OrderedPushConsumer start(
-      ClientConfiguration configuration,
-      String group,
-      String topic,
-      FilterExpression filter,
-      int threads,
-      Optional<Duration> longPoll,
-      Listener listener) {
-    OrderedPushConsumer consumer =
-        new OrderedPushConsumer(configuration, group, topic, filter, threads, longPoll, listener);
-    consumer.startAsync().awaitRunning();
-    return consumer;
+  /** Connects and starts to receive. Fails in the same way as the client's builder. */
+  public void connect() {
+    startAsync().awaitRunning();
+  }
+
+  @Override
+  protected void shutDown() throws InterruptedException {
+    getConsumptionExecutor().execute(listener::awaitAnswers); // The client waits for this executor.
+    super.shutDown();
   }
 
   @Override
@@ -123,8 +117,14 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements Deliv
   protected ListenableFuture<ReceiveMessageResult> receiveMessage(
       ReceiveMessageRequest request, MessageQueueImpl queue, Duration longPoll) {
     listener.receiveStarted();
+    // The client keeps its attempt id after an empty result, and the broker answers a known id with
+    // the previous batch. Each batch must therefore change the id.
+    String attemptId = request.getAttemptId() + "-" + batchCounts.getOrDefault(queue, 0L);
     ListenableFuture<ReceiveMessageResult> call =
-        pacer.pace(queue, super.receiveMessage(request, queue, longPoll));
+        pacer.pace(
+            queue,
+            super.receiveMessage(
+                request.toBuilder().setAttemptId(attemptId).build(), queue, longPoll));
     // Unlike a CompletableFuture, these keep the type of a failure, which decides the client's
     // backoff.
     return Futures.transformAsync(
@@ -136,22 +136,18 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements Deliv
               return call;
             },
             Runnable::run),
-        result -> FutureConverter.toListenableFuture(filter(result)),
+        result -> FutureConverter.toListenableFuture(dispatch(queue, result)),
         Runnable::run);
   }
 
-  private CompletableFuture<ReceiveMessageResult> filter(ReceiveMessageResult result) {
+  private CompletableFuture<ReceiveMessageResult> dispatch(
+      MessageQueueImpl queue, ReceiveMessageResult result) {
+    if (!result.getMessageViews().isEmpty()) {
+      batchCounts.merge(queue, 1L, Long::sum);
+    }
     return listener
-        .received(result.getMessageViews(), this)
-        .thenApply(selected -> selected.stream().map(MessageViewImpl.class::cast).toList())
-        .thenApply(selected -> new ReceiveMessageResult(result.getEndpoints(), selected));
-  }
-
-  @Override
-  protected RpcFuture<AckMessageRequest, AckMessageResponse> ackMessage(MessageViewImpl message) {
-    RpcFuture<AckMessageRequest, AckMessageResponse> call = super.ackMessage(message);
-    listener.acknowledging(message, checked(call, AckMessageResponse::getStatus));
-    return call;
+        .received(result.getMessageViews())
+        .thenApply(taken -> new ReceiveMessageResult(result.getEndpoints(), List.of()));
   }
 
   @Override

@@ -12,12 +12,13 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.apache.rocketmq.client.java.message.MessageViewImpl;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of a message while it is kept for us, and after that. */
-class SimpleDeliveryTest {
+/** Acknowledgements and returns of a message, during and after its lease. */
+class AcknowledgerTest {
   private static final Duration LENGTH = Duration.ofSeconds(30);
   private static final String EXTENSION = " " + LENGTH;
 
@@ -28,21 +29,15 @@ class SimpleDeliveryTest {
       new WorkerMetrics(registry, Clock.systemUTC(), timer::nanoTime);
   private final List<Duration> slept = new ArrayList<>();
   private final MessageViewImpl view = TestViews.view(sequenced("A", 1));
-  private final SimpleCalls calls =
-      new SimpleCalls(
-          consumer, (batch, unused) -> batch, Duration.ofSeconds(5), Duration.ofSeconds(3));
+  private final BrokerCalls calls =
+      BrokerCalls.of(consumer, (batch, unused) -> batch, Duration.ofSeconds(3));
   private final Lease lease =
       new Lease(
           calls::changeInvisibleTime, view, LENGTH, timer::nanoTime, timer, metrics::extended);
-  private final SimpleDelivery delivery =
-      new SimpleDelivery(
-          calls,
-          view,
-          Views.raw(view),
-          lease,
-          this::sleep,
-          Listeners.of(metrics),
-          DeliveryTrace.NONE);
+  private final Delivery delivery =
+      new Delivery(view, Views.raw(view), Optional.of(lease), DeliveryTrace.NONE);
+  private final Acknowledger acknowledger =
+      new Acknowledger(calls, this::sleep, Listeners.of(metrics));
 
   @AfterEach
   void close() {
@@ -90,7 +85,7 @@ class SimpleDeliveryTest {
     acknowledge();
 
     assertThat(consumer.calls()).hasSize(4).containsOnly("acknowledge handle-0");
-    assertThat(slept).hasSize(4);
+    assertThat(slept).hasSize(3);
     assertThat(count("lanekeeper.acknowledgements", "refused")).isEqualTo(1);
     assertThat(registry.get("lanekeeper.leases.lost").counter().count()).isZero();
   }
@@ -107,8 +102,8 @@ class SimpleDeliveryTest {
   }
 
   @Test
-  void messageThatIsHandedBackComesAgainAtOnce() {
-    delivery.handBack().join();
+  void messageThatIsHandedBackComesAgainAtOnce() throws InterruptedException {
+    acknowledger.handBack(List.of(delivery));
     timer.pass(LENGTH);
 
     assertThat(consumer.calls()).containsExactly("change handle-0 PT0.01S");
@@ -116,9 +111,9 @@ class SimpleDeliveryTest {
   }
 
   @Test
-  void messageWhoseLeaseIsLostIsNotHandedBack() {
+  void messageWhoseLeaseIsLostIsNotHandedBack() throws InterruptedException {
     timer.standStill(LENGTH);
-    delivery.handBack().join();
+    acknowledger.handBack(List.of(delivery));
 
     assertThat(consumer.calls()).isEmpty();
     assertThat(registry.get("lanekeeper.handed.back").counter().count()).isZero();
@@ -144,8 +139,7 @@ class SimpleDeliveryTest {
   }
 
   private void acknowledge() throws InterruptedException {
-    SimpleDelivery.acknowledge(List.of(delivery));
-    delivery.awaitAcknowledged();
+    acknowledger.acknowledge(List.of(delivery));
   }
 
   private double count(String name, String result) {

@@ -1,0 +1,24 @@
+package dev.lanekeeper.worker.consumer;
+
+import org.jdbi.v3.core.Handle;
+
+/**
+ * Finds workers of versions that do not know deferred messages, and would overtake them. These
+ * versions also report no health. Stateless and thread-safe.
+ */
+public final class OlderWorkers {
+
+  /** A worker without a heartbeat may be frozen or cut off, so it counts for an hour. */
+  private static final String COUNT =
+      """
+      select count(*)
+        from worker
+       where consumer_group = :consumer_group and health is null and state <> 'stopped'
+         and heartbeat_at > current_timestamp - interval '1' hour
+      """;
+
+  public boolean mayBeRunning(Handle handle, String consumerGroup) {
+    return handle.createQuery(COUNT).bind("consumer_group", consumerGroup).mapTo(Long.class).one()
+        > 0;
+  }
+}

@@ -1,0 +1,72 @@
+package dev.lanekeeper.worker.lane;
+
+import java.time.Duration;
+import java.util.function.LongSupplier;
+
+/**
+ * Tracks whether a handler is idle, and for how long one has been idle in total. Deferring helps
+ * only then, so batches measure their waiting time with this clock. Thread-safe.
+ */
+final class Capacity {
+
+  private final int handlers;
+  private final int connections;
+  private final LongSupplier nanoTime;
+  private int busyLanes;
+  private int stalledLanes;
+  private int externalCalls;
+  private int throttled;
+  private long idleNanos;
+  private long updatedAt;
+
+  Capacity(int handlers, int connections, LongSupplier nanoTime) {
+    this.handlers = handlers;
+    this.connections = connections;
+    this.nanoTime = nanoTime;
+    this.updatedAt = nanoTime.getAsLong();
+  }
+
+  /**
+   * Sets the number of lanes that need a handler.
+   *
+   * @param busy the lanes that are running or ready
+   * @param stalled the lanes that wait for the end of a possible outage
+   */
+  synchronized void setLanes(int busy, int stalled) {
+    advanceClock();
+    busyLanes = busy;
+    stalledLanes = stalled;
+  }
+
+  /** Changes the number of handlers that call another service, and need no connection. */
+  synchronized void addExternalCalls(int change) {
+    advanceClock();
+    externalCalls += change;
+  }
+
+  /** Changes the number of handlers that wait for the rate limit. */
+  synchronized void addThrottled(int change) {
+    advanceClock();
+    throttled += change;
+  }
+
+  /** Returns how many more groups could be processed now. */
+  synchronized int idleHandlers() {
+    boolean isLimited = throttled > 0 || busyLanes - externalCalls >= connections;
+    return isLimited ? 0 : Math.max(0, handlers - busyLanes - stalledLanes);
+  }
+
+  /** Returns the total time during which at least one handler was idle. */
+  synchronized Duration idleTime() {
+    advanceClock();
+    return Duration.ofNanos(idleNanos);
+  }
+
+  private void advanceClock() {
+    long now = nanoTime.getAsLong();
+    if (idleHandlers() > 0) {
+      idleNanos += now - updatedAt;
+    }
+    updatedAt = now;
+  }
+}

@@ -1,0 +1,22 @@
+package dev.lanekeeper.worker.lane;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalDouble;
+
+/**
+ * The limits of a worker's lanes. Immutable.
+ *
+ * @param connections how many attempts may use the database at the same time
+ * @param deferAfter how long a message may block its queue while handlers are idle; empty for no
+ *     limit
+ * @param maxDeferred the number of deferred messages at which a group is full
+ * @param maxRate the maximum number of attempts per second
+ */
+public record LaneSettings(
+    int connections, Optional<Duration> deferAfter, int maxDeferred, OptionalDouble maxRate) {
+
+  /** Acknowledges only settled messages, and is limited only by the number of threads. */
+  public static final LaneSettings STRICT =
+      new LaneSettings(Integer.MAX_VALUE, Optional.empty(), 0, OptionalDouble.empty());
+}

@@ -1,0 +1,54 @@
+package dev.lanekeeper.worker.lane;
+
+import dev.lanekeeper.worker.process.HandlerSlot;
+import java.time.Duration;
+import java.util.OptionalDouble;
+import java.util.function.LongSupplier;
+
+/** Spaces the starts of attempts evenly, without bursts after an idle time. Thread-safe. */
+final class Throttle {
+
+  private final long intervalNanos;
+  private final Lanes lanes;
+  private final Capacity capacity;
+  private final LongSupplier nanoTime;
+  private long nextStart;
+
+  Throttle(OptionalDouble perSecond, Lanes lanes, Capacity capacity, LongSupplier nanoTime) {
+    this.intervalNanos = perSecond.isPresent() ? (long) (1e9 / perSecond.getAsDouble()) : 0;
+    this.lanes = lanes;
+    this.capacity = capacity;
+    this.nanoTime = nanoTime;
+    this.nextStart = nanoTime.getAsLong();
+  }
+
+  boolean isEnabled() {
+    return intervalNanos > 0;
+  }
+
+  /** Waits until an attempt may start. Returns false if the lanes are halted. */
+  boolean awaitStart(HandlerSlot slot) {
+    if (!isEnabled() || lanes.isHalted()) {
+      return !lanes.isHalted();
+    }
+    capacity.addThrottled(1);
+    slot.releaseConnection();
+    try {
+      lanes.awaitHalt(reserve());
+      return !lanes.isHalted();
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
+      return false;
+    } finally {
+      slot.acquireConnection();
+      capacity.addThrottled(-1);
+    }
+  }
+
+  private synchronized Duration reserve() {
+    long now = nanoTime.getAsLong();
+    long delay = Math.max(0, nextStart - now);
+    nextStart = now + delay + intervalNanos;
+    return Duration.ofNanos(delay);
+  }
+}

@@ -1,0 +1,180 @@
+package dev.lanekeeper.worker.lane;
+
+import dev.lanekeeper.worker.failure.GroupFullException;
+import dev.lanekeeper.worker.process.CrashDetection;
+import dev.lanekeeper.worker.process.HandlerSlot;
+import dev.lanekeeper.worker.process.Outcome;
+import dev.lanekeeper.worker.process.Processing;
+import dev.lanekeeper.worker.process.ProcessingState;
+import dev.lanekeeper.worker.process.SharedTransaction;
+import dev.lanekeeper.worker.store.DeferredCopy;
+import dev.lanekeeper.worker.store.DeferredMessages;
+import dev.lanekeeper.worker.store.GroupKey;
+import dev.lanekeeper.worker.trace.DeliveryTrace;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs one turn of the next ready lane, and reports its result to the lanes. Thread-safe. */
+final class TurnRunner {
+
+  private static final Logger log = LoggerFactory.getLogger(TurnRunner.class);
+
+  /**
+   * How often a lane with delivered messages checks whether another worker has finished its group.
+   */
+  private static final Duration CLAIM_POLL_INTERVAL = Duration.ofMillis(50);
+
+  private static final Duration LOAD_RETRY_INTERVAL = Duration.ofMillis(500);
+
+  /**
+   * A longer turn suspends sharing, because all groups of a transaction wait for its slowest one.
+   */
+  private static final Duration SLOW_TURN = Duration.ofSeconds(1);
+
+  private static final Duration SHARING_SUSPENSION = Duration.ofSeconds(10);
+
+  private final Lanes lanes;
+  private final Processing processing;
+  private final CrashDetection crashDetection;
+  private final Throttle throttle;
+  private final ScheduledExecutorService timer;
+  private final LongSupplier nanoTime;
+  private volatile long sharingResumesAt;
+
+  TurnRunner(
+      Lanes lanes,
+      Processing processing,
+      CrashDetection crashDetection,
+      Throttle throttle,
+      ScheduledExecutorService timer,
+      LongSupplier nanoTime) {
+    this.lanes = lanes;
+    this.processing = processing;
+    this.crashDetection = crashDetection;
+    this.throttle = throttle;
+    this.timer = timer;
+    this.nanoTime = nanoTime;
+    this.sharingResumesAt = nanoTime.getAsLong();
+  }
+
+  void runNext(WorkerPool.Slot slot) {
+    long start = nanoTime.getAsLong();
+    boolean mayShare = start - sharingResumesAt >= 0 && !throttle.isEnabled() && !lanes.isHalted();
+    List<Lanes.Turn> turns = lanes.take(mayShare ? processing.shared().messages() : 1);
+    if (turns.isEmpty()) {
+      return; // Another thread took the lane for its shared transaction.
+    }
+    slot.onAbandon(() -> putBack(turns));
+    Lanes.Turn first = turns.get(0);
+    LaneTask task = first.tasks().get(0);
+    if (turns.size() > 1 || first.tasks().size() > 1) {
+      runShared(turns, slot);
+    } else if (task instanceof MessageTask message) {
+      attempt(
+          first,
+          message.state(),
+          slot,
+          () ->
+              message
+                  .trace()
+                  .within(() -> processing.processor().process(message.raw(), message.state())));
+    } else if (task instanceof LaneTask.NextHeld held) {
+      attempt(
+          first,
+          held.state(),
+          slot,
+          () -> processing.heldMessages().drainNext(first.key(), held.state()));
+    } else {
+      loadDeferred(first.key());
+    }
+    long end = nanoTime.getAsLong();
+    if (end - start > SLOW_TURN.toNanos()) {
+      sharingResumesAt = end + SHARING_SUSPENSION.toNanos();
+    }
+  }
+
+  private void attempt(
+      Lanes.Turn turn, ProcessingState state, HandlerSlot slot, Supplier<Outcome> attempt) {
+    if (!throttle.awaitStart(slot) || !state.isOurs()) {
+      processing.processor().handBack(state);
+      lanes.end(turn, new Outcome.Nothing());
+      return;
+    }
+    state.runIn(slot);
+    Outcome outcome = attempt.get();
+    if (outcome instanceof Outcome.TryAgain retry) {
+      state
+          .deferredCopy()
+          .ifPresent(copy -> processing.deferrals().postpone(turn.key(), copy, retry));
+      boolean isFull = retry.cause() instanceof GroupFullException;
+      lanes.sleep(turn.key(), retry.delay(), state.waitsForEnvironment() && !isFull, isFull);
+      wakeAfter(turn.key(), retry.delay());
+    } else {
+      lanes.end(turn, outcome);
+    }
+  }
+
+  private void runShared(List<Lanes.Turn> turns, HandlerSlot slot) {
+    List<SharedTransaction.Part> parts =
+        turns.stream()
+            .flatMap(turn -> turn.tasks().stream())
+            .map(MessageTask.class::cast)
+            .map(message -> new SharedTransaction.Part(message.raw(), message.state()))
+            .toList();
+    parts.forEach(part -> part.run().runIn(slot));
+    if (processing.shared().apply(parts)) {
+      turns.forEach(turn -> lanes.end(turn, new Outcome.Applied(false)));
+    } else {
+      putBack(turns);
+    }
+  }
+
+  private void putBack(List<Lanes.Turn> turns) {
+    turns.forEach(turn -> lanes.putBack(turn.key()));
+  }
+
+  private void loadDeferred(GroupKey key) {
+    Set<DeferredCopy> settled = lanes.settledCopies(key);
+    Optional<List<DeferredMessages.Row>> page;
+    try {
+      page = lanes.isHalted() ? Optional.of(List.of()) : processing.deferrals().load(key, settled);
+    } catch (RuntimeException failure) {
+      log.debug("cannot read the deferred messages of {}", key, failure);
+      loadLater(key, LOAD_RETRY_INTERVAL);
+      return;
+    }
+    List<DeferredMessages.Row> rows = page.orElse(List.of());
+    if (page.isEmpty() && lanes.hasDelivered(key)) {
+      loadLater(key, CLAIM_POLL_INTERVAL);
+    } else if (!rows.isEmpty() && !rows.get(0).message().retryIn().isZero()) {
+      loadLater(key, rows.get(0).message().retryIn());
+    } else {
+      lanes.loaded(key, rows.stream().map(row -> task(key, row, settled.isEmpty())).toList());
+    }
+  }
+
+  private MessageTask task(GroupKey key, DeferredMessages.Row row, boolean isTakenOver) {
+    return new MessageTask(
+        key, row.message().raw(), crashDetection.begin(row, isTakenOver), DeliveryTrace.NONE);
+  }
+
+  private void loadLater(GroupKey key, Duration delay) {
+    lanes.sleep(key, delay, /* isStalled= */ false, /* isFull= */ false);
+    wakeAfter(key, delay);
+  }
+
+  @SuppressWarnings("FutureReturnValueIgnored") // Waking cannot fail.
+  private void wakeAfter(GroupKey key, Duration delay) {
+    if (!timer.isShutdown()) {
+      timer.schedule(() -> lanes.wake(key), delay.toNanos(), TimeUnit.NANOSECONDS);
+    }
+  }
+}

@@ -1,0 +1,70 @@
+package dev.lanekeeper.worker.observe;
+
+import dev.lanekeeper.program.settings.Passwords;
+import dev.lanekeeper.worker.message.RawMessage;
+import dev.lanekeeper.worker.process.DeferredBacklog;
+import dev.lanekeeper.worker.process.ProcessListener;
+import dev.lanekeeper.worker.process.Processing;
+import dev.lanekeeper.worker.store.GroupKey;
+import io.github.resilience4j.ratelimiter.RateLimiter;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.function.Supplier;
+
+/** Logs and counts deferred messages and hanging handlers. Thread-safe. */
+public final class LaneMonitor implements ProcessListener {
+
+  private final MeterRegistry registry;
+  private final Counter deferrals;
+  private final Counter refusals;
+  private final RateLimiter refusalLog = EventLog.atMostOnceAMinute();
+
+  public LaneMonitor(MeterRegistry registry) {
+    this.registry = registry;
+    this.deferrals = Metric.DEFERRALS.counter(registry);
+    this.refusals = Metric.DEFERRALS_REFUSED.counter(registry);
+  }
+
+  /** Registers the gauges. */
+  public void show(Processing processing) {
+    Supplier<DeferredBacklog> backlog = processing.deferrals()::backlog;
+    Metric.DEFERRED.gauge(registry, () -> backlog.get().messages());
+    Metric.DEFERRED_GROUPS.gauge(registry, () -> backlog.get().groups().size());
+    Metric.DEFERRED_LARGEST_GROUP.gauge(registry, () -> backlog.get().largestGroup());
+    Metric.DEFERRED_OLDEST.gauge(registry, () -> backlog.get().oldest().toMillis() / 1000.0);
+    Metric.HANDLERS_HANGING.gauge(registry, () -> processing.watchdog().hanging().size());
+  }
+
+  @Override
+  public void deferred(int messages) {
+    deferrals.increment(messages);
+  }
+
+  @Override
+  public void deferralRefused(GroupKey key, String reason) {
+    refusals.increment();
+    if (refusalLog.acquirePermission()) {
+      LogEvent.DEFERRAL_REFUSED
+          .line()
+          .addKeyValue("topic", key.topic())
+          .addKeyValue("message_group", key.name())
+          .log(
+              "cannot defer: topic={} message_group={}: {}. Other groups of its queue wait",
+              key.topic(),
+              key.name(),
+              Passwords.masked(reason));
+    }
+  }
+
+  @Override
+  public void handlerHangs(RawMessage raw, Throwable stack) {
+    MessageFields.add(LogEvent.HANDLER_HANGS.line(), raw)
+        .setCause(stack)
+        .log(
+            "handler hangs: topic={} message_group={} message_id={}: {}. The attempt fails after --handler-timeout",
+            raw.topic(),
+            raw.messageGroup(),
+            raw.messageId(),
+            stack.getMessage());
+  }
+}

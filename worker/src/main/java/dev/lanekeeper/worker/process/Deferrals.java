@@ -1,0 +1,234 @@
+package dev.lanekeeper.worker.process;
+
+import dev.lanekeeper.program.Listeners;
+import dev.lanekeeper.worker.consumer.OlderWorkers;
+import dev.lanekeeper.worker.failure.FailureClassifier;
+import dev.lanekeeper.worker.fault.FaultPoints;
+import dev.lanekeeper.worker.fault.Step;
+import dev.lanekeeper.worker.message.Decoder;
+import dev.lanekeeper.worker.message.ErrorText;
+import dev.lanekeeper.worker.message.RawMessage;
+import dev.lanekeeper.worker.store.DeferredClaims;
+import dev.lanekeeper.worker.store.DeferredCopy;
+import dev.lanekeeper.worker.store.DeferredMessage;
+import dev.lanekeeper.worker.store.DeferredMessages;
+import dev.lanekeeper.worker.store.GroupKey;
+import dev.lanekeeper.worker.transaction.MessageTransaction;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.Jdbi;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Stores the messages that block a queue, and reads them back for the worker that has claimed their
+ * group (ops/adr/0013). {@link MessageProcessor} settles them like delivered ones. Thread-safe.
+ */
+public final class Deferrals {
+
+  private static final Logger log = LoggerFactory.getLogger(Deferrals.class);
+
+  /** All groups together may have as many messages as this number of full groups. */
+  private static final int MAX_FULL_GROUPS = 20;
+
+  private static final long MAX_TOTAL_BYTES = 1L << 30;
+  private static final int PAGE_MESSAGES = 32;
+  private static final long PAGE_BYTES = 256 * 1024;
+
+  /**
+   * A delivered message to store.
+   *
+   * @param retryIn the time until its next attempt; zero unless it waits for a retry
+   */
+  public record Request(GroupKey key, RawMessage raw, ProcessingState state, Duration retryIn) {}
+
+  private final DeferredMessages messages = new DeferredMessages();
+  private final FailureClassifier classifier = new FailureClassifier();
+  private final AtomicLong totalMessages = new AtomicLong();
+  private final AtomicLong totalBytes = new AtomicLong();
+  private final Jdbi jdbi;
+  private final DeferredClaims claims;
+  private final Decoder decoder;
+  private final Listeners<ProcessListener> listeners;
+  private final FaultPoints faults;
+  private volatile DeferredBacklog backlog = DeferredBacklog.UNKNOWN;
+
+  Deferrals(
+      Jdbi jdbi,
+      DeferredClaims claims,
+      Decoder decoder,
+      Listeners<ProcessListener> listeners,
+      FaultPoints faults) {
+    this.jdbi = jdbi;
+    this.claims = claims;
+    this.decoder = decoder;
+    this.listeners = listeners;
+    this.faults = faults;
+  }
+
+  /**
+   * Stores all messages or none. Their handlers may be running.
+   *
+   * @return whether the messages are committed, and may be acknowledged
+   */
+  public boolean store(List<Request> requests, int maxPerGroup) {
+    GroupKey first = requests.get(0).key();
+    if (backlog.hasOlderWorker()) {
+      return refuse(
+          first,
+          "a worker of an older version ran within the last hour and has not stopped cleanly");
+    }
+    if (totalMessages.get() >= (long) MAX_FULL_GROUPS * maxPerGroup
+        || totalBytes.get() >= MAX_TOTAL_BYTES) {
+      return refuse(first, "the consumer group has reached the total limit; see --max-deferred");
+    }
+    try {
+      if (!MessageTransaction.call(
+          jdbi, transaction -> insert(transaction.handle(), requests, maxPerGroup))) {
+        return false;
+      }
+    } catch (RuntimeException failure) {
+      // If the commit succeeded after all, the copies settle first and the deliveries are
+      // duplicates.
+      requests.forEach(request -> request.state().setDeferredCopy(null));
+      return !classifier.isOutage(failure) && refuse(first, ErrorText.brief(failure));
+    }
+    faults.passed(Step.DEFERRED);
+    totalMessages.addAndGet(requests.size());
+    totalBytes.addAndGet(requests.stream().mapToLong(request -> request.raw().body().length).sum());
+    listeners.notifyListeners(listener -> listener.deferred(requests.size()));
+    return true;
+  }
+
+  private boolean insert(Handle handle, List<Request> requests, int maxPerGroup) {
+    List<GroupKey> keys = requests.stream().map(Request::key).distinct().toList();
+    for (GroupKey key : keys) {
+      if (messages.count(handle, key) >= maxPerGroup) {
+        return refuse(key, "the group has reached --max-deferred");
+      }
+    }
+    claims.add(handle, keys);
+    List<DeferredCopy> copies =
+        messages.add(
+            handle, claims.consumerGroup(), requests.stream().map(this::toMessage).toList());
+    // A running attempt must know its own row before it can see it.
+    for (int i = 0; i < copies.size(); i++) {
+      requests.get(i).state().setDeferredCopy(copies.get(i));
+    }
+    faults.passed(Step.DEFERRING);
+    return true;
+  }
+
+  private DeferredMessage toMessage(Request request) {
+    return new DeferredMessage(
+        request.raw(),
+        decoder.decode(request.raw()).message().dedupKey(),
+        request.state().sinceDelivery(),
+        request.retryIn());
+  }
+
+  private boolean refuse(GroupKey key, String reason) {
+    listeners.notifyListeners(listener -> listener.deferralRefused(key, reason));
+    return false;
+  }
+
+  /**
+   * Claims a group and returns its next messages. Releases the claim if it has none.
+   *
+   * @param settled copies of settled messages. One remains in the table if its message committed
+   *     while it was being stored
+   * @return empty if another worker continues the group
+   */
+  public Optional<List<DeferredMessages.Row>> load(GroupKey key, Set<DeferredCopy> settled) {
+    while (true) {
+      Optional<List<DeferredMessages.Row>> page =
+          MessageTransaction.call(
+              jdbi, transaction -> readPage(transaction.handle(), key, settled));
+      if (page.isEmpty()) {
+        return page;
+      }
+      if (!page.get().isEmpty()) {
+        faults.passed(Step.DEFERRED_LOADED);
+        return page;
+      }
+      // Another worker may have added messages just before the release, and left them to this one.
+      if (jdbi.withHandle(handle -> messages.count(handle, key)) == 0) {
+        return page;
+      }
+    }
+  }
+
+  private Optional<List<DeferredMessages.Row>> readPage(
+      Handle handle, GroupKey key, Set<DeferredCopy> settled) {
+    if (!claims.acquire(handle, key)) {
+      return Optional.empty();
+    }
+    List<DeferredMessages.Row> page = new ArrayList<>();
+    for (DeferredMessages.Row row : messages.first(handle, key, PAGE_MESSAGES, PAGE_BYTES)) {
+      if (settled.contains(row.copy())) {
+        messages.remove(handle, key, row.copy());
+      } else {
+        page.add(row);
+      }
+    }
+    if (page.isEmpty()) {
+      claims.release(handle, List.of(key));
+    }
+    return Optional.of(page);
+  }
+
+  /** Records the time of a retry, for the case that another worker makes it. */
+  public void postpone(GroupKey key, DeferredCopy copy, Outcome.TryAgain retry) {
+    if (classifier.isOutage(retry.cause())) {
+      return;
+    }
+    try {
+      MessageTransaction.run(jdbi, handle -> messages.postpone(handle, key, copy, retry.delay()));
+    } catch (RuntimeException failure) {
+      log.debug("the time of the next attempt in {} is not recorded", key, failure);
+    }
+  }
+
+  /** Extends the claims of this process on these groups. */
+  public void renew(Collection<GroupKey> keys) {
+    if (!keys.isEmpty()) {
+      MessageTransaction.run(jdbi, handle -> claims.renew(handle, keys));
+    }
+  }
+
+  /** Releases all claims of this process, so that other workers need not wait for their expiry. */
+  public void releaseAll() {
+    MessageTransaction.run(jdbi, handle -> claims.release(handle, claims.list(handle).keySet()));
+  }
+
+  /** Reads the backlog, from which the total limits are checked until the next call. */
+  public DeferredBacklog refresh() {
+    String consumerGroup = claims.consumerGroup();
+    backlog =
+        jdbi.withHandle(
+            handle ->
+                new DeferredBacklog(
+                    messages.groups(handle, consumerGroup),
+                    claims.list(handle),
+                    new OlderWorkers().mayBeRunning(handle, consumerGroup)));
+    totalMessages.set(backlog.messages());
+    totalBytes.set(backlog.bytes());
+    return backlog;
+  }
+
+  /** Returns the result of the last {@link #refresh}. */
+  public DeferredBacklog backlog() {
+    return backlog;
+  }
+
+  /** Returns whether the last refresh found no message, and this process has stored none since. */
+  public boolean isEmpty() {
+    return totalMessages.get() == 0;
+  }
+}

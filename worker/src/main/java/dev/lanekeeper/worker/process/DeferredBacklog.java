@@ -1,0 +1,57 @@
+package dev.lanekeeper.worker.process;
+
+import dev.lanekeeper.worker.store.DeferredClaims;
+import dev.lanekeeper.worker.store.DeferredGroup;
+import dev.lanekeeper.worker.store.GroupKey;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * The deferred messages of a consumer group at one moment. Immutable.
+ *
+ * @param groups the groups that have deferred messages, the one that has waited longest first
+ * @param claims the claims of all workers
+ * @param hasOlderWorker whether a worker may be running that does not know deferred messages
+ */
+public record DeferredBacklog(
+    List<DeferredGroup> groups,
+    Map<GroupKey, DeferredClaims.Status> claims,
+    boolean hasOlderWorker) {
+
+  /** The backlog before the first query. */
+  static final DeferredBacklog UNKNOWN = new DeferredBacklog(List.of(), Map.of(), true);
+
+  public long messages() {
+    return groups.stream().mapToLong(DeferredGroup::messages).sum();
+  }
+
+  long bytes() {
+    return groups.stream().mapToLong(DeferredGroup::bytes).sum();
+  }
+
+  /** Returns the number of messages in the largest group. */
+  public int largestGroup() {
+    return groups.stream().mapToInt(DeferredGroup::messages).max().orElse(0);
+  }
+
+  public Duration oldest() {
+    return groups.isEmpty() ? Duration.ZERO : groups.get(0).oldest();
+  }
+
+  /**
+   * Returns the groups that no other worker continues, and those with only an expired claim left.
+   */
+  public List<DeferredGroup> available() {
+    Stream<DeferredGroup> expired =
+        claims.entrySet().stream()
+            .filter(claim -> claim.getValue() == DeferredClaims.Status.EXPIRED)
+            .map(claim -> new DeferredGroup(claim.getKey(), 0, 0, Duration.ZERO));
+    return Stream.concat(
+            groups.stream()
+                .filter(group -> claims.get(group.key()) != DeferredClaims.Status.FOREIGN),
+            expired)
+        .toList();
+  }
+}

@@ -1,0 +1,23 @@
+package dev.lanekeeper.worker.process;
+
+/** The thread and the share of the connection pool in which an attempt runs. */
+public interface HandlerSlot {
+
+  /** The slot of an attempt outside the lanes, such as a redrive. */
+  HandlerSlot NONE = new HandlerSlot() {};
+
+  /** Lets another attempt use the connection while this one calls another service. */
+  default void releaseConnection() {}
+
+  /** Waits for a connection after the call. */
+  default void acquireConnection() {}
+
+  /**
+   * Hands the messages of a hanging attempt to another thread.
+   *
+   * @return false if no other thread can take them over
+   */
+  default boolean abandon() {
+    return false;
+  }
+}

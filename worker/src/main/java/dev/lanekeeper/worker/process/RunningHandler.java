@@ -1,0 +1,106 @@
+package dev.lanekeeper.worker.process;
+
+import dev.lanekeeper.worker.failure.AbandonedAttemptError;
+import dev.lanekeeper.worker.failure.HandlerTimeoutException;
+import dev.lanekeeper.worker.store.IncomingMessage;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** One call of a handler, which ends either by returning or by a timeout. Thread-safe. */
+final class RunningHandler {
+
+  private final Thread thread = Thread.currentThread();
+  private final Attempt attempt;
+  private final long startedAt;
+  private final Optional<Duration> externalCallTime;
+  private final Consumer<Throwable> abort;
+  private boolean returned;
+  private volatile boolean reported;
+  private boolean abandoned;
+  private volatile @Nullable HandlerTimeoutException timeout;
+
+  /**
+   * Creates the record of a call in the current thread.
+   *
+   * @param externalCallTime how long a call to another service may take; empty in a transaction
+   * @param abort ends the handler's transaction
+   */
+  RunningHandler(
+      Attempt attempt,
+      long startedAt,
+      Optional<Duration> externalCallTime,
+      Consumer<Throwable> abort) {
+    this.attempt = attempt;
+    this.startedAt = startedAt;
+    this.externalCallTime = externalCallTime;
+    this.abort = abort;
+  }
+
+  IncomingMessage message() {
+    return attempt.message();
+  }
+
+  boolean isInTransaction() {
+    return externalCallTime.isEmpty();
+  }
+
+  Duration age(long now) {
+    return Duration.ofNanos(now - startedAt);
+  }
+
+  /**
+   * Returns whether the call has exceeded both this limit and the time that the handler declared.
+   */
+  boolean exceeds(Duration limit, long now) {
+    return age(now).compareTo(limit) > 0 && age(now).compareTo(externalCallTime.orElse(limit)) > 0;
+  }
+
+  /** Returns an exception with the handler's current stack trace. */
+  HandlerTimeoutException snapshot(String message) {
+    return new HandlerTimeoutException(message, thread.getStackTrace());
+  }
+
+  /** Marks the call as hanging, and returns false if it already was. */
+  synchronized boolean markHanging() {
+    boolean isFirst = !reported;
+    reported = true;
+    return isFirst;
+  }
+
+  boolean isHanging() {
+    return reported;
+  }
+
+  boolean hasTimedOut() {
+    return timeout != null;
+  }
+
+  /** Fails the attempt, unless the handler has returned. */
+  @SuppressWarnings("Interruption") // The lock ensures that the thread is still in this call.
+  synchronized void timeOut(String reason) {
+    if (returned) {
+      return;
+    }
+    timeout = snapshot(reason);
+    abort.accept(timeout); // First, because H2 closes its file if a statement is interrupted.
+    thread.interrupt();
+    attempt.state().timedOut(timeout);
+    abandoned = attempt.state().slot().abandon();
+  }
+
+  /**
+   * Ends the call in the handler's thread. Throws after a timeout, whatever the handler returned.
+   */
+  synchronized void finish() {
+    returned = true;
+    if (timeout != null) {
+      Thread.interrupted();
+      if (abandoned) {
+        throw new AbandonedAttemptError();
+      }
+      attempt.state().throwIfTimedOut();
+    }
+  }
+}

@@ -1,0 +1,127 @@
+package dev.lanekeeper.worker.receive;
+
+import dev.lanekeeper.program.Listeners;
+import dev.lanekeeper.program.broker.Lease;
+import dev.lanekeeper.worker.trace.DeliveryTrace;
+import io.github.resilience4j.core.IntervalFunction;
+import io.opentelemetry.api.trace.Span;
+import java.time.Duration;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Acknowledges messages or returns them to the broker, and reports each result once. A message
+ * whose call fails is delivered again when its lease ends. Thread-safe.
+ */
+final class Acknowledger {
+
+  private static final Logger log = LoggerFactory.getLogger(Acknowledger.class);
+  private static final String HANDED_BACK = "handed_back";
+  private static final int MAX_ATTEMPTS = 4;
+  private static final IntervalFunction BACKOFF =
+      IntervalFunction.ofExponentialRandomBackoff(Duration.ofMillis(200), 3);
+
+  private final BrokerCalls calls;
+  private final Sleeper sleeper;
+  private final Listeners<ReceiveListener> listeners;
+
+  Acknowledger(BrokerCalls calls, Sleeper sleeper, Listeners<ReceiveListener> listeners) {
+    this.calls = calls;
+    this.sleeper = sleeper;
+    this.listeners = listeners;
+  }
+
+  /** Acknowledges messages of one receive call, and retries while their leases last. */
+  void acknowledge(List<Delivery> deliveries) throws InterruptedException {
+    List<Span> spans = deliveries.stream().map(delivery -> delivery.trace().settling()).toList();
+    IdentityHashMap<Delivery, CompletableFuture<Void>> answers = new IdentityHashMap<>();
+    try {
+      awaitAll(deliveries.stream().map(Delivery::release).toList());
+      List<Delivery> pending = deliveries;
+      for (int attempt = 1; attempt <= MAX_ATTEMPTS && !pending.isEmpty(); attempt++) {
+        if (attempt > 1) {
+          sleeper.sleep(Duration.ofMillis(BACKOFF.apply(attempt - 1)));
+        }
+        pending = send(pending.stream().filter(Delivery::isOurs).toList(), answers);
+      }
+    } finally {
+      for (int i = 0; i < deliveries.size(); i++) {
+        reportAcknowledgement(deliveries.get(i), answers.get(deliveries.get(i)), spans.get(i));
+      }
+    }
+  }
+
+  /** Makes one attempt, and returns the messages for which it failed. */
+  private List<Delivery> send(
+      List<Delivery> deliveries, IdentityHashMap<Delivery, CompletableFuture<Void>> answers)
+      throws InterruptedException {
+    List<CompletableFuture<Void>> sent =
+        calls.acknowledge(deliveries.stream().map(Delivery::view).toList());
+    for (int i = 0; i < sent.size(); i++) {
+      answers.put(deliveries.get(i), sent.get(i));
+    }
+    awaitAll(sent);
+    return deliveries.stream().filter(delivery -> !succeeded(answers.get(delivery))).toList();
+  }
+
+  private void reportAcknowledgement(
+      Delivery delivery, @Nullable CompletableFuture<Void> answer, Span span) {
+    Acknowledgement result;
+    if (answer == null && !delivery.isOurs()) {
+      listeners.notifyListeners(ReceiveListener::leaseLost);
+      result = Acknowledgement.LATE;
+    } else {
+      result = succeeded(answer) ? Acknowledgement.ACCEPTED : Acknowledgement.REFUSED;
+    }
+    DeliveryTrace.settled(span, result.label());
+    listeners.notifyListeners(listener -> listener.acknowledged(result));
+  }
+
+  /** Returns messages for immediate redelivery. No handler starts on them afterwards. */
+  void handBack(List<Delivery> deliveries) throws InterruptedException {
+    awaitAll(deliveries.stream().map(this::handBack).toList());
+  }
+
+  private CompletableFuture<?> handBack(Delivery delivery) {
+    Span span = delivery.trace().settling();
+    boolean wasOurs = delivery.isOurs();
+    delivery.lease().ifPresent(Lease::end);
+    if (!wasOurs) {
+      DeliveryTrace.settled(span, Acknowledgement.LATE.label());
+      listeners.notifyListeners(ReceiveListener::leaseLost);
+      return CompletableFuture.completedFuture(true);
+    }
+    listeners.notifyListeners(ReceiveListener::handedBack);
+    long limit = calls.limit().toMillis();
+    return delivery
+        .release()
+        .thenApply(released -> true)
+        .completeOnTimeout(false, limit / 2, TimeUnit.MILLISECONDS)
+        .thenCompose(released -> calls.handBack(delivery.view()))
+        .orTimeout(limit, TimeUnit.MILLISECONDS)
+        .whenComplete(
+            (done, failure) ->
+                DeliveryTrace.settled(
+                    span, failure == null ? HANDED_BACK : Acknowledgement.REFUSED.label()));
+  }
+
+  private static boolean succeeded(@Nullable CompletableFuture<Void> answer) {
+    return answer != null && answer.isDone() && !answer.isCompletedExceptionally();
+  }
+
+  private void awaitAll(List<? extends CompletableFuture<?>> futures) throws InterruptedException {
+    try {
+      CompletableFuture.allOf(futures.toArray(CompletableFuture<?>[]::new))
+          .get(calls.limit().toMillis(), TimeUnit.MILLISECONDS);
+    } catch (ExecutionException | TimeoutException failure) {
+      log.debug("a call to the broker failed", failure);
+    }
+  }
+}

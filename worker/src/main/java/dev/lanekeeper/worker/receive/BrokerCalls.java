@@ -1,0 +1,94 @@
+package dev.lanekeeper.worker.receive;
+
+import dev.lanekeeper.program.broker.DeliveryCalls;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.apache.rocketmq.client.apis.consumer.SimpleConsumer;
+import org.apache.rocketmq.client.apis.message.MessageView;
+import org.apache.rocketmq.client.java.impl.ClientImpl;
+
+/**
+ * Answers the broker for received messages, in either mode. The client's own time limits do not
+ * work if it is closed during a call, so callers wait for at most {@link #limit}. Thread-safe.
+ */
+final class BrokerCalls {
+
+  private static final Duration REDELIVERY_DELAY = Duration.ofMillis(10);
+  private static final Duration MARGIN = Duration.ofSeconds(2);
+
+  private final DeliveryCalls client;
+  private final Optional<BatchAcknowledge> batchAcknowledge;
+  private final DeliveryFilter filter;
+  private final Duration limit;
+
+  BrokerCalls(
+      DeliveryCalls client,
+      Optional<BatchAcknowledge> batchAcknowledge,
+      DeliveryFilter filter,
+      Duration requestTimeout) {
+    this.client = client;
+    this.batchAcknowledge = batchAcknowledge;
+    this.filter = filter;
+    this.limit = requestTimeout.plus(MARGIN);
+  }
+
+  static BrokerCalls of(SimpleConsumer consumer, DeliveryFilter filter, Duration requestTimeout) {
+    DeliveryCalls calls =
+        new DeliveryCalls() {
+          @Override
+          public CompletableFuture<Void> acknowledging(MessageView message) {
+            return consumer.ackAsync(message);
+          }
+
+          @Override
+          public CompletableFuture<Void> changeInvisibleTime(MessageView message, Duration time) {
+            return consumer.changeInvisibleDurationAsync(message, time);
+          }
+        };
+    return new BrokerCalls(
+        calls,
+        consumer instanceof ClientImpl client
+            ? Optional.of(new BatchAcknowledge(client, consumer.getConsumerGroup()))
+            : Optional.empty(),
+        filter,
+        requestTimeout);
+  }
+
+  /** Applies the filter. Every received batch must pass it before anything else is done with it. */
+  List<MessageView> admit(List<MessageView> batch) throws InterruptedException {
+    return filter.admit(batch, client);
+  }
+
+  /** Acknowledges messages of one receive call, and returns a result for each. */
+  List<CompletableFuture<Void>> acknowledge(List<MessageView> messages) {
+    messages.forEach(filter::settled);
+    try {
+      return batchAcknowledge.isPresent() && messages.size() > 1
+          ? batchAcknowledge.get().send(messages)
+          : messages.stream().map(client::acknowledging).toList();
+    } catch (RuntimeException refused) {
+      return Collections.nCopies(messages.size(), CompletableFuture.failedFuture(refused));
+    }
+  }
+
+  /** Lets the broker deliver the message again immediately. */
+  CompletableFuture<Void> handBack(MessageView message) {
+    return changeInvisibleTime(message, REDELIVERY_DELAY);
+  }
+
+  CompletableFuture<Void> changeInvisibleTime(MessageView message, Duration invisibleTime) {
+    try {
+      return client.changeInvisibleTime(message, invisibleTime);
+    } catch (RuntimeException refused) {
+      return CompletableFuture.failedFuture(refused);
+    }
+  }
+
+  /** Returns the time limit of one call. */
+  Duration limit() {
+    return limit;
+  }
+}

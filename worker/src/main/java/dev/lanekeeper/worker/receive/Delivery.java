@@ -1,0 +1,31 @@
+package dev.lanekeeper.worker.receive;
+
+import dev.lanekeeper.program.broker.Lease;
+import dev.lanekeeper.worker.lane.Delivered;
+import dev.lanekeeper.worker.message.RawMessage;
+import dev.lanekeeper.worker.trace.DeliveryTrace;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.apache.rocketmq.client.apis.message.MessageView;
+
+/**
+ * A received message that is neither acknowledged nor returned yet. Thread-safe.
+ *
+ * @param lease empty in push mode, where the proxy extends it
+ */
+record Delivery(MessageView view, RawMessage raw, Optional<Lease> lease, DeliveryTrace trace) {
+
+  /** Returns the message in the form that lanes accept. */
+  Delivered forLane() {
+    return new Delivered(raw, this::isOurs, trace);
+  }
+
+  boolean isOurs() {
+    return lease.isEmpty() || lease.get().isOurs();
+  }
+
+  /** Stops extending the lease. The receipt handle may change until the result completes. */
+  CompletableFuture<?> release() {
+    return lease.isPresent() ? lease.get().release() : CompletableFuture.completedFuture(true);
+  }
+}

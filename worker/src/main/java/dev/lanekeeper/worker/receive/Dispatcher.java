@@ -1,0 +1,183 @@
+package dev.lanekeeper.worker.receive;
+
+import dev.lanekeeper.program.broker.Lease;
+import dev.lanekeeper.program.broker.ReceiptHandle;
+import dev.lanekeeper.worker.lane.Batch;
+import dev.lanekeeper.worker.message.RawMessage;
+import dev.lanekeeper.worker.store.QueueKey;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import org.apache.rocketmq.client.apis.message.MessageView;
+
+/**
+ * Takes received messages through the lanes and answers the broker, in either mode. The messages of
+ * each queue get their own thread, so a blocked queue blocks nothing else. The broker delivers one
+ * batch of a queue at a time, which bounds the threads and the memory. Thread-safe.
+ *
+ * <p>Messages settle in any order, but are acknowledged in the order of receipt. If the broker has
+ * lost its queue lock, a later acknowledgement would move the offset past an unsettled message.
+ */
+final class Dispatcher {
+
+  /** How often the finished part of a slow batch is acknowledged. */
+  private static final Duration ACKNOWLEDGE_INTERVAL = Duration.ofMillis(250);
+
+  private final ExecutorService threads =
+      Executors.newCachedThreadPool(
+          task -> {
+            Thread thread = new Thread(task, "dispatcher");
+            thread.setDaemon(true);
+            return thread;
+          });
+  private final AtomicInteger running = new AtomicInteger();
+  private final BrokerCalls calls;
+  private final Acknowledger acknowledger;
+  private final Function<MessageView, Optional<Lease>> leases;
+  private final Receiver.Parts parts;
+  private volatile boolean cutOff;
+
+  /**
+   * Creates a dispatcher.
+   *
+   * @param leases starts to extend the lease of a message, unless the proxy does that
+   */
+  Dispatcher(
+      BrokerCalls calls, Function<MessageView, Optional<Lease>> leases, Receiver.Parts parts) {
+    this.calls = calls;
+    this.leases = leases;
+    this.parts = parts;
+    this.acknowledger =
+        new Acknowledger(
+            calls, time -> TimeUnit.NANOSECONDS.sleep(time.toNanos()), parts.listeners());
+  }
+
+  /**
+   * Filters the result of a receive call and submits it. May wait for the database, but not for
+   * handlers.
+   *
+   * @param requestedAt the start of the receive call, for traces
+   * @return completes when all messages are acknowledged or returned
+   */
+  CompletableFuture<Void> dispatch(List<MessageView> received, Instant requestedAt)
+      throws InterruptedException {
+    Map<Optional<QueueKey>, List<Delivery>> queues = new LinkedHashMap<>();
+    for (MessageView view : calls.admit(received)) {
+      RawMessage raw = Views.raw(view);
+      queues
+          .computeIfAbsent(ReceiptHandle.of(view).map(QueueKey::of), queue -> new ArrayList<>())
+          .add(
+              new Delivery(
+                  view, raw, leases.apply(view), parts.traces().received(raw, requestedAt)));
+    }
+    return CompletableFuture.allOf(
+        queues.values().stream().map(this::submit).toArray(CompletableFuture<?>[]::new));
+  }
+
+  /** Dispatches in another thread. The result completes when the messages are in their lanes. */
+  @SuppressWarnings("FutureReturnValueIgnored") // Failures go to onFatal.
+  CompletableFuture<Void> dispatchAsync(List<MessageView> received) {
+    return start(() -> dispatch(received, parts.traces().now()));
+  }
+
+  /** Returns messages that arrived after their receive call was given up. Does not block. */
+  @SuppressWarnings("FutureReturnValueIgnored") // Failures go to onFatal.
+  void handBackLate(List<MessageView> received) {
+    start(() -> calls.admit(received).forEach(calls::handBack));
+  }
+
+  private CompletableFuture<Void> submit(List<Delivery> deliveries) {
+    Batch batch = parts.lanes().submit(deliveries.stream().map(Delivery::forLane).toList());
+    return start(() -> answer(deliveries, batch));
+  }
+
+  private void answer(List<Delivery> deliveries, Batch batch) throws InterruptedException {
+    int answered = 0;
+    try {
+      for (boolean ended = false; !ended; ) {
+        ended = batch.await(ACKNOWLEDGE_INTERVAL);
+        List<Delivery> durable = deliveries.subList(answered, batch.durableCount());
+        answered += durable.size();
+        acknowledger.acknowledge(durable);
+      }
+    } catch (InterruptedException stopped) {
+      if (answered < deliveries.size()) {
+        cutOff = true;
+      }
+    }
+    acknowledger.handBack(deliveries.subList(answered, deliveries.size()));
+  }
+
+  private interface Task {
+    void run() throws InterruptedException;
+  }
+
+  private CompletableFuture<Void> start(Task task) {
+    running.incrementAndGet();
+    try {
+      return CompletableFuture.runAsync(() -> run(task), threads);
+    } catch (RejectedExecutionException closed) {
+      finished(); // The messages are delivered again when their leases end.
+      return CompletableFuture.completedFuture(null);
+    }
+  }
+
+  private void run(Task task) {
+    try {
+      task.run();
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
+    } catch (Throwable failure) {
+      parts.onFatal().accept(failure); // Unanswered messages would block their queues.
+    } finally {
+      finished();
+    }
+  }
+
+  private synchronized void finished() {
+    running.decrementAndGet();
+    notifyAll();
+  }
+
+  /** Returns whether all messages are acknowledged or returned. */
+  boolean isIdle() {
+    return running.get() == 0;
+  }
+
+  /** Waits until the dispatcher is idle. Returns false after the time limit or an interrupt. */
+  synchronized boolean awaitIdle(Duration limit) {
+    long deadline = parts.nanoTime().getAsLong() + limit.toNanos();
+    try {
+      for (long left = limit.toNanos();
+          !isIdle() && left > 0;
+          left = deadline - parts.nanoTime().getAsLong()) {
+        TimeUnit.NANOSECONDS.timedWait(this, left);
+      }
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
+    }
+    return isIdle();
+  }
+
+  /**
+   * Returns all unfinished messages to the broker, although their handlers may be running, and ends
+   * the threads.
+   *
+   * @return false if there were such messages
+   */
+  boolean close(Duration limit) {
+    threads.shutdownNow();
+    return awaitIdle(limit) && !cutOff;
+  }
+}

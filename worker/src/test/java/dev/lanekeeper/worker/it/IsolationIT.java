@@ -1,0 +1,61 @@
+package dev.lanekeeper.worker.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.worker.testing.BrokerExtension;
+import dev.lanekeeper.worker.testing.HealthWatch;
+import dev.lanekeeper.worker.testing.Jars;
+import dev.lanekeeper.worker.testing.JavaProcess;
+import dev.lanekeeper.worker.testing.LedgerDatabase;
+import dev.lanekeeper.worker.testing.PlainStream;
+import dev.lanekeeper.worker.testing.TestBroker;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Packaged workers keep the groups of one queue independent. */
+@ExtendWith(BrokerExtension.class)
+class IsolationIT {
+
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
+
+  @TempDir Path folder = Path.of("");
+
+  @ParameterizedTest
+  @CsvSource({"simple, MARIADB", "push, POSTGRESQL"})
+  void hangingGroupDelaysNoOtherAndContinuesInOrderAfterAKill(
+      String mode, Engine engine, TestBroker broker) throws Exception {
+    String name = "isolation-" + mode;
+    try (PlainStream stream =
+            new PlainStream(folder, broker, name, 1, new LedgerDatabase(engine, folder));
+        JavaProcess first = stream.worker(Jars.worker(), "--mode", mode);
+        HealthWatch health = HealthWatch.of(first)) {
+      stream.send("hanging", "first-attempt sleep 600000");
+      for (int i = 0; i < 40; i++) {
+        stream.send("hanging", "finish");
+        stream.send("healthy", "finish");
+      }
+      await().atMost(TIMEOUT).until(() -> stream.applied("healthy").size() == 40);
+      await().atMost(TIMEOUT).until(() -> health.metric("lanekeeper_deferred_largest_group") == 41);
+      assertThat(stream.applied("hanging")).isEmpty();
+      assertThat(health.metric("lanekeeper_held_oldest_seconds")).isZero();
+      first.kill();
+
+      JavaProcess.Result second =
+          stream
+              .worker(
+                  Jars.worker(), "--mode", mode, "--handler-timeout", "2s", "--until-idle", "1s")
+              .await(TIMEOUT);
+
+      assertThat(second.exitCode()).as(second.stderr()).isZero();
+      assertThat(second.stderr()).contains("handler hangs", "StepsHandler.run");
+      stream.assertOnceAndInOrder();
+      assertThat(stream.deferred()).isZero();
+    }
+  }
+}
