@@ -104,6 +104,7 @@ groups:
         expr: |
           max by (job) (
             lanekeeper_backlog_oldest_seconds > 300
+            or lanekeeper_deferred_oldest_seconds > 300
             or (lanekeeper_lag_seconds and on (job, instance) rate(lanekeeper_messages_total{fate="applied"}[5m]) > 0) > 300)
             unless max by (job) (lanekeeper_paused) == 1
         for: 5m
@@ -165,6 +166,13 @@ groups:
         annotations:
           summary: "{{ $labels.job }}: more than 5 % of the messages arrive before their predecessors"
           runbook: ops/README.md#many-early-arrivals
+
+      - alert: LanekeeperHandlerHangs
+        expr: sum by (job) (lanekeeper_handlers_hanging) > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.job }}: a handler has not returned for more than a minute"
+          runbook: ops/README.md#a-handler-hangs
 
       - alert: LanekeeperGroupFull
         expr: sum by (job) (increase(lanekeeper_group_full_total[10m])) > 0

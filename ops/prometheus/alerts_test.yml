@@ -342,6 +342,30 @@ tests:
             exp_annotations:
               summary: "lanekeeper: more than 5 % of the messages arrive before their predecessors"
               runbook: ops/README.md#many-early-arrivals
+  - name: LanekeeperHandlerHangs
+    interval: 1m
+    input_series:
+      - series: 'lanekeeper_handlers_hanging{job="lanekeeper", instance="one"}'
+        values: '0x10 1x20'
+      - series: 'lanekeeper_deferred_oldest_seconds{job="lanekeeper", instance="one"}'
+        values: '0x10 600x20'
+      - series: 'lanekeeper_handlers_hanging{job="none", instance="three"}'
+        values: '0x30'
+    alert_rule_test:
+      - eval_time: 12m
+        alertname: LanekeeperHandlerHangs
+        exp_alerts:
+          - exp_labels: {severity: ticket, job: lanekeeper}
+            exp_annotations:
+              summary: "lanekeeper: a handler has not returned for more than a minute"
+              runbook: ops/README.md#a-handler-hangs
+      - eval_time: 20m
+        alertname: LanekeeperLate
+        exp_alerts:
+          - exp_labels: {severity: ticket, job: lanekeeper}
+            exp_annotations:
+              summary: "lanekeeper: messages are applied 10m 0s after they were sent"
+              runbook: ops/README.md#messages-are-late
   - name: LanekeeperGroupFull
     interval: 1m
     input_series:

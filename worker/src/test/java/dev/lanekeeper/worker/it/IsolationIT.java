@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.lanekeeper.program.database.Engine;
 import dev.lanekeeper.worker.testing.BrokerExtension;
 import dev.lanekeeper.worker.testing.HealthWatch;
+import dev.lanekeeper.worker.testing.Incident;
 import dev.lanekeeper.worker.testing.Jars;
 import dev.lanekeeper.worker.testing.JavaProcess;
 import dev.lanekeeper.worker.testing.LedgerDatabase;
@@ -26,6 +27,7 @@ class IsolationIT {
 
   @TempDir Path folder = Path.of("");
 
+  @Incident("a-handler-hangs")
   @ParameterizedTest
   @CsvSource({"simple, MARIADB", "push, POSTGRESQL"})
   void hangingGroupDelaysNoOtherAndContinuesInOrderAfterAKill(

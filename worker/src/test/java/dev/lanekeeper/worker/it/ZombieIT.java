@@ -59,7 +59,9 @@ class ZombieIT {
       "--statement-timeout",
       "4s",
       "--lock-timeout",
-      "1s"
+      "1s",
+      "--defer-after", // A deferred message has no lease to lose.
+      "off"
     };
     database.migrate();
     programs.replay(ledger.only(entry -> entry.sequence() < LAST));
