@@ -1,14 +1,16 @@
-# Workers, as many as replicas says: PostgreSQL is the arbiter. Put in the addresses of yours, make the secret
+# The workers of one consumer group. Enter your addresses, and create the secret:
 #   kubectl create secret generic lanekeeper --from-file=db-password
-# and run 'worker.jar migrate' before workers of a new version start.
+# For another consumer group, copy this file and replace every "ledger-worker".
+# The instance label then keeps the selectors of the copies apart.
 apiVersion: v1
 kind: ConfigMap
 metadata:
   name: ledger-worker
-  labels: {app.kubernetes.io/name: lanekeeper, app.kubernetes.io/component: worker}
+  labels: {app.kubernetes.io/name: lanekeeper, app.kubernetes.io/component: worker, app.kubernetes.io/instance: ledger-worker}
 data:
   worker.properties: |
     endpoints = rocketmq-proxy.rocketmq:8081
+    admin-endpoint = rocketmq-nameserver.rocketmq:9876
     topic = ledger
     group = ledger-worker
     db = jdbc:postgresql://postgres.databases/orders
@@ -18,16 +20,16 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: ledger-worker
-  labels: {app.kubernetes.io/name: lanekeeper, app.kubernetes.io/component: worker}
+  labels: {app.kubernetes.io/name: lanekeeper, app.kubernetes.io/component: worker, app.kubernetes.io/instance: ledger-worker}
 spec:
   replicas: 2
   selector:
-    matchLabels: {app.kubernetes.io/name: lanekeeper, app.kubernetes.io/component: worker}
+    matchLabels: {app.kubernetes.io/name: lanekeeper, app.kubernetes.io/component: worker, app.kubernetes.io/instance: ledger-worker}
   strategy:
     rollingUpdate: {maxSurge: 1, maxUnavailable: 0}
   template:
     metadata:
-      labels: {app.kubernetes.io/name: lanekeeper, app.kubernetes.io/component: worker}
+      labels: {app.kubernetes.io/name: lanekeeper, app.kubernetes.io/component: worker, app.kubernetes.io/instance: ledger-worker}
       annotations: {prometheus.io/scrape: "true", prometheus.io/port: "9464"}
     spec:
       automountServiceAccountToken: false
@@ -45,7 +47,7 @@ spec:
           topologyKey: kubernetes.io/hostname
           whenUnsatisfiable: ScheduleAnyway
           labelSelector:
-            matchLabels: {app.kubernetes.io/name: lanekeeper, app.kubernetes.io/component: worker}
+            matchLabels: {app.kubernetes.io/name: lanekeeper, app.kubernetes.io/component: worker, app.kubernetes.io/instance: ledger-worker}
       containers:
         - name: worker
           image: lanekeeper/worker:0.1.0
@@ -89,14 +91,14 @@ spec:
         - name: tmp
           emptyDir: {sizeLimit: 256Mi}
 ---
-# For who wants to look at one of them; Prometheus scrapes the pods.
+# For requests to any one worker. Prometheus scrapes the pods directly.
 apiVersion: v1
 kind: Service
 metadata:
   name: ledger-worker
-  labels: {app.kubernetes.io/name: lanekeeper, app.kubernetes.io/component: worker}
+  labels: {app.kubernetes.io/name: lanekeeper, app.kubernetes.io/component: worker, app.kubernetes.io/instance: ledger-worker}
 spec:
-  selector: {app.kubernetes.io/name: lanekeeper, app.kubernetes.io/component: worker}
+  selector: {app.kubernetes.io/name: lanekeeper, app.kubernetes.io/component: worker, app.kubernetes.io/instance: ledger-worker}
   ports:
     - {name: http, port: 9464, targetPort: http}
 ---
@@ -107,16 +109,16 @@ metadata:
 spec:
   maxUnavailable: 1
   selector:
-    matchLabels: {app.kubernetes.io/name: lanekeeper, app.kubernetes.io/component: worker}
+    matchLabels: {app.kubernetes.io/name: lanekeeper, app.kubernetes.io/component: worker, app.kubernetes.io/instance: ledger-worker}
 ---
-# In: metrics for Prometheus (the kubelet's probes come from the node and are let in by it). Out: names, RocketMQ, PostgreSQL.
+# Allows Prometheus in, and DNS, RocketMQ and PostgreSQL out. Probes come from the node, which is always allowed.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
   name: ledger-worker
 spec:
   podSelector:
-    matchLabels: {app.kubernetes.io/name: lanekeeper, app.kubernetes.io/component: worker}
+    matchLabels: {app.kubernetes.io/name: lanekeeper, app.kubernetes.io/component: worker, app.kubernetes.io/instance: ledger-worker}
   policyTypes: [Ingress, Egress]
   ingress:
     - from:
@@ -136,9 +138,9 @@ spec:
             matchLabels: {kubernetes.io/metadata.name: rocketmq}
       ports:
         - {protocol: TCP, port: 8081}
-        # With admin-endpoint, also the NameServer and the brokers:
-        # - {protocol: TCP, port: 9876}
-        # - {protocol: TCP, port: 10911}
+        # The NameServers and the brokers, for admin-endpoint.
+        - {protocol: TCP, port: 9876}
+        - {protocol: TCP, port: 10911}
     - to:
         - namespaceSelector:
             matchLabels: {kubernetes.io/metadata.name: databases}

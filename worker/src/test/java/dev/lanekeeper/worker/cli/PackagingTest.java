@@ -9,6 +9,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
@@ -165,6 +167,41 @@ class PackagingTest {
         .containsExactly("Ingress", "Egress");
   }
 
+  /** Kubernetes refuses to evict a pod that two disruption budgets select. */
+  @Test
+  void everySelectorOfTheWorkersNamesTheirConsumerGroup() {
+    List<JsonNode> selectors = new ArrayList<>(manifest("Deployment").findValues("matchLabels"));
+    selectors.add(manifest("PodDisruptionBudget").findValue("matchLabels"));
+
+    assertThat(selectors)
+        .hasSize(3)
+        .extracting(selector -> selector.path("app.kubernetes.io/instance").asString(""))
+        .containsOnly("ledger-worker");
+    assertThat(manifest("ConfigMap").toString())
+        .contains("group = ledger-worker", "admin-endpoint =");
+    assertThat(manifest("NetworkPolicy").findValuesAsString("port")).contains("9876", "10911");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"console, Deployment, /livez", "migrate, Job, ''"})
+  void consoleAndMigrationUseTheImageAndRightsOfTheWorkers(
+      String command, String kind, String probe) throws IOException {
+    JsonNode container = manifest(command, kind).findValue("containers").path(0);
+    Map<String, String> environment = new HashMap<>();
+    container
+        .path("env")
+        .forEach(
+            variable ->
+                environment.put(
+                    variable.path("name").asString(), variable.path("value").asString()));
+
+    requireSound(environment, Files.createFile(folder.resolve("empty.properties")));
+    assertThat(container.at("/args/0").asString()).isEqualTo(command);
+    assertThat(container.at("/livenessProbe/httpGet/path").asString("")).isEqualTo(probe);
+    assertThat(container.path("image")).isEqualTo(container().path("image"));
+    assertThat(container.path("securityContext")).isEqualTo(container().path("securityContext"));
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"worker", "producer-tool"})
   void imageRunsTheJvmAsProcessOneAndNotAsRoot(String program) throws IOException {
@@ -249,10 +286,14 @@ class PackagingTest {
   }
 
   private JsonNode manifest(String kind) {
+    return manifest("worker", kind);
+  }
+
+  private JsonNode manifest(String file, String kind) {
     try (Stream<JsonNode> all =
         yaml
             .readerFor(JsonNode.class)
-            .<JsonNode>readValues(OPS.resolve("kubernetes/worker.yaml").toFile())
+            .<JsonNode>readValues(OPS.resolve("kubernetes/" + file + ".yaml").toFile())
             .readAll()
             .stream()) {
       return all.filter(it -> it.path("kind").asString().equals(kind)).findFirst().orElseThrow();

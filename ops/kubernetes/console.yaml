@@ -1,0 +1,90 @@
+# A read-only console for all consumer groups of one database. To open it at http://127.0.0.1:9465:
+#   kubectl port-forward service/lanekeeper-console 9465
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: lanekeeper-console
+  labels: {app.kubernetes.io/name: lanekeeper, app.kubernetes.io/component: console}
+spec:
+  # Sessions and redrive plans are in memory, so replicas cannot share them.
+  replicas: 1
+  selector:
+    matchLabels: {app.kubernetes.io/name: lanekeeper, app.kubernetes.io/component: console}
+  template:
+    metadata:
+      labels: {app.kubernetes.io/name: lanekeeper, app.kubernetes.io/component: console}
+    spec:
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 10001
+        runAsGroup: 10001
+        fsGroup: 10001
+        seccompProfile: {type: RuntimeDefault}
+      containers:
+        - name: console
+          image: lanekeeper/worker:0.1.0
+          args: [console]
+          env:
+            - {name: LANEKEEPER_HTTP_HOST, value: 0.0.0.0}
+            - {name: LANEKEEPER_DB, value: "jdbc:postgresql://postgres.databases/orders"}
+            - {name: LANEKEEPER_DB_USER, value: lanekeeper}
+            - {name: LANEKEEPER_DB_PASSWORD_FILE, value: /run/secrets/lanekeeper/db-password}
+          ports:
+            - {name: http, containerPort: 9465}
+          startupProbe:
+            httpGet: {path: /livez, port: http}
+            periodSeconds: 5
+            failureThreshold: 60
+          livenessProbe:
+            httpGet: {path: /livez, port: http}
+            periodSeconds: 10
+            timeoutSeconds: 3
+          resources:
+            requests: {cpu: 100m, memory: 512Mi}
+            limits: {memory: 512Mi}
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: {drop: [ALL]}
+          volumeMounts:
+            - {name: secrets, mountPath: /run/secrets/lanekeeper, readOnly: true}
+            - {name: tmp, mountPath: /tmp}
+      volumes:
+        - name: secrets
+          secret: {secretName: lanekeeper, defaultMode: 0440}
+        - name: tmp
+          emptyDir: {sizeLimit: 256Mi}
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: lanekeeper-console
+  labels: {app.kubernetes.io/name: lanekeeper, app.kubernetes.io/component: console}
+spec:
+  selector: {app.kubernetes.io/name: lanekeeper, app.kubernetes.io/component: console}
+  ports:
+    - {name: http, port: 9465, targetPort: http}
+---
+# Reading needs no login, so no pod may connect. Add an ingress rule for your authenticating proxy.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: lanekeeper-console
+spec:
+  podSelector:
+    matchLabels: {app.kubernetes.io/name: lanekeeper, app.kubernetes.io/component: console}
+  policyTypes: [Ingress, Egress]
+  egress:
+    - to:
+        - namespaceSelector:
+            matchLabels: {kubernetes.io/metadata.name: kube-system}
+      ports:
+        - {protocol: UDP, port: 53}
+        - {protocol: TCP, port: 53}
+    - to:
+        - namespaceSelector:
+            matchLabels: {kubernetes.io/metadata.name: databases}
+      ports:
+        - {protocol: TCP, port: 5432}
