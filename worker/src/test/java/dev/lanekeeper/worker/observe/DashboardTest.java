@@ -2,6 +2,7 @@ package dev.lanekeeper.worker.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lanekeeper.worker.testing.Tool;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -9,6 +10,9 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -44,6 +48,35 @@ class DashboardTest {
         }
       }
     }
+  }
+
+  /** All workers of a job report the same number, and each job is another consumer group. */
+  @ParameterizedTest
+  @ValueSource(strings = {"groups", "held", "dead_letters", "backlog", "queues_blocked"})
+  void totalsAddJobsButNotTheirWorkers(String name, @TempDir Path folder) throws Exception {
+    String metric = "lanekeeper_" + name;
+    String expression =
+        dashboard.findValuesAsString("expr").stream()
+            .filter(text -> text.contains(metric + "{"))
+            .findFirst()
+            .orElseThrow();
+    assertThat(expression).startsWith("sum").contains("max by (job");
+
+    Files.writeString(
+        folder.resolve("totals.yml"),
+        """
+        tests:
+          - interval: 1m
+            input_series:
+              - {series: 'METRIC{job="a", instance="1", state="parked"}', values: '42'}
+              - {series: 'METRIC{job="a", instance="2", state="parked"}', values: '42'}
+              - {series: 'METRIC{job="b", instance="3", state="parked"}', values: '10'}
+            promql_expr_test:
+              - {expr: 'max(PANEL)', eval_time: 0m, exp_samples: [{labels: '{}', value: 52}]}
+        """
+            .replace("METRIC", metric)
+            .replace("PANEL", expression.replaceAll("\\$\\w+", ".*")));
+    Tool.onThePath("promtool", "prometheus").run(folder, "test", "rules", "totals.yml");
   }
 
   private List<JsonNode> panels() {
