@@ -52,6 +52,7 @@
     <javalin.version>7.3.0</javalin.version>
     <jte.version>3.2.5</jte.version>
     <htmx.version>2.0.8</htmx.version>
+    <java-diff-utils.version>4.12</java-diff-utils.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.6</logback.version>
     <jspecify.version>1.0.1</jspecify.version>
@@ -232,6 +233,11 @@
         <groupId>org.webjars.npm</groupId>
         <artifactId>htmx.org</artifactId>
         <version>${htmx.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.github.java-diff-utils</groupId>
+        <artifactId>java-diff-utils</artifactId>
+        <version>${java-diff-utils.version}</version>
       </dependency>
       <dependency>
         <groupId>org.slf4j</groupId>

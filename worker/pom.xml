@@ -93,6 +93,10 @@
       <groupId>org.webjars.npm</groupId>
       <artifactId>htmx.org</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.github.java-diff-utils</groupId>
+      <artifactId>java-diff-utils</artifactId>
+    </dependency>
     <!-- No classes of these: the integration tests run their jars, which have to be built before. -->
     <dependency>
       <groupId>dev.lanekeeper</groupId>

@@ -1,7 +1,8 @@
+@import dev.lanekeeper.worker.console.Frame
 @import dev.lanekeeper.worker.console.Visitor
 @import gg.jte.Content
 @import java.util.Map
-@param Visitor visitor
+@param Frame frame
 @param String route
 @param Map<String, String> about
 @param String label
@@ -10,12 +11,13 @@
 @param String key = null
 @param Content content = null
 <%-- A button that opens a form. The answer is on the page to which the form leads back. --%>
+!{Visitor visitor = frame.visitor();}
 !{boolean isRefused = visitor.isRefused(route, about);}
 <details class="change" open="${isRefused}">
   <summary data-key="${key}">${label}</summary>
   <form method="post" action="${route}" hx-disabled-elt="find button">
     @if(isRefused)
-      <p class="problem" role="alert">${visitor.problem(route)}</p>
+      <p class="problem" role="alert">${frame.error(visitor.problem(route))}</p>
     @endif
     <input type="hidden" name="page" value="${visitor.page()}">
     @for(Map.Entry<String, String> field : about.entrySet())

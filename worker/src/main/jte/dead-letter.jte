@@ -23,11 +23,11 @@
       <p>It was not applied: ${Text.reason(letter.message().reason().label())}. To apply it now, after later messages of its group:</p>
       @if(frame.visitor().mayChange())
         <div class="changes">
-          @template.change(visitor = frame.visitor(), route = "replay-dead-letter", about = Links.about(letter), label = "Replay", button = "Replay it now", content = @`<input type="hidden" name="next" value="dead-letters">`)
+          @template.change(frame = frame, route = "replay-dead-letter", about = Links.about(letter), label = "Replay", button = "Replay it now", content = @`<input type="hidden" name="next" value="dead-letters">`)
         </div>
         <p>If it does not need to be applied:</p>
         <div class="changes">
-          @template.change(visitor = frame.visitor(), route = "discard-dead-letter", about = Links.about(letter), label = "Discard", button = "Discard it")
+          @template.change(frame = frame, route = "discard-dead-letter", about = Links.about(letter), label = "Discard", button = "Discard it")
         </div>
       @else
         <pre class="command" tabindex="0" aria-label="Command">${replay}</pre>
@@ -37,12 +37,12 @@
     @endif
   </section>
   <dl class="facts">
-    <div><dt>ID</dt><dd class="name">${letter.dedupKey().toString()}</dd></div>
+    <div><dt>ID</dt><dd class="name">${Text.id(letter.dedupKey())}</dd></div>
     <div><dt>Attempts</dt><dd>${letter.message().attempts()}</dd></div>
     <div><dt>Sent</dt><dd>${Text.time(letter.message().raw().bornAt())} UTC</dd></div>
   </dl>
   @if(letter.message().lastError().isPresent())
-    <pre class="error" tabindex="0" aria-label="Error">${letter.message().lastError().get()}</pre>
+    <pre class="error" tabindex="0" aria-label="Error">${frame.error(letter.message().lastError().get())}</pre>
   @endif
   <h2>Payload</h2>
   @template.body(body = body)

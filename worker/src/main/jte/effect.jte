@@ -17,16 +17,16 @@
 !{boolean isOpen = frame.visitor().mayChange() && !advice.remedies().isEmpty();}
 @template.layout(frame = frame, isLive = true, content = @`
   <p class="path"><a href="effects">Effects</a> / <a href="${Links.group(effect.group())}">${effect.group().name()}</a></p>
-  <h1>Effect of <span class="name">${effect.key().dedupKey().toString()}</span> @template.state(label = Text.word(effect.state().label()))</h1>
+  <h1>Effect of <span class="name">${Text.id(effect.key().dedupKey())}</span> @template.state(label = Text.word(effect.state().label()))</h1>
   <section class="card why" aria-label="What to do">
-    <p>${advice.situation()}</p>
+    <p>${frame.error(advice.situation())}</p>
     @if(isOpen)
       @if(mayCallAgain)
         <p>The workers' policy allows another call with the same idempotency key. Fix the cause, then <a href="${Links.group(effect.group())}">redrive the group</a>. You can also record the result yourself.</p>
       @endif
       <p>Ask the service that was called. It knows the call by its idempotency key. Then:</p>
       <div class="changes">
-        @template.change(visitor = frame.visitor(), route = "resolve-effect", about = Map.of("key", effect.idempotencyKey()), label = "Record the result", button = "Record it", content = @`
+        @template.change(frame = frame, route = "resolve-effect", about = Map.of("key", effect.idempotencyKey()), label = "Record the result", button = "Record it", content = @`
           <fieldset>
             <legend>Did the call happen?</legend>
             <label><input type="radio" name="happened" value="yes" required> Yes. It is not repeated.</label>
@@ -48,12 +48,12 @@
     <div><dt>Idempotency key</dt><dd class="name">${effect.idempotencyKey()}</dd></div>
     <div><dt>Called by</dt><dd>${effect.owner()}</dd></div>
     <div><dt>Last change</dt><dd>${Text.time(effect.changedAt())} UTC</dd></div>
-    @if(effect.result().isPresent())<div><dt>Result</dt><dd>${effect.result().get()}</dd></div>@endif
+    @if(effect.result().isPresent())<div><dt>Result</dt><dd>${frame.result(effect.result().get())}</dd></div>@endif
   </dl>
   @if(message.isPresent())
     <h2>Message</h2>
     @if(message.get().lastError().isPresent())
-      <pre class="error" tabindex="0" aria-label="Error">${message.get().lastError().get()}</pre>
+      <pre class="error" tabindex="0" aria-label="Error">${frame.error(message.get().lastError().get())}</pre>
     @endif
     @template.body(body = body)
   @endif

@@ -1,13 +1,14 @@
-@import dev.lanekeeper.worker.console.PayloadText
-@import dev.lanekeeper.worker.console.Frame
 @import dev.lanekeeper.program.output.ShellCommand
+@import dev.lanekeeper.worker.console.Frame
+@import dev.lanekeeper.worker.console.Links
+@import dev.lanekeeper.worker.console.PayloadText
 @import dev.lanekeeper.worker.console.Text
 @import dev.lanekeeper.worker.operate.Advice
 @import dev.lanekeeper.worker.operate.GroupReport
 @import dev.lanekeeper.worker.operate.HeldSummary
 @import dev.lanekeeper.worker.operate.HistoryReport
-@import dev.lanekeeper.worker.store.HeldMessage
 @import dev.lanekeeper.worker.operate.Timeline
+@import dev.lanekeeper.worker.store.HeldMessage
 @import java.util.List
 @import java.util.Optional
 @param Frame frame
@@ -21,12 +22,12 @@
   <p class="path"><a href="groups">Groups</a> / ${detail.group().key().topic()}</p>
   <h1><span class="name">${detail.group().key().name()}</span> @template.state(label = detail.group().state().label())</h1>
   <section class="card why" aria-label="What to do">
-    <p>${advice.situation()}</p>
+    <p>${frame.error(advice.situation())}</p>
     @for(Advice.Remedy remedy : advice.remedies())
       <p>${remedy.purpose()}</p>
       <div class="changes">
         @for(ShellCommand command : remedy.commands())
-          @template.group-step(visitor = frame.visitor(), detail = detail, body = body, command = command)
+          @template.group-step(frame = frame, detail = detail, body = body, command = command)
         @endfor
       </div>
     @endfor
@@ -34,7 +35,7 @@
       <p>Other actions:</p>
       <div class="changes">
         @for(ShellCommand command : others)
-          @template.group-step(visitor = frame.visitor(), detail = detail, body = body, command = command)
+          @template.group-step(frame = frame, detail = detail, body = body, command = command)
         @endfor
       </div>
     @endif
@@ -43,15 +44,19 @@
     <section>
       <h2>First message</h2>
       <dl class="facts">
-        <div><dt>ID</dt><dd class="name">${head.get().dedupKey().toString()}</dd></div>
+        <div><dt>ID</dt><dd class="name">${Text.id(head.get().dedupKey())}</dd></div>
         @if(head.get().sequence().isPresent())<div><dt>Sequence</dt><dd>${head.get().sequence().getAsLong()}</dd></div>@endif
         <div><dt>Attempts</dt><dd>${head.get().attempts()}</dd></div>
         <div><dt>Sent</dt><dd>${Text.time(head.get().raw().bornAt())} UTC</dd></div>
       </dl>
       @if(head.get().lastError().isPresent())
-        <pre class="error" tabindex="0" aria-label="Error">${head.get().lastError().get()}</pre>
+        <pre class="error" tabindex="0" aria-label="Error">${frame.error(head.get().lastError().get())}</pre>
       @endif
       @template.body(body = body)
+      @if(body.isPresent() && detail.originalPayload().isPresent())
+        <h2>Difference from the original</h2>
+        @template.difference(original = frame.payload(detail.originalPayload().get()).orElseThrow(), corrected = body.get())
+      @endif
     </section>
   @endif
   @if(!detail.held().isEmpty())
@@ -63,11 +68,11 @@
         @for(HeldSummary held : detail.held().stream().limit(100).toList())
           <tr>
             <td data-label="Sequence" class="right">${held.sequence().map(String::valueOf).orElse("–")}</td>
-            <td data-label="ID" class="name">${held.dedupKey()}</td>
+            <td data-label="ID" class="name"><a href="${Links.message(held.dedupKey())}">${Text.id(held.dedupKey())}</a></td>
             <td data-label="Why">${held.status().equals("held") ? Text.reason(held.reason()) : held.status().equals("dead") ? "dead letter" : "replaced"}</td>
             <td data-label="Attempts" class="right">${held.attempts()}</td>
             <td data-label="Held for">${frame.age(held.heldAt())}</td>
-            <td data-label="Error" class="error">${Text.brief(held.lastError())}</td>
+            <td data-label="Error" class="error">${frame.brief(held.lastError())}</td>
           </tr>
         @endfor
         </tbody>
@@ -80,10 +85,13 @@
     <ol class="history" reversed>
       @for(Timeline.Entry entry : Text.newestFirst(history.entries()))
         <li><time datetime="${Text.machine(entry.firstAt())}">${Text.time(entry.firstAt())}</time>
-          <span><strong>${Text.word(entry.event())}</strong>@if(entry.times() > 1) ${entry.times()} times@endif
+          <div><strong>${Text.word(entry.event())}</strong>@if(entry.times() > 1) ${entry.times()} times@endif
           @if(entry.sequence().isPresent()) sequence ${entry.sequence().getAsLong()}@endif
-          @if(!entry.author().isEmpty()) by ${entry.author()}@endif
-          @if(!entry.detail().isEmpty())<small>${Text.brief(Optional.of(entry.detail()))}</small>@endif</span></li>
+          @if(entry.id().isPresent()) <a class="name" href="${Links.message(entry.id().get())}">${Text.id(entry.id().get())}</a>@endif
+            @if(!entry.author().isEmpty()) by ${entry.author()}@endif
+          @if(entry.detail().contains("\n"))
+              <details><summary>${frame.brief(Optional.of(entry.detail()))}</summary><pre class="error">${frame.error(entry.detail())}</pre></details>
+            @elseif(!entry.detail().isEmpty())<small>${frame.brief(Optional.of(entry.detail()))}</small>@endif</div></li>
       @endfor
     </ol>
     @if(!history.isComplete())<p class="more">The last ${history.entries().size()} events are shown.</p>@endif

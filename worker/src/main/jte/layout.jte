@@ -3,7 +3,7 @@
 @import dev.lanekeeper.worker.console.Links
 @import dev.lanekeeper.worker.console.Text
 @import gg.jte.Content
-@import java.util.Map
+@import java.time.Instant
 @param Frame frame
 @param Content content
 @param boolean isLive = false
@@ -26,14 +26,23 @@
 <body hx-boost="true">
 <a class="skip" href="#content">Skip to content</a>
 <header class="top">
-  <div class="brand"><a href="./">Lanekeeper</a> <span class="consumer" title="Consumer group">${frame.consumerGroup()}</span></div>
+  <div class="brand"><a href="${frame.links().root()}">Lanekeeper</a>
+    @if(frame.scope().isPresent())
+      <span class="consumer" title="Consumer group">${frame.scope().get().consumerGroup()}</span>
+      @if(frame.links().showsAll())<a class="switch" href="${frame.links().root()}all" aria-label="Switch the consumer group">Switch</a>@endif
+    @endif
+  </div>
   <nav aria-label="Pages">
-    @for(Frame.Section section : Frame.Section.values())
-      <a href="${section.path()}" aria-current="${section == frame.section() ? "page" : null}">${section.label()}</a>
-    @endfor
+    @if(frame.scope().isPresent())
+      @for(Frame.Section section : Frame.Section.values())
+        <a href="${frame.links().consumer(frame.scope().get().consumerGroup())}${section.path()}" aria-current="${section == frame.scope().get().section() ? "page" : null}">${section.label()}</a>
+      @endfor
+    @else
+      <a href="all">Consumer groups</a>
+    @endif
   </nav>
-  <form class="find" action="groups" role="search">
-    <input type="search" name="name" id="find" aria-label="Find a message group by its name" placeholder="Find a group" autocomplete="off" spellcheck="false">
+  <form class="find" action="find" role="search">
+    <input type="search" name="q" id="find" aria-label="Find a message or a group" placeholder="Group, ID or key" autocomplete="off" spellcheck="false">
     <kbd aria-hidden="true">/</kbd>
   </form>
   @if(frame.visitor().mayChange())
@@ -48,18 +57,13 @@
     <a class="operator" href="${Links.signIn(frame.visitor())}">Sign in</a>
   @endif
 </header>
-@if(frame.pause().isPresent())
-  <p class="banner" role="status"><strong>All workers are paused</strong> by ${frame.pause().get().author()} since ${Text.time(frame.pause().get().since())} UTC${frame.pause().get().until().map(until -> ", until " + Text.time(until) + " UTC").orElse("")}: ${frame.pause().get().reason()}</p>
-  @if(frame.visitor().mayChange())
-    <div class="banner">@template.change(visitor = frame.visitor(), route = "resume-workers", about = Map.of(), label = "Resume all workers", button = "Resume them", needsReason = false)</div>
-  @endif
-@endif
-<p class="banner lost" id="lost" role="alert" hidden>The console does not answer. You see an old state.</p>
+@template.banner(frame = frame)
+<p class="banner lost" id="lost" role="alert" hidden></p>
 <main id="content" tabindex="-1">
   @if(frame.visitor().done().isPresent())
-    <p class="done" role="status">${frame.visitor().done().get()}</p>
+    <p class="done" role="status">${frame.error(frame.visitor().done().get())}</p>
   @elseif(frame.visitor().refusal().isPresent())
-    <p class="problem" role="alert">${frame.visitor().refusal().get()}</p>
+    <p class="problem" role="alert">${frame.error(frame.visitor().refusal().get())}</p>
   @endif
   <%-- What is pressed while the content refreshes must not be replaced. --%>
   @if(fixed != null)
@@ -73,13 +77,13 @@
   </div>
 </main>
 <footer>
-  <span>${Text.time(frame.now())} UTC</span>
+  <span id="clock">@if(frame.now().isAfter(Instant.EPOCH))${Text.time(frame.now())} UTC@endif</span>
   <button type="button" class="quiet" id="keys">Keys <kbd>?</kbd></button>
 </footer>
 <dialog id="help" aria-labelledby="help-title">
   <h2 id="help-title">Keys</h2>
   <dl class="keys">
-    <dt><kbd>/</kbd></dt><dd>Find a group</dd>
+    <dt><kbd>/</kbd></dt><dd>Find a message or a group</dd>
     <dt><kbd>j</kbd> <kbd>k</kbd></dt><dd>Next row, previous row</dd>
     <dt><kbd>Enter</kbd></dt><dd>Open the row</dd>
     @if(frame.visitor().mayChange())

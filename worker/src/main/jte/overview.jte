@@ -1,24 +1,31 @@
 @import dev.lanekeeper.worker.console.BarChart
 @import dev.lanekeeper.worker.console.Frame
-@import dev.lanekeeper.worker.console.Headline
 @import dev.lanekeeper.worker.console.Text
+@import dev.lanekeeper.worker.consumer.Condition
+@import dev.lanekeeper.worker.consumer.WorkerRow
 @import dev.lanekeeper.worker.operate.BlockedGroups
+@import dev.lanekeeper.worker.operate.ConsumerStatus
 @import dev.lanekeeper.worker.operate.GroupCounts
 @import dev.lanekeeper.worker.store.GroupState
-@import dev.lanekeeper.worker.consumer.WorkerRow
 @import java.util.List
 @import java.util.Map
 @param Frame frame
-@param Headline headline
+@param ConsumerStatus status
 @param GroupCounts counts
-@param List<WorkerRow> workers
+@param List<ConsumerStatus> others
 @param BarChart applied
 @param BarChart failed
 @param List<BlockedGroups.Cause> causes
 @param int moreCauses
 @template.layout(frame = frame, isLive = true, content = @`
-  <h1 class="headline ${headline.isGood() ? "good" : "bad"}">${headline.text()}</h1>
-  @if(!headline.detail().isEmpty())<p class="lead">${headline.detail()}</p>@endif
+  @template.headline(frame = frame, conditions = status.conditions(), prefix = others.isEmpty() ? "" : status.consumerGroup() + ": ")
+  @if(!others.isEmpty())
+    <p class="elsewhere">Other consumer groups need attention.
+      @for(ConsumerStatus other : others)
+        <a href="${frame.links().consumer(other.consumerGroup())}">${other.consumerGroup()}</a>: ${other.headline().summary()}.
+      @endfor
+    </p>
+  @endif
   <ul class="tiles">
     @for(GroupState state : List.of(GroupState.PARKED, GroupState.WAITING, GroupState.PAUSED))
       <li><a href="groups?state=${state.label()}"><span class="number">${Text.number(counts.groups().getOrDefault(state, 0L))}</span> <span>${state.label()} groups</span></a></li>
@@ -42,17 +49,21 @@
   </div>
   <section>
     <h2>Workers</h2>
-    @if(workers.isEmpty())
+    <p id="backlog">Backlog in the broker: ${status.backlog().isPresent() ? Text.number(status.backlog().getAsLong()) : "unknown. Workers read it with --admin-endpoint."}</p>
+    @if(status.workers().isEmpty())
       <p class="empty">No worker has reported in the last week.</p>
     @else
       <table>
         <thead><tr><th scope="col">Host</th><th scope="col">Process</th><th scope="col">State</th><th scope="col" class="right">Messages in work</th><th scope="col">Last heartbeat</th><th scope="col">Runs for</th></tr></thead>
         <tbody>
-        @for(WorkerRow worker : workers)
+        @for(WorkerRow worker : status.workers())
           <tr>
             <td data-label="Host">${worker.identity().host()}</td>
             <td data-label="Process">${worker.identity().processId()}</td>
-            <td data-label="State">@template.state(label = worker.isAlive() ? worker.state().label() : "lost")</td>
+            <td data-label="State">@template.state(label = worker.isAlive() ? worker.state().label() : "lost")
+              @if(worker.isAlive())
+                @for(Condition condition : worker.health().map(health -> health.conditions()).orElse(List.of()))<small>${condition.summary()}</small>@endfor
+              @endif</td>
             <td data-label="Messages in work" class="right">${worker.running()}</td>
             <td data-label="Last heartbeat">${frame.age(worker.heartbeatAt())} ago</td>
             <td data-label="Runs for">${frame.age(worker.startedAt())}</td>
@@ -63,7 +74,7 @@
     @endif
     @if(frame.visitor().mayChange() && frame.pause().isEmpty())
       <div class="changes">
-        @template.change(visitor = frame.visitor(), route = "pause-workers", about = Map.of(), label = "Pause all workers", button = "Pause them", content = @`
+        @template.change(frame = frame, route = "pause-workers", about = Map.of(), label = "Pause all workers", button = "Pause them", content = @`
           <p>They finish the messages that they are processing. Then they close their connections to the database, so that you can stop it.</p>
           <label>Continue after (optional) <input name="for" value="${frame.visitor().typed("pause-workers", "for")}" placeholder="10m" autocomplete="off"></label>
         `)

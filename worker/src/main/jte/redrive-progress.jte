@@ -43,7 +43,7 @@
         <tr>
           <td data-label="Group"><a class="open name" href="${Links.group(failure.item().group())}">${failure.item().group().name()}</a> <small>${failure.item().group().topic()}</small></td>
           <td data-label="Still held" class="right">${Text.number(failure.heldCount())}</td>
-          <td data-label="Error" class="error">${failure.outcome().detail()}</td>
+          <td data-label="Error" class="error">${frame.error(failure.outcome().detail())}</td>
         </tr>
       @endfor
       </tbody>

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -34,7 +35,7 @@ import picocli.CommandLine.Spec;
     description = {
       "Serve web pages that show what is stuck, why, and what to do.",
       "",
-      "The console is a process of its own. You can run it next to any number of workers, and stop it at any time."
+      "The console is a process of its own. You can run it next to any number of workers, and stop it at any time. It shows all consumer groups of the database, or only the one that --group names."
     },
     footer = {
       "  java -jar worker.jar console",
@@ -75,7 +76,10 @@ final class ConsoleCommand implements Callable<Integer> {
   @InSection(Section.MONITORING)
   private @Nullable URI publicUrl;
 
-  @Option(names = "--hide-bodies", fallbackValue = "true", description = "Show no payloads.")
+  @Option(
+      names = "--hide-bodies",
+      fallbackValue = "true",
+      description = "Show no payloads, results or responses.")
   @InSection(Section.MONITORING)
   private boolean hidesBodies;
 
@@ -95,33 +99,59 @@ final class ConsoleCommand implements Callable<Integer> {
     }
     Optional<Login> operators = login.login(publicUrl != null);
     if (operators.isEmpty()) {
-      return session.run(CONNECTIONS, database -> serve(database, operators, Optional.empty()));
+      return run(database -> serve(database, operators, Optional.empty()));
     }
     try (LocalHandler handler = new LocalHandler(spec, local, builtIn)) {
-      return session.run(
-          CONNECTIONS,
+      return run(
           database ->
-              serve(
-                  database,
-                  operators,
-                  Optional.of(handler.newClient(database, session.consumerGroup()))));
+              serve(database, operators, Optional.of(name -> newClient(handler, database, name))));
     }
   }
 
+  private Integer run(Session.DatabaseCallback<Integer> callback) throws Exception {
+    return session.namesConsumerGroup(spec)
+        ? session.run(CONNECTIONS, callback)
+        : session.runForAll(CONNECTIONS, callback);
+  }
+
+  /**
+   * Creates a client. The handler options describe one consumer group, so they never apply to
+   * another.
+   */
+  private RequestClient newClient(LocalHandler handler, Database database, String consumerGroup) {
+    if (consumerGroup.equals(session.consumerGroup())) {
+      return handler.newClient(database, consumerGroup);
+    }
+    return new RequestClient(
+        database,
+        consumerGroup,
+        false,
+        () -> {
+          throw new ProgramException(
+              ExitCode.CONFIGURATION,
+              "no worker of consumer group "
+                  + consumerGroup
+                  + " takes requests. Start or resume one, or start the console with --group and the handler options");
+        });
+  }
+
   private Integer serve(
-      Database database, Optional<Login> operators, Optional<RequestClient> client)
+      Database database,
+      Optional<Login> operators,
+      Optional<Function<String, RequestClient>> clients)
       throws InterruptedException {
     StopSignal stop = new StopSignal();
     stop.install();
     ConsoleSettings settings =
         new ConsoleSettings(
             session.consumerGroup(),
+            !session.namesConsumerGroup(spec),
             host,
             port,
             Optional.ofNullable(publicUrl),
             hidesBodies,
             operators);
-    try (Console console = new Console(settings, database, session.hints(spec), client)) {
+    try (Console console = new Console(settings, database, session.hints(spec), clients)) {
       spec.commandLine().getOut().println("console: " + console.url());
       console.signInUrl().ifPresent(url -> printSignIn(url, operators));
       spec.commandLine().getOut().flush();

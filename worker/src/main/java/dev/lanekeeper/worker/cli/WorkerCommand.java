@@ -16,6 +16,7 @@ import dev.lanekeeper.worker.cli.consumer.StatusCommand;
 import dev.lanekeeper.worker.cli.consumer.StopRequest;
 import dev.lanekeeper.worker.cli.groups.DeadLettersCommand;
 import dev.lanekeeper.worker.cli.groups.EffectsCommand;
+import dev.lanekeeper.worker.cli.groups.FindCommand;
 import dev.lanekeeper.worker.cli.groups.GroupsCommand;
 import dev.lanekeeper.worker.cli.groups.HistoryCommand;
 import dev.lanekeeper.worker.cli.top.TopCommand;
@@ -57,6 +58,7 @@ public final class WorkerCommand implements Callable<Integer> {
         .add("groups", () -> GroupsCommand.line(builtIn))
         .add("dead-letters", () -> DeadLettersCommand.line(builtIn))
         .add("effects", () -> EffectsCommand.line(builtIn))
+        .add("find", FindCommand::new)
         .add("history", HistoryCommand::new)
         .add("verify", VerifyCommand::new)
         .add("orders", OrdersCommand::new)

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Function;
 import org.jdbi.v3.core.JdbiException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,8 +27,9 @@ public final class Console implements AutoCloseable {
 
   private final ConsoleSettings settings;
   private final RequestGuard guard;
-  private final Pages pages;
-  private final Optional<BackgroundRequests> background;
+  private final Assets assets = new Assets();
+  private final Renderer renderer;
+  private final Router router;
   private final ExecutorService queries =
       Executors.newFixedThreadPool(
           2,
@@ -36,30 +38,43 @@ public final class Console implements AutoCloseable {
             thread.setDaemon(true);
             return thread;
           });
-  private final Database database;
-  private final CommandHints commands;
+
   private final Javalin server;
 
   /**
    * Starts the server.
    *
    * @param commands builds the commands that pages suggest
-   * @param client submits redrives and replays, and is closed with the console; empty if the
-   *     console is read-only
+   * @param clients creates the client that submits the redrives and replays of a consumer group;
+   *     empty if the console is read-only. The console closes the clients
    * @throws IllegalStateException if the address cannot be bound
    */
   public Console(
       ConsoleSettings settings,
       Database database,
       CommandHints commands,
-      Optional<RequestClient> client) {
+      Optional<Function<String, RequestClient>> clients) {
     this.settings = settings;
-    this.database = database;
-    this.commands = commands;
+
     Visitors visitors = new Visitors(settings.login());
     this.guard = new RequestGuard(settings, visitors);
-    this.background = client.map(BackgroundRequests::new);
-    this.pages = new Pages(settings.consumerGroup(), database, visitors);
+    this.renderer = new Renderer(settings, assets, visitors);
+    VisibleConsumers consumers = new VisibleConsumers(settings, database.reading(), queries);
+    this.router =
+        new Router(
+            settings,
+            renderer,
+            consumers,
+            new SearchPage(renderer, database.reading()),
+            name ->
+                new Routes(
+                    settings,
+                    new Pages(name, database, renderer, settings.hidesBodies()),
+                    database,
+                    commands,
+                    queries,
+                    clients.map(factory -> new BackgroundRequests(factory.apply(name))),
+                    consumers::recentStatuses));
     this.server = Javalin.create(this::configure);
     try {
       server.start(settings.host(), settings.port());
@@ -93,38 +108,45 @@ public final class Console implements AutoCloseable {
     config.routes.before(guard::check);
     // A proxy may forward the path with or without its prefix.
     Set<String> prefixes = new LinkedHashSet<>();
-    prefixes.add("");
+
     settings.publicUrl().ifPresent(url -> prefixes.add(url.getPath().replaceFirst("/+$", "")));
-    Routes routes = new Routes(settings, pages, database, commands, queries, background);
-    prefixes.forEach(prefix -> routes.add(config.routes, prefix));
+    prefixes.add("");
+    Optional<SignInPage> signIn =
+        settings.login().flatMap(Login::token).map(token -> new SignInPage(renderer, token));
+    for (String prefix : prefixes) {
+      // The probe ignores the database, because a restart of the console would not help.
+      config.routes.get(prefix + "/livez", request -> request.result("ok\n"));
+      config.routes.get(prefix + "/assets-{file}", assets::serve);
+      router.add(config.routes, prefix, signIn);
+    }
     config.routes.exception(HttpResponseException.class, this::refuse);
     config.routes.exception(
         NotPossibleException.class,
-        (refusal, request) -> pages.error(request, 409, "This is not possible", text(refusal)));
+        (refusal, request) -> renderer.error(request, 409, "This is not possible", text(refusal)));
     config.routes.exception(JdbiException.class, this::databaseFailed);
     config.routes.exception(
         Exception.class,
         (failure, request) -> {
           log.error("{} {} failed", request.method(), request.path(), failure);
-          pages.error(request, 500, "The console has an error", "Its log has the details.");
+          renderer.error(request, 500, "The console has an error", "Its log has the details.");
         });
     config.routes.error(
         404,
         "*",
         request -> {
-          if (!pages.hasAnswered(request)) {
-            pages.error(request, 404, "There is no such page", "Go back to the overview.");
+          if (!renderer.hasAnswered(request)) {
+            renderer.error(request, 404, "There is no such page", "Go back to the overview.");
           }
         });
   }
 
   private void refuse(HttpResponseException refusal, Context request) {
-    pages.error(request, refusal.getStatus(), "The request was refused", text(refusal));
+    renderer.error(request, refusal.getStatus(), "The request was refused", text(refusal));
   }
 
   private void databaseFailed(JdbiException failure, Context request) {
     log.warn("{} failed: {}", request.path(), failure.toString());
-    pages.error(
+    renderer.error(
         request,
         503,
         "The database does not answer",
@@ -138,7 +160,7 @@ public final class Console implements AutoCloseable {
   @Override
   public void close() {
     server.stop();
-    background.ifPresent(BackgroundRequests::close);
+    router.close();
     queries.shutdownNow();
   }
 }

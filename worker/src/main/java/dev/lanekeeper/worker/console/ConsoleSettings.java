@@ -7,14 +7,17 @@ import java.util.Optional;
 /**
  * The settings of the console. Immutable.
  *
+ * @param consumerGroup the consumer group of addresses that name none
+ * @param showsAll whether the other consumer groups of the database are shown too
  * @param host the address to listen on
  * @param port the port, or 0 for any free one
  * @param publicUrl the URL at which a proxy serves the console
- * @param hidesBodies whether pages omit payloads
+ * @param hidesBodies whether pages omit payloads, results and responses
  * @param login how operators authenticate; empty if the console is read-only
  */
 public record ConsoleSettings(
     String consumerGroup,
+    boolean showsAll,
     String host,
     int port,
     Optional<URI> publicUrl,

@@ -53,7 +53,8 @@ final class EffectPages {
     pages.show(
         request,
         "effect",
-        pages.frame(request, "Effect of " + effect.key().dedupKey(), Frame.Section.EFFECTS),
+        pages.frame(
+            request, "Effect of " + Text.id(effect.key().dedupKey()), Frame.Section.EFFECTS),
         Map.of(
             "effect",
             effect,

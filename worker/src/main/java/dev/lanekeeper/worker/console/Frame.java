@@ -1,6 +1,8 @@
 package dev.lanekeeper.worker.console;
 
 import dev.lanekeeper.worker.consumer.ConsumerPause;
+import dev.lanekeeper.worker.message.ErrorText;
+import dev.lanekeeper.worker.operate.IdText;
 import dev.lanekeeper.worker.operate.request.RequestProgress;
 import java.time.Instant;
 import java.util.Optional;
@@ -8,20 +10,29 @@ import java.util.Optional;
 /**
  * The data of the layout that all pages share. Immutable.
  *
- * @param section the current entry of the navigation
  * @param now the database's time
- * @param pause the pause of the consumer group
- * @param redrive the open bulk redrive
+ * @param scope empty for a page about all consumer groups
+ * @param hidesBodies whether payloads, results and responses are omitted
  */
 public record Frame(
     String title,
-    Section section,
-    String consumerGroup,
     Instant now,
-    Optional<ConsumerPause> pause,
-    Optional<RequestProgress> redrive,
+    Optional<Scope> scope,
     Links links,
-    Visitor visitor) {
+    Visitor visitor,
+    boolean hidesBodies) {
+
+  /**
+   * The consumer group of a page. Immutable.
+   *
+   * @param section the current entry of the navigation
+   * @param redrive the open bulk redrive
+   */
+  public record Scope(
+      String consumerGroup,
+      Section section,
+      Optional<ConsumerPause> pause,
+      Optional<RequestProgress> redrive) {}
 
   /** The entries of the navigation. */
   public enum Section {
@@ -52,5 +63,33 @@ public record Frame(
   /** Formats the time since an instant, in its largest unit. */
   public String age(Instant since) {
     return Text.age(since, now);
+  }
+
+  public Optional<ConsumerPause> pause() {
+    return scope.flatMap(Scope::pause);
+  }
+
+  public Optional<RequestProgress> redrive() {
+    return scope.flatMap(Scope::redrive);
+  }
+
+  /** Formats a text that can contain an error, and thus ids and the response of an endpoint. */
+  public String error(String text) {
+    return IdText.readable(hidesBodies ? ErrorText.withoutResponse(text) : text);
+  }
+
+  /** Formats the first line of an error. */
+  public String brief(Optional<String> error) {
+    return error.map(ErrorText::brief).map(this::error).orElse("");
+  }
+
+  /** Formats a payload. Returns empty if payloads are hidden. */
+  public Optional<PayloadText> payload(byte[] body) {
+    return hidesBodies ? Optional.empty() : Optional.of(PayloadText.of(body));
+  }
+
+  /** Formats the stored result of a handler or a call. */
+  public String result(String result) {
+    return hidesBodies ? "Results are hidden here." : result;
   }
 }

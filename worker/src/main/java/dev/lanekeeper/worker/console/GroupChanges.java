@@ -21,12 +21,20 @@ final class GroupChanges {
 
   Map<String, Changes.Change> byRoute() {
     return Map.of(
-        "pause-group", this::pause,
-        "resume-group", this::resume,
-        "reopen-group", this::reopen,
-        "skip-head", this::skipHead,
-        "replace-head", this::replaceHead,
-        "accept-head", this::acceptHead);
+        "pause-group",
+        this::pause,
+        "resume-group",
+        this::resume,
+        "reopen-group",
+        this::reopen,
+        "skip-head",
+        this::skipHead,
+        "replace-head",
+        this::replaceHead,
+        "revert-head",
+        this::revertHead,
+        "accept-head",
+        this::acceptHead);
   }
 
   private String pause(Form form) {
@@ -48,6 +56,11 @@ final class GroupChanges {
     heads.correct(
         form.group(), form.required("head"), form.required("body"), form.operatorWithReason());
     return "The first message of " + form.group().name() + " is corrected. Redrive the group now.";
+  }
+
+  private String revertHead(Form form) {
+    heads.revert(form.group(), form.required("head"), form.operatorWithReason());
+    return "The first message of " + form.group().name() + " has its original payload again.";
   }
 
   private String acceptHead(Form form) {

@@ -1,6 +1,7 @@
 package dev.lanekeeper.worker.console;
 
 import dev.lanekeeper.program.output.ShellCommand;
+import dev.lanekeeper.worker.operate.Advice;
 import dev.lanekeeper.worker.operate.CommandHints;
 import dev.lanekeeper.worker.operate.Explanation;
 import dev.lanekeeper.worker.operate.GroupReport;
@@ -43,8 +44,9 @@ final class GroupPage {
         report.show(key).orElseThrow(() -> new NotFoundResponse(known.unknown(key).getMessage()));
     Map<String, Object> values = new HashMap<>();
     values.put("detail", detail);
-    values.put("advice", Explanation.advice(detail, commands));
-    values.put("others", otherCommands(detail.group()));
+    Advice advice = Explanation.advice(detail, commands);
+    values.put("advice", advice);
+    values.put("others", otherCommands(detail.group(), advice));
     values.put("head", detail.firstMessage());
     values.put(
         "body",
@@ -56,7 +58,7 @@ final class GroupPage {
   }
 
   /** Returns the available commands that the advice does not include. */
-  private List<ShellCommand> otherCommands(GroupReport.Group group) {
+  private List<ShellCommand> otherCommands(GroupReport.Group group, Advice advice) {
     Stream<String> names =
         switch (group.state()) {
           case OPEN, WAITING -> Stream.of("pause");
@@ -66,7 +68,15 @@ final class GroupPage {
                   ? Stream.of("replace-head", "skip-head", "pause")
                   : Stream.of("pause");
         };
-    return names.map(name -> commands.group("groups " + name, group.key())).toList();
+    List<String> advised =
+        advice.remedies().stream()
+            .flatMap(remedy -> remedy.commands().stream())
+            .map(command -> command.words().get(0))
+            .toList();
+    return names
+        .map(name -> commands.group("groups " + name, group.key()))
+        .filter(command -> !advised.contains(command.words().get(0)))
+        .toList();
   }
 
   static GroupKey key(Context request, String consumerGroup) {

@@ -108,7 +108,7 @@ public record GroupQuery(
         .orElseThrow(() -> new BadRequestResponse("no state of a group: " + state));
   }
 
-  private static Duration duration(String age) {
+  static Duration duration(String age) {
     try {
       return new DurationConverter().convert(age);
     } catch (RuntimeException noDuration) {

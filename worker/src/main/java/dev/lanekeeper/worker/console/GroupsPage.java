@@ -26,7 +26,7 @@ final class GroupsPage {
   private final WaitingPeriods periods = new WaitingPeriods();
 
   GroupsPage(Pages pages, Jdbi jdbi, Supplier<List<BlockedGroups.Cause>> causes) {
-    this.blocked = new BlockedGroups(jdbi);
+    this.blocked = pages.blocked();
     this.causes = causes;
     this.pages = pages;
     this.jdbi = jdbi;

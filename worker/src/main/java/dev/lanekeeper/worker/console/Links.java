@@ -2,6 +2,7 @@ package dev.lanekeeper.worker.console;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.worker.operate.ConditionalHeadChanges;
 import dev.lanekeeper.worker.operate.DeadLetters;
 import dev.lanekeeper.worker.operate.EffectReport;
@@ -17,15 +18,43 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds the URLs of pages. They are relative and on one level, so they work under any path prefix
- * of a proxy. Immutable.
+ * Builds the URLs of pages. They are relative, so they work under any path prefix of a proxy, and
+ * stay within their consumer group. Immutable.
+ *
+ * @param root the relative URL of the top level
+ * @param showsAll whether the console shows all consumer groups
  */
-public record Links(String css, String script, String htmx) {
+public record Links(String css, String script, String htmx, String root, boolean showsAll) {
   private static final String OVERVIEW = "./";
   private static final Pattern PAGE = Pattern.compile("(\\./|[a-z-]+)(\\?[!-~]*)?");
 
-  static Links of(Assets assets) {
-    return new Links(assets.url("console.css"), assets.url("console.js"), assets.url("htmx.js"));
+  static Links of(Assets assets, Context request, boolean showsAll) {
+    String root = Router.namedConsumerGroup(request).isPresent() ? "../../" : OVERVIEW;
+    return new Links(
+        root + assets.url("console.css"),
+        root + assets.url("console.js"),
+        root + assets.url("htmx.js"),
+        root,
+        showsAll);
+  }
+
+  /** Returns the overview of a consumer group, to which the URL of another page can be appended. */
+  public String consumer(String consumerGroup) {
+    return showsAll ? root + consumerPath(consumerGroup) : OVERVIEW;
+  }
+
+  static String consumerPath(String consumerGroup) {
+    return "consumers/" + encoded(consumerGroup).replace("+", "%20") + "/";
+  }
+
+  /** Returns the URL of the banner, whose form leads back to the current page. */
+  public static String banner(Visitor visitor) {
+    return "banner?page=" + encoded(visitor.page());
+  }
+
+  /** Returns the page of one message. */
+  public static String message(DedupKey key) {
+    return "message?source=" + encoded(key.source()) + "&id=" + encoded(key.id());
   }
 
   /** Returns the page of one message group. */

@@ -1,6 +1,5 @@
 package dev.lanekeeper.worker.console;
 
-import dev.lanekeeper.worker.consumer.ReceivingPeriods;
 import dev.lanekeeper.worker.operate.BlockedGroups;
 import dev.lanekeeper.worker.operate.ConsumerOperations;
 import dev.lanekeeper.worker.operate.ConsumerStatus;
@@ -8,12 +7,11 @@ import dev.lanekeeper.worker.operate.GroupCounts;
 import dev.lanekeeper.worker.operate.RecentActivity;
 import dev.lanekeeper.worker.store.GroupState;
 import io.javalin.http.Context;
-import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.jdbi.v3.core.Jdbi;
 
 /** Renders the overview and the list of failures. Thread-safe. */
@@ -21,26 +19,23 @@ final class OverviewPage {
   private static final int MAX_CAUSES = 5;
 
   private final Pages pages;
-  private final Jdbi jdbi;
-  private final ReceivingPeriods receiving = new ReceivingPeriods();
-  private final ConsumerOperations consumer;
+  private final Supplier<List<ConsumerStatus>> statuses;
+  private final ConsumerOperations consumers;
   private final QueryCache<GroupCounts> counts;
   private final QueryCache<RecentActivity> activity;
   private final QueryCache<List<BlockedGroups.Cause>> causes;
 
-  OverviewPage(Pages pages, Jdbi jdbi, Executor queries) {
+  OverviewPage(Pages pages, Jdbi jdbi, Executor queries, Supplier<List<ConsumerStatus>> statuses) {
     this.pages = pages;
-    this.jdbi = jdbi;
+    this.statuses = statuses;
     String group = pages.consumerGroup();
-    this.consumer = new ConsumerOperations(jdbi);
+    this.consumers = new ConsumerOperations(jdbi);
     this.counts = new QueryCache<>(() -> GroupCounts.read(jdbi, group), queries, System::nanoTime);
     this.activity =
         new QueryCache<>(() -> RecentActivity.read(jdbi, group), queries, System::nanoTime);
     this.causes =
         new QueryCache<>(
-            () ->
-                new BlockedGroups(jdbi)
-                    .causes(group, EnumSet.of(GroupState.PARKED, GroupState.PAUSED)),
+            () -> pages.blocked().causes(group, EnumSet.of(GroupState.PARKED, GroupState.PAUSED)),
             queries,
             System::nanoTime);
     counts.prepare();
@@ -50,7 +45,7 @@ final class OverviewPage {
 
   void show(Context request) {
     Frame frame = pages.frame(request, "Overview", Frame.Section.OVERVIEW);
-    ConsumerStatus status = consumer.status(pages.consumerGroup());
+    ConsumerStatus status = consumers.status(pages.consumerGroup());
     GroupCounts counted = counts.get();
     RecentActivity recent = activity.get();
     List<BlockedGroups.Cause> stuck = causes.get();
@@ -59,12 +54,12 @@ final class OverviewPage {
         "overview",
         frame,
         Map.of(
-            "headline",
-            Headline.of(counted, status, sinceReceiving()),
+            "status",
+            status,
             "counts",
             counted,
-            "workers",
-            status.workers(),
+            "others",
+            othersWithProblems(),
             "applied",
             BarChart.of(recent.until(), recent.applied()),
             "failed",
@@ -75,9 +70,11 @@ final class OverviewPage {
             Math.max(0, stuck.size() - MAX_CAUSES)));
   }
 
-  /** Returns the time since a worker last confirmed that it receives; empty if none ever has. */
-  private Optional<Duration> sinceReceiving() {
-    return jdbi.withHandle(handle -> receiving.sinceLast(handle, pages.consumerGroup()));
+  private List<ConsumerStatus> othersWithProblems() {
+    return statuses.get().stream()
+        .filter(other -> !other.consumerGroup().equals(pages.consumerGroup()))
+        .filter(other -> other.headline().isProblem())
+        .toList();
   }
 
   List<BlockedGroups.Cause> causes() {

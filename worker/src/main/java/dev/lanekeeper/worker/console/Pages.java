@@ -1,44 +1,36 @@
 package dev.lanekeeper.worker.console;
 
 import dev.lanekeeper.program.database.Database;
-import dev.lanekeeper.worker.consumer.ConsumerPause;
 import dev.lanekeeper.worker.consumer.ConsumerPauses;
+import dev.lanekeeper.worker.message.ErrorText;
+import dev.lanekeeper.worker.operate.BlockedGroups;
 import dev.lanekeeper.worker.operate.request.Request;
 import dev.lanekeeper.worker.operate.request.RequestProgress;
 import dev.lanekeeper.worker.operate.request.Requests;
 import dev.lanekeeper.worker.store.Dialect;
-import gg.jte.ContentType;
-import gg.jte.TemplateEngine;
-import gg.jte.output.StringOutput;
 import io.javalin.http.Context;
-import java.time.Instant;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.jdbi.v3.core.Jdbi;
 
-/** Renders templates with the shared layout. Thread-safe. */
+/** Renders the pages of one consumer group, and reads the data that they share. Thread-safe. */
 final class Pages {
-  private static final String TEMPLATES = "dev.lanekeeper.worker.console.page";
-
-  private static final String ANSWERED = "answered";
-
-  private final TemplateEngine templates =
-      TemplateEngine.createPrecompiled(
-          null, ContentType.Html, Pages.class.getClassLoader(), TEMPLATES);
   private final String consumerGroup;
   private final Jdbi jdbi;
-  private final Assets assets = new Assets();
-  private final Links links = Links.of(assets);
-  private final Visitors visitors;
+  private final Renderer renderer;
   private final Requests requests;
+  private final BlockedGroups blocked;
   private final ConsumerPauses pauses = new ConsumerPauses();
 
-  Pages(String consumerGroup, Database database, Visitors visitors) {
-    this.requests = new Requests(database, consumerGroup);
+  Pages(String consumerGroup, Database database, Renderer renderer, boolean hidesBodies) {
     this.consumerGroup = consumerGroup;
     this.jdbi = database.reading();
-    this.visitors = visitors;
+    this.renderer = renderer;
+    this.requests = new Requests(database, consumerGroup);
+    this.blocked =
+        new BlockedGroups(
+            jdbi, hidesBodies ? ErrorText::withoutResponse : UnaryOperator.identity());
   }
 
   String consumerGroup() {
@@ -46,11 +38,15 @@ final class Pages {
   }
 
   Visitors visitors() {
-    return visitors;
+    return renderer.visitors();
   }
 
   Requests requests() {
     return requests;
+  }
+
+  BlockedGroups blocked() {
+    return blocked;
   }
 
   /** Returns the oldest open redrive of several groups. */
@@ -60,63 +56,27 @@ final class Pages {
         .findFirst();
   }
 
-  Assets assets() {
-    return assets;
-  }
-
   /** Reads the current data of the layout. */
   Frame frame(Context request, String title, Frame.Section section) {
     Optional<RequestProgress> redrive = bulkRedrive();
     return jdbi.withHandle(
         handle ->
-            frame(
+            renderer.frame(
                 request,
                 title,
-                section,
                 Dialect.of(handle).now(handle),
-                pauses.current(handle, consumerGroup),
-                redrive));
-  }
-
-  private Frame frame(
-      Context request,
-      String title,
-      Frame.Section section,
-      Instant now,
-      Optional<ConsumerPause> pause,
-      Optional<RequestProgress> redrive) {
-    return new Frame(
-        title, section, consumerGroup, now, pause, redrive, links, visitors.of(request));
+                Optional.of(
+                    new Frame.Scope(
+                        consumerGroup, section, pauses.current(handle, consumerGroup), redrive))));
   }
 
   /** Renders a template as the response. */
   void show(Context request, String template, Frame frame, Map<String, Object> values) {
-    Map<String, Object> all = new HashMap<>(values);
-    all.put("frame", frame);
-    StringOutput html = new StringOutput();
-    templates.render(template + ".jte", all, html);
-    request.html(html.toString());
-    request.attribute(ANSWERED, true);
+    renderer.show(request, template, frame, values);
   }
 
-  /** Returns whether a page was rendered for this request. */
-  boolean hasAnswered(Context request) {
-    return request.attribute(ANSWERED) != null;
-  }
-
-  /** Renders an error page without using the database. */
-  void error(Context request, int status, String title, String text) {
-    request.status(status);
-    show(
-        request,
-        "error",
-        frame(
-            request,
-            title,
-            Frame.Section.OVERVIEW,
-            Instant.EPOCH,
-            Optional.empty(),
-            Optional.empty()),
-        Map.of("text", text));
+  /** Renders only the banner, for pages whose content does not refresh. */
+  void showBanner(Context request) {
+    show(request, "banner", frame(request, "", Frame.Section.OVERVIEW), Map.of());
   }
 }

@@ -1,7 +1,12 @@
 package dev.lanekeeper.worker.console;
 
+import com.github.difflib.DiffUtils;
+import com.github.difflib.UnifiedDiffUtils;
+import com.github.difflib.algorithm.myers.MeyersDiffWithLinearSpace;
+import com.github.difflib.patch.Patch;
 import dev.lanekeeper.worker.operate.BodyText;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadFeature;
@@ -18,6 +23,8 @@ import tools.jackson.databind.json.JsonMapper;
 public record PayloadText(Format format, String text, boolean isWhole) {
   private static final int MAX_CHARACTERS = 100_000;
   private static final int MAX_BYTES_IN_HEX = 2_000;
+  private static final int CONTEXT_LINES = 3;
+  private static final int DIFF_HEADER_LINES = 3;
 
   /** Keeps every digit of numbers. Ambiguous JSON fails to parse, and is shown as plain text. */
   private static final JsonMapper JSON =
@@ -38,6 +45,17 @@ public record PayloadText(Format format, String text, boolean isWhole) {
   /** Returns whether the text is complete and can be edited in a form. */
   public boolean isEditable() {
     return isWhole && format != Format.BYTES;
+  }
+
+  /** Returns the changed lines and their neighbors, each with the prefix of a unified diff. */
+  public List<String> differenceFrom(PayloadText original) {
+    List<String> before = original.text.lines().toList();
+    Patch<String> patch =
+        DiffUtils.diff(before, text.lines().toList(), new MeyersDiffWithLinearSpace<>());
+    return UnifiedDiffUtils.generateUnifiedDiff("", "", before, patch, CONTEXT_LINES).stream()
+        .skip(DIFF_HEADER_LINES)
+        .map(line -> line.startsWith("@@") ? " ..." : line)
+        .toList();
   }
 
   static PayloadText of(byte[] body) {

@@ -12,7 +12,6 @@ import dev.lanekeeper.worker.store.GroupKey;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
-import org.jdbi.v3.core.Jdbi;
 
 /** Handles the forms that start and stop redrives. Thread-safe. */
 final class RedriveChanges {
@@ -23,9 +22,9 @@ final class RedriveChanges {
   private final RedrivePlans plans;
   private final BackgroundRequests background;
 
-  RedriveChanges(Pages pages, Jdbi jdbi, RedrivePlans plans, BackgroundRequests background) {
+  RedriveChanges(Pages pages, RedrivePlans plans, BackgroundRequests background) {
     this.pages = pages;
-    this.blocked = new BlockedGroups(jdbi);
+    this.blocked = pages.blocked();
     this.plans = plans;
     this.background = background;
   }

@@ -9,7 +9,6 @@ import dev.lanekeeper.worker.store.GroupKey;
 import io.javalin.http.BadRequestResponse;
 import java.util.List;
 import java.util.Optional;
-import org.jdbi.v3.core.Jdbi;
 
 /** Creates redrive plans from the selections in forms. Thread-safe. */
 final class RedriveSelection {
@@ -20,9 +19,10 @@ final class RedriveSelection {
   private final RedrivePlans plans;
   private final Requests requests;
 
-  RedriveSelection(String consumerGroup, Jdbi jdbi, RedrivePlans plans, Requests requests) {
+  RedriveSelection(
+      String consumerGroup, BlockedGroups blocked, RedrivePlans plans, Requests requests) {
     this.consumerGroup = consumerGroup;
-    this.blocked = new BlockedGroups(jdbi);
+    this.blocked = blocked;
     this.plans = plans;
     this.requests = requests;
   }

@@ -1,25 +1,30 @@
 package dev.lanekeeper.worker.console;
 
 import dev.lanekeeper.program.database.Database;
-import dev.lanekeeper.worker.config.Login;
 import dev.lanekeeper.worker.operate.CommandHints;
-import io.javalin.config.RoutesConfig;
+import dev.lanekeeper.worker.operate.ConsumerStatus;
 import io.javalin.http.Handler;
+import io.javalin.http.HandlerType;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.Jdbi;
 
-/** Maps routes to their handlers. Immutable. */
-final class Routes {
+/** Maps the routes of one consumer group to their handlers. Immutable. */
+final class Routes implements AutoCloseable {
+  private final Pages pages;
+  private final Optional<BackgroundRequests> background;
   private final Map<String, Handler> reading = new HashMap<>();
   private final Map<String, Handler> changing = new HashMap<>();
 
   /**
    * @param queries runs the queries that are slow on large databases
    * @param background submits requests; empty if the console is read-only
+   * @param statuses the states of all visible consumer groups
    */
   Routes(
       ConsoleSettings settings,
@@ -27,20 +32,26 @@ final class Routes {
       Database database,
       CommandHints commands,
       Executor queries,
-      Optional<BackgroundRequests> background) {
-    read(pages, database.reading(), commands, settings.hidesBodies(), queries);
-    settings
-        .login()
-        .ifPresent(login -> change(login, pages, database.jdbi(), commands, background));
+      Optional<BackgroundRequests> background,
+      Supplier<List<ConsumerStatus>> statuses) {
+    this.pages = pages;
+    this.background = background;
+    addPages(
+        database.reading(),
+        commands,
+        settings.hidesBodies(),
+        new OverviewPage(pages, database.reading(), queries, statuses));
+    if (settings.login().isPresent()) {
+      addChanges(database.jdbi(), commands);
+    }
     RedrivePlans plans = new RedrivePlans();
     RedrivePage page = new RedrivePage(pages, plans);
     reading.put("redrive", page::show);
-    background.ifPresent(requests -> redrive(pages, database.reading(), plans, requests));
+    background.ifPresent(requests -> addRedrives(plans, requests));
   }
 
-  private void read(
-      Pages pages, Jdbi jdbi, CommandHints commands, boolean hidesBodies, Executor queries) {
-    OverviewPage overview = new OverviewPage(pages, jdbi, queries);
+  private void addPages(
+      Jdbi jdbi, CommandHints commands, boolean hidesBodies, OverviewPage overview) {
     DeadLetterPages deadLetters = new DeadLetterPages(pages, jdbi, commands, hidesBodies);
     EffectPages effects = new EffectPages(pages, jdbi, commands, hidesBodies);
     reading.put("", overview::show);
@@ -52,24 +63,11 @@ final class Routes {
     reading.put("effects", effects::list);
     reading.put("effect", effects::show);
     reading.put("log", new LogPage(pages, jdbi)::show);
-    reading.put("assets-{file}", pages.assets()::serve);
+    reading.put("message", new MessagePage(pages, jdbi)::show);
+    reading.put("banner", pages::showBanner);
   }
 
-  private void change(
-      Login login,
-      Pages pages,
-      Jdbi jdbi,
-      CommandHints commands,
-      Optional<BackgroundRequests> background) {
-    login
-        .token()
-        .map(token -> new SignInPage(pages, token))
-        .ifPresent(
-            signIn -> {
-              reading.put(SignInPage.ROUTE, signIn::show);
-              changing.put(SignInPage.ROUTE, signIn::signIn);
-              changing.put("sign-out", signIn::signOut);
-            });
+  private void addChanges(Jdbi jdbi, CommandHints commands) {
     Changes changes = new Changes(pages);
     Stream.of(
             new GroupChanges(jdbi, commands).byRoute(),
@@ -80,22 +78,31 @@ final class Routes {
             part -> part.forEach((route, change) -> changing.put(route, changes.handler(change))));
   }
 
-  private void redrive(Pages pages, Jdbi jdbi, RedrivePlans plans, BackgroundRequests background) {
-    RedriveChanges redrives = new RedriveChanges(pages, jdbi, plans, background);
+  private void addRedrives(RedrivePlans plans, BackgroundRequests requests) {
+    RedriveChanges redrives = new RedriveChanges(pages, plans, requests);
     Changes changes = new Changes(pages);
 
     changing.put(
         "select-redrive",
         changes.pageAction(
-            new RedriveSelection(pages.consumerGroup(), jdbi, plans, pages.requests())::open));
+            new RedriveSelection(pages.consumerGroup(), pages.blocked(), plans, pages.requests())
+                ::open));
     changing.put("start-redrive", changes.pageAction(redrives::start));
     changing.put("stop-redrive", changes.handler(redrives::stop));
     changing.put("redrive-group", changes.handler(redrives::redriveOne));
   }
 
-  /** Registers all routes under a path prefix. */
-  void add(RoutesConfig server, String prefix) {
-    reading.forEach((route, page) -> server.get(prefix + "/" + route, page));
-    changing.forEach((route, change) -> server.post(prefix + "/" + route, change));
+  Pages pages() {
+    return pages;
+  }
+
+  /** Returns the handler of a page or, for a POST request, of a form. */
+  Optional<Handler> find(HandlerType method, String route) {
+    return Optional.ofNullable((method.equals(HandlerType.POST) ? changing : reading).get(route));
+  }
+
+  @Override
+  public void close() {
+    background.ifPresent(BackgroundRequests::close);
   }
 }

@@ -19,7 +19,7 @@ final class SignInPage {
   /** Must not exceed the 255 characters of the author column. */
   private static final int MAX_NAME_LENGTH = 100;
 
-  private final Pages pages;
+  private final Renderer renderer;
   private final Visitors visitors;
   private final byte[] token;
   private final RateLimiter attempts =
@@ -31,9 +31,9 @@ final class SignInPage {
               .timeoutDuration(Duration.ZERO)
               .build());
 
-  SignInPage(Pages pages, String token) {
-    this.pages = pages;
-    this.visitors = pages.visitors();
+  SignInPage(Renderer renderer, String token) {
+    this.renderer = renderer;
+    this.visitors = renderer.visitors();
     this.token = token.getBytes(UTF_8);
   }
 
@@ -42,7 +42,7 @@ final class SignInPage {
   }
 
   void signIn(Context request) {
-    Form form = new Form(request, pages.consumerGroup(), "");
+    Form form = new Form(request, "", "");
     String name = form.text("name").strip();
     try {
       check(name, form.text("token"));
@@ -75,10 +75,10 @@ final class SignInPage {
   }
 
   private void show(Context request, String page, String name, String problem) {
-    pages.show(
+    renderer.show(
         request,
         "sign-in",
-        pages.frame(request, "Sign in", Frame.Section.OVERVIEW),
+        renderer.frame(request, "Sign in"),
         Map.of("page", page, "name", name, "problem", problem));
   }
 }

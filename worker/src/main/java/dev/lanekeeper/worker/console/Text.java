@@ -1,6 +1,8 @@
 package dev.lanekeeper.worker.console;
 
-import dev.lanekeeper.worker.message.ErrorText;
+import dev.lanekeeper.api.DedupKey;
+import dev.lanekeeper.worker.consumer.Condition;
+import dev.lanekeeper.worker.operate.IdText;
 import dev.lanekeeper.worker.store.Reason;
 import java.time.Duration;
 import java.time.Instant;
@@ -11,7 +13,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 
 /** Formats values for pages. Stateless. */
 public final class Text {
@@ -50,9 +51,17 @@ public final class Text {
     return String.format(Locale.ROOT, "%,d", number).replace(',', '\u202f');
   }
 
-  /** Returns the first line of an error. */
-  public static String brief(Optional<String> error) {
-    return error.map(ErrorText::brief).orElse("");
+  /** Formats a dedup key. */
+  public static String id(DedupKey key) {
+    return IdText.readable(key.toString());
+  }
+
+  /** Returns the CSS class for the color of a condition. */
+  public static String tone(Condition condition) {
+    if (condition.kind() == Condition.Kind.UNKNOWN || condition.kind() == Condition.Kind.PAUSED) {
+      return "warn";
+    }
+    return condition.isProblem() ? "bad" : "good";
   }
 
   /** Describes the reason of a blocked group or a held message. */

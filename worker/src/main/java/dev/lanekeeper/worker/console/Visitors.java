@@ -59,7 +59,9 @@ final class Visitors {
     return new Visitor(
         login.filter(method -> method.token().isPresent()).isPresent(),
         operator(request),
-        Links.here(request),
+        Links.here(request).startsWith("banner?")
+            ? Links.page(request.queryParam("page"))
+            : Links.here(request),
         takeAnswer(request));
   }
 
@@ -83,10 +85,15 @@ final class Visitors {
   /** Removes and returns the form result. A background refresh must not consume it. */
   private static Optional<FormResult> takeAnswer(Context request) {
     @Nullable FormResult answer = request.sessionAttribute(ANSWER);
-    if (answer == null || "live".equals(request.header("HX-Target"))) {
+    if (answer == null || isRefresh(request)) {
       return Optional.empty();
     }
     request.sessionAttribute(ANSWER, null);
     return Optional.of(answer);
+  }
+
+  /** Returns whether a script has sent the request to refresh an open page. */
+  static boolean isRefresh(Context request) {
+    return "live".equals(request.header("HX-Target"));
   }
 }

@@ -39,15 +39,6 @@ public final class ReceivingPeriods {
        order by began_at desc
       """;
 
-  private static final String SINCE_LAST =
-      """
-      select ended_at, current_timestamp as now_at
-        from receiving_period
-       where consumer_group = :consumer_group
-       order by ended_at desc
-       fetch first 1 row only
-      """;
-
   private static final String DELETE_EXPIRED =
       """
       delete from receiving_period
@@ -63,19 +54,6 @@ public final class ReceivingPeriods {
           row.getTimestamp("ended_at").toInstant(),
           row.getTimestamp("now_at").toInstant());
     }
-  }
-
-  /** Returns the time since a worker last confirmed that it is receiving; empty if none has. */
-  public Optional<Duration> sinceLast(Handle handle, String consumerGroup) {
-    return handle
-        .createQuery(SINCE_LAST)
-        .bind("consumer_group", consumerGroup)
-        .map(
-            (row, context) ->
-                Duration.between(
-                    row.getTimestamp("ended_at").toInstant(),
-                    row.getTimestamp("now_at").toInstant()))
-        .findOne();
   }
 
   /** Records that a worker is receiving now, unless a known broker is missing. */

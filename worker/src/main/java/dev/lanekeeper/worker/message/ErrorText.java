@@ -4,8 +4,8 @@ import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.api.TryAgainException;
 import java.net.UnknownHostException;
 import java.nio.file.NoSuchFileException;
-import java.util.Arrays;
 import java.util.LinkedHashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import tools.jackson.databind.json.JsonMapper;
@@ -14,17 +14,21 @@ import tools.jackson.databind.json.JsonMapper;
 public final class ErrorText {
   private static final int MAX_LENGTH = 4000;
   private static final int MAX_QUOTED_LENGTH = 80;
+  private static final String STACK_TRACE_HEADING = "\nstack trace:\n";
   private static final String NO_MESSAGE = "the handler failed without a message";
 
   /** Matches the class name that earlier versions stored in front of an error. */
   private static final Pattern CLASS_NAME =
       Pattern.compile("^(?:[a-z][a-z0-9_]*\\.)+[A-Z][\\w$]*(?:: |$)");
 
+  /** Matches the body of a response in the errors of the HTTP handler. */
+  private static final Pattern RESPONSE = Pattern.compile("(?s)(?<= answered \\d{3}): .*");
+
   private ErrorText() {}
 
   /**
-   * Returns the message in the first line and its causes below. For an unexpected exception, the
-   * last line names the code that threw it.
+   * Returns the message in the first line and its causes below. An unexpected exception also has
+   * its stack trace, for which long messages are truncated.
    */
   public static String of(Throwable error) {
     Set<String> messages = new LinkedHashSet<>();
@@ -37,7 +41,29 @@ public final class ErrorText {
     String text = messages.isEmpty() ? NO_MESSAGE : String.join("\ncaused by ", messages);
     boolean deliberate =
         error instanceof RejectedMessageException || error instanceof TryAgainException;
-    return fitting(deliberate ? text : text + location(error));
+    String trace = deliberate ? "" : STACK_TRACE_HEADING + StackTraceText.of(error);
+    return fitting(text.substring(0, Math.min(text.length(), MAX_LENGTH - trace.length())) + trace);
+  }
+
+  /** Returns the stack trace of a recorded error, if it has one. */
+  public static Optional<String> stackTrace(String recorded) {
+    int start = recorded.lastIndexOf(STACK_TRACE_HEADING);
+    return start < 0
+        ? Optional.empty()
+        : Optional.of(recorded.substring(start + STACK_TRACE_HEADING.length()));
+  }
+
+  /** Returns the messages of a recorded error. */
+  public static String withoutStackTrace(String recorded) {
+    int start = recorded.lastIndexOf(STACK_TRACE_HEADING);
+    return start < 0 ? recorded : recorded.substring(0, start);
+  }
+
+  /**
+   * Ends a text after the status of an HTTP response, because the end of its body is not marked.
+   */
+  public static String withoutResponse(String text) {
+    return RESPONSE.matcher(text).replaceFirst("");
   }
 
   /** Returns the first line of a recorded error. */
@@ -66,14 +92,6 @@ public final class ErrorText {
       return "unknown host: " + message;
     }
     return error instanceof NoSuchFileException ? "no such file: " + message : message;
-  }
-
-  private static String location(Throwable error) {
-    return Arrays.stream(error.getStackTrace())
-        .filter(frame -> !frame.getClassName().startsWith("java."))
-        .findFirst()
-        .map(frame -> "\nat " + frame)
-        .orElse("");
   }
 
   /** Cuts a text to the length of an error column, and replaces NUL, which PostgreSQL refuses. */

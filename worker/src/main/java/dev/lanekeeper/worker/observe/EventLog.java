@@ -32,6 +32,7 @@ public final class EventLog implements ProcessListener {
 
   private final FailureClassifier classifier = new FailureClassifier();
   private final CircuitBreaker outage;
+  private final StackTraceLog stackTraces = new StackTraceLog();
   private final AtomicBoolean earlyBefore = new AtomicBoolean();
   private final AtomicBoolean ungroupedBefore = new AtomicBoolean();
   private final AtomicBoolean groupedByQueueBefore = new AtomicBoolean();
@@ -114,6 +115,7 @@ public final class EventLog implements ProcessListener {
             raw.topic(),
             raw.messageGroup(),
             raw.messageId());
+    stackTraces.log(raw, error);
   }
 
   private static LoggingEventBuilder group(LoggingEventBuilder line, GroupKey key) {

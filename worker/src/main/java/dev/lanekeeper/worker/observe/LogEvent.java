@@ -16,6 +16,8 @@ public enum LogEvent {
   GIVEN_UP(
       Level.WARN,
       "a message became the head of a parked group, or a dead letter; `error_code` says why"),
+  STACK_TRACE(
+      Level.WARN, "the stack trace of a message that was given up; logged once for equal traces"),
   EARLY(Level.WARN, "a message came before its predecessors; logged for the first one only"),
   UNGROUPED(
       Level.WARN, "messages without a message group are processed without an order; logged once"),

@@ -9,6 +9,7 @@ public enum Action {
   REDRIVE,
   SKIP_HEAD,
   REPLACE_HEAD,
+  REVERT_HEAD,
   ACCEPT_HEAD,
   REOPEN,
   REPLAY,

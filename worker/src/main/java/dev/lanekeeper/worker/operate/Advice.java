@@ -10,7 +10,7 @@ public final class Advice {
   private final List<Remedy> remedies = new ArrayList<>();
 
   Advice(String situation) {
-    this.situation = situation;
+    this.situation = IdText.readable(situation);
   }
 
   /**

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.Jdbi;
 
@@ -32,10 +33,20 @@ public final class BlockedGroups {
   private static final String OTHERS = "(other errors)";
 
   private final Jdbi jdbi;
+  private final UnaryOperator<String> redaction;
   private final GroupHeads heads = new GroupHeads();
   private final BlockedSearch search = new BlockedSearch();
 
   public BlockedGroups(Jdbi jdbi) {
+    this(jdbi, UnaryOperator.identity());
+  }
+
+  /**
+   * Creates a view that groups and selects by redacted errors, so that searches reveal nothing
+   * more.
+   */
+  public BlockedGroups(Jdbi jdbi, UnaryOperator<String> redaction) {
+    this.redaction = redaction;
     this.jdbi = jdbi;
   }
 
@@ -82,7 +93,7 @@ public final class BlockedGroups {
                 consumerGroup,
                 states,
                 group -> {
-                  Cause cause = cause(group, ErrorPattern.of(group).text());
+                  Cause cause = cause(group, ErrorPattern.of(redact(group)).text());
                   boolean isKept = causes.size() < MAX_CAUSES || causes.containsKey(cause.key());
                   Cause counted = isKept ? cause : cause(group, OTHERS);
                   causes.merge(counted.key(), counted, Cause::and);
@@ -133,6 +144,7 @@ public final class BlockedGroups {
   /** Returns a group if it is parked. */
   public Optional<BlockedGroup> parked(GroupKey key) {
     return jdbi.withHandle(handle -> heads.blocked(handle, key))
+        .map(this::redact)
         .filter(group -> group.state() == GroupState.PARKED)
         .map(BlockedGroups::withPattern);
   }
@@ -172,7 +184,9 @@ public final class BlockedGroups {
     ErrorSelection selection = new ErrorSelection(filter.error());
     int maxRows = filter.error().isPresent() ? Integer.MAX_VALUE : limit;
     jdbi.useTransaction(
-        handle -> search.forEach(handle, consumerGroup, filter, maxRows, selection::add));
+        handle ->
+            search.forEach(
+                handle, consumerGroup, filter, maxRows, group -> selection.add(redact(group))));
     if (selection.hasInexactMatch()
         && filter.period().filter(WaitingPeriods.Period::isPartial).isPresent()) {
       allCauses.get().stream()
@@ -185,7 +199,15 @@ public final class BlockedGroups {
   private void forEachParked(String consumerGroup, Consumer<BlockedGroup> action) {
     jdbi.useTransaction(
         handle ->
-            heads.forEachBlocked(handle, consumerGroup, EnumSet.of(GroupState.PARKED), action));
+            heads.forEachBlocked(
+                handle,
+                consumerGroup,
+                EnumSet.of(GroupState.PARKED),
+                group -> action.accept(redact(group))));
+  }
+
+  private BlockedGroup redact(BlockedGroup group) {
+    return group.error().map(redaction).map(group::withError).orElse(group);
   }
 
   private static BlockedGroup withPattern(BlockedGroup group) {

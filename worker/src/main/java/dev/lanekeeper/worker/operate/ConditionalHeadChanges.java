@@ -62,6 +62,20 @@ public final class ConditionalHeadChanges {
         });
   }
 
+  /**
+   * Restores the head's original payload, as {@link GroupOperations#revertHead} does.
+   *
+   * @param expectedIdentity the expected {@link #identity} of the head
+   * @throws NotPossibleException if the head has changed or cannot be reverted
+   */
+  public void revert(GroupKey key, String expectedIdentity, Operator operator) {
+    jdbi.useTransaction(
+        handle -> {
+          lock(handle, key, expectedIdentity);
+          groups.revertHead(handle, key, operator);
+        });
+  }
+
   private HeldMessage lock(Handle handle, GroupKey key, String expectedIdentity) {
     HeldMessage head = ParkedGroup.lock(handle, key, commands).head().message();
     NotPossibleException.unless(

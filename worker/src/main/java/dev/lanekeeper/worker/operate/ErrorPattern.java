@@ -2,6 +2,8 @@ package dev.lanekeeper.worker.operate;
 
 import dev.lanekeeper.worker.message.ErrorText;
 import dev.lanekeeper.worker.operate.blocked.BlockedGroup;
+import java.util.List;
+import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -37,6 +39,20 @@ record ErrorPattern(String text) {
    */
   private static final Pattern ADJACENT_PLACEHOLDERS = Pattern.compile("\\*(?:[-+.,:/]?\\*)+");
 
+  /**
+   * Matches HTTP statuses and constraint names, which distinguish causes although they look
+   * variable.
+   */
+  private static final Pattern SIGNIFICANT =
+      Pattern.compile(
+          "(?i:\\b(?:answered|HTTP(?:/[\\d.]+)?|status(?: ?code)?|response code))[ :=]+[1-5]\\d\\d\\b"
+              + "|^\\[?[45]\\d\\d(?= [A-Z])"
+              + "|(?i:\\b(?:constraint|for key|violation:)) (?:\"[^\"]*\"|`[^`]*`|'[^']*'|\\[[\\w.]+])");
+
+  /** H2 quotes the name of a constraint together with the values that violate it. */
+  private static final Pattern H2_VIOLATION =
+      Pattern.compile("(violation: \"[\\w.]+)(?:[^\"]|\"\")*+\"");
+
   /** Returns the pattern of a group's head. Its text is empty if the head has no error. */
   static ErrorPattern of(BlockedGroup group) {
     if (group.isCorrected()) {
@@ -51,12 +67,32 @@ record ErrorPattern(String text) {
   /** Returns the pattern of an error's first line. The group's name counts as a variable part. */
   static ErrorPattern of(String recorded, String messageGroup) {
     String text = SPACE.matcher(ErrorText.brief(recorded)).replaceAll(" ").strip();
-    text = ownName(messageGroup).matcher(text).replaceAll(ANY);
-    for (Pattern varying : new Pattern[] {QUOTED, UUID, WITH_DIGIT, ADJACENT_PLACEHOLDERS}) {
-      text = varying.matcher(text).replaceAll(Matcher.quoteReplacement(ANY));
-    }
+    text =
+        mask(H2_VIOLATION.matcher(IdText.readable(text)).replaceAll("$1\""), ownName(messageGroup));
     return new ErrorPattern(
         text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH) + "…");
+  }
+
+  /** Masks the variable parts between the significant ones. */
+  private static String mask(String text, Pattern ownName) {
+    StringBuilder masked = new StringBuilder();
+    Matcher significant = SIGNIFICANT.matcher(text);
+    int end = 0;
+    while (significant.find()) {
+      masked
+          .append(maskAll(text.substring(end, significant.start()), ownName))
+          .append(significant.group());
+      end = significant.end();
+    }
+    return masked.append(maskAll(text.substring(end), ownName)).toString();
+  }
+
+  private static String maskAll(String text, Pattern ownName) {
+    String masked = text;
+    for (Pattern variable : List.of(ownName, QUOTED, UUID, WITH_DIGIT, ADJACENT_PLACEHOLDERS)) {
+      masked = variable.matcher(masked).replaceAll(ANY);
+    }
+    return masked;
   }
 
   private static Pattern ownName(String messageGroup) {

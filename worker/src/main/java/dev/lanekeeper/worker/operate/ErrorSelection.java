@@ -34,12 +34,17 @@ final class ErrorSelection {
   /** Examines a group. Only the first line of its error is kept, to save memory. */
   void add(BlockedGroup group) {
     boolean isExact = text.isEmpty() || ErrorPattern.of(group).text().equals(text.get());
-    String error = group.isCorrected() ? ErrorPattern.CORRECTED : group.error().orElse("");
+    String error =
+        group.isCorrected()
+            ? ErrorPattern.CORRECTED
+            : group.error().map(ErrorText::withoutStackTrace).orElse("");
     Scope scope = new Scope(group.key().topic(), group.state());
     if (isExact) {
       scopesWithExactMatch.add(scope);
     }
-    if (isExact || text.filter(error::contains).isPresent()) {
+    if (isExact
+        || text.filter(part -> error.contains(part) || IdText.readable(error).contains(part))
+            .isPresent()) {
       candidates.add(
           new Candidate(
               group.error().map(ErrorText::brief).map(group::withError).orElse(group),

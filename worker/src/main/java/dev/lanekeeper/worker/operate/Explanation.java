@@ -67,17 +67,17 @@ public final class Explanation {
                       + group.lastSequence()
                       + ", was applied. Later messages are refused and become dead letters.")
               .option("To accept messages again:", commands.group("groups reopen", key));
-      case PARKED -> parked();
+      case PARKED -> withRevert(parked());
     };
   }
 
   private String waiting() {
     return group.missingSequence().isPresent()
-        ? "It waits for sequence "
-            + group.missingSequence().getAsLong()
+        ? (detail.gaps().isSingleNumber() ? "It waits for sequence " : "It waits for sequences ")
+            + detail.gaps()
             + ", and holds "
             + CountText.of(group.heldCount(), "later message")
-            + ". The missing one is still in the topic, or was never sent. The group"
+            + ". A missing message is still in the topic, or was never sent. The group"
             + " is parked when --gap-timeout has passed."
         : "The workers are processing its held messages, and "
             + group.heldCount()
@@ -86,11 +86,12 @@ public final class Explanation {
 
   private Advice parked() {
     Optional<HeldSummary> head = detail.head();
-    String name = head.map(HeldSummary::dedupKey).orElse("its head");
+    String name = head.map(message -> message.dedupKey().toString()).orElse("its head");
     if (head.filter(HeldSummary::isCorrected).isPresent()) {
       return new Advice(
               name + " has a corrected payload, which was not processed yet. " + heldMessages())
-          .option("To process it:", redrive());
+          .option("To process it:", redrive())
+          .option("Or, to correct it again:", replaceHead());
     }
     if (group.reason().equals(Optional.of(BlockedGroup.UNFINISHED_REDRIVE))) {
       return new Advice("Its redrive has not finished; " + name + " is next. " + heldMessages())
@@ -113,14 +114,7 @@ public final class Explanation {
       case REJECTED -> rejected(name, error);
       case MISROUTED -> misrouted(name, error);
       case CONFLICT -> conflict(name, error);
-      case GAP ->
-          new Advice(
-                  "Sequence "
-                      + (group.lastSequence() + 1)
-                      + " did not come within --gap-timeout. "
-                      + heldMessages())
-              .option("Send the missing messages. The group then continues by itself.")
-              .option("Or, to continue without them:", skipHead());
+      case GAP -> gap();
       case PARTLY_APPLIED ->
           new Advice(
                   "The handler did not finish "
@@ -135,6 +129,21 @@ public final class Explanation {
           new Advice("It is parked, and no reason is recorded. " + heldMessages())
               .option("Try:", redrive());
     };
+  }
+
+  private Advice gap() {
+    if (group.missingSequence().isEmpty()) {
+      return new Advice(
+          "The missing message has arrived, so a worker continues the group. " + heldMessages());
+    }
+    Gaps gaps = detail.gaps();
+    return new Advice(
+            (gaps.isSingleNumber() ? "Sequence " : "Sequences ")
+                + gaps
+                + " did not come within --gap-timeout. "
+                + heldMessages())
+        .option("Send the missing messages. The group then continues by itself.")
+        .option("Or, to continue without " + gaps.first() + ":", skipHead());
   }
 
   private Advice unknownEffect(String name, String error) {
@@ -166,13 +175,7 @@ public final class Explanation {
     }
     return withOtherContent(
         advice
-            .option(
-                "To correct it:",
-                commands
-                    .group("groups replace-head", key)
-                    .option("--body", "FILE")
-                    .option("--reason", "TEXT"),
-                redrive())
+            .option("To correct it:", replaceHead(), redrive())
             .option("Or, to continue without it:", skipHead()));
   }
 
@@ -218,6 +221,21 @@ public final class Explanation {
         ? advice.option(
             "Or, to continue with the message that arrived later in its place:", acceptHead())
         : advice;
+  }
+
+  private Advice withRevert(Advice advice) {
+    return detail.originalPayload().isPresent()
+        ? advice.option(
+            "Or, to restore its original payload:",
+            commands.group("groups revert-head", key).option("--reason", "TEXT"))
+        : advice;
+  }
+
+  private ShellCommand replaceHead() {
+    return commands
+        .group("groups replace-head", key)
+        .option("--body", "FILE")
+        .option("--reason", "TEXT");
   }
 
   private ShellCommand redrive() {

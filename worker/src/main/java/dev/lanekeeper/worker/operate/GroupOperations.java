@@ -11,6 +11,7 @@ import dev.lanekeeper.worker.store.HeldStatus;
 import dev.lanekeeper.worker.store.Inbox;
 import dev.lanekeeper.worker.store.MessageGroup;
 import dev.lanekeeper.worker.store.MessageGroups;
+import dev.lanekeeper.worker.store.OriginalPayloads;
 import dev.lanekeeper.worker.store.Reason;
 import java.time.Duration;
 import java.util.Locale;
@@ -192,12 +193,38 @@ public final class GroupOperations {
 
   HeldMessage replaceHead(Handle handle, GroupKey key, Payload payload, Operator operator) {
     HeldRow head = lockReplaceable(handle, key);
+    replacePayload(handle, key, head, payload);
+    actions.record(handle, key, Action.REPLACE_HEAD, operator, 1);
+    return head.message();
+  }
+
+  /**
+   * Restores the payload with which a parked group's head arrived. Corrections are kept as history.
+   *
+   * @throws NotPossibleException if the head is not corrected, or cannot be replaced
+   */
+  public void revertHead(GroupKey key, Operator operator) {
+    jdbi.useTransaction(handle -> revertHead(handle, key, operator));
+  }
+
+  void revertHead(Handle handle, GroupKey key, Operator operator) {
+    HeldRow head = lockReplaceable(handle, key);
+    byte[] original =
+        new OriginalPayloads()
+            .find(handle, key, head.message())
+            .orElseThrow(
+                () ->
+                    new NotPossibleException(
+                        "the first message of " + key + " has no correction to revert"));
+    replacePayload(handle, key, head, new Payload(original));
+    actions.record(handle, key, Action.REVERT_HEAD, operator, 1);
+  }
+
+  private void replacePayload(Handle handle, GroupKey key, HeldRow head, Payload payload) {
     HeldMessage message = head.message();
     heldMessages.add(handle, key, HeldStatus.DEAD, message.as(Reason.REPLACED), Duration.ZERO);
     heldMessages.replaceBody(
         handle, key, head.position(), payload.body(), payload.fingerprint(message));
-    actions.record(handle, key, Action.REPLACE_HEAD, operator, 1);
-    return message;
   }
 
   /** Locks a group and returns its head, or throws if the payload must not be replaced. */

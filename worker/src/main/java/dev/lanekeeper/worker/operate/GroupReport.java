@@ -8,6 +8,7 @@ import dev.lanekeeper.worker.store.GroupState;
 import dev.lanekeeper.worker.store.HeldKeys;
 import dev.lanekeeper.worker.store.HeldMessage;
 import dev.lanekeeper.worker.store.HeldRow;
+import dev.lanekeeper.worker.store.OriginalPayloads;
 import dev.lanekeeper.worker.store.Reason;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -94,6 +95,7 @@ public final class GroupReport {
    * A group with its stored messages and latest actions. Immutable.
    *
    * @param firstMessage the head, with its payload
+   * @param originalPayload the payload with which the head arrived, if it was corrected
    * @param hint settings that can read the head, if it is undecodable
    * @param contradicted the settled content with which the head conflicts
    * @param mayCallAgain whether the head has an unknown effect that the workers may repeat
@@ -102,10 +104,22 @@ public final class GroupReport {
       Group group,
       List<HeldSummary> held,
       Optional<HeldMessage> firstMessage,
+      Optional<byte[]> originalPayload,
       Optional<ProducerHints.Hint> hint,
       Optional<SettledContent> contradicted,
       boolean mayCallAgain,
       List<OperatorActions.Entry> actions) {
+
+    /** Returns the sequence numbers that are missing before and between the held messages. */
+    public Gaps gaps() {
+      return Gaps.between(
+          group.lastSequence(),
+          held.stream()
+              .filter(HeldSummary::isWaiting)
+              .flatMap(message -> message.sequence().stream())
+              .sorted()
+              .toList());
+    }
 
     /** Returns the held message that blocks the group, or else the first held message. */
     Optional<HeldSummary> head() {
@@ -162,6 +176,7 @@ public final class GroupReport {
         group,
         HeldSummary.current(rows),
         head,
+        head.flatMap(message -> new OriginalPayloads().find(handle, group.key(), message)),
         head.flatMap(message -> hint(handle, group.key(), message)),
         contradicted,
         head.filter(message -> EffectReport.mayCallAgain(handle, group.key(), message.dedupKey()))

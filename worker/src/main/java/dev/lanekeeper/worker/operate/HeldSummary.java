@@ -1,10 +1,12 @@
 package dev.lanekeeper.worker.operate;
 
+import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.worker.store.HeldStatus;
 import dev.lanekeeper.worker.store.Reason;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,7 +20,7 @@ public record HeldSummary(
     long position,
     String status,
     String reason,
-    String dedupKey,
+    DedupKey dedupKey,
     Optional<Long> sequence,
     int attempts,
     Optional<String> lastError,
@@ -36,7 +38,7 @@ public record HeldSummary(
         row.getLong("position"),
         reason.equals(Reason.REPLACED.label()) ? HISTORY : row.getString("status"),
         reason,
-        row.getString("source") + "#" + row.getString("event_id"),
+        new DedupKey(row.getString("source"), row.getString("event_id")),
         place,
         row.getInt("attempts"),
         Optional.ofNullable(row.getString("last_error")),
@@ -50,7 +52,7 @@ public record HeldSummary(
   static List<HeldSummary> current(List<HeldSummary> rows) {
     List<HeldSummary> history = rows.stream().filter(row -> row.status.equals(HISTORY)).toList();
     return rows.stream()
-        .map(row -> history.stream().anyMatch(row::isCorrectionOf) ? row.corrected() : row)
+        .map(row -> row.differsFromLastAttempt(history) ? row.corrected() : row)
         .toList();
   }
 
@@ -64,6 +66,15 @@ public record HeldSummary(
     return position != other.position
         && (dedupKey.equals(other.dedupKey)
             || (sequence.isPresent() && sequence.equals(other.sequence)));
+  }
+
+  /** Returns whether the payload was replaced after the last attempt, and not reverted. */
+  private boolean differsFromLastAttempt(List<HeldSummary> history) {
+    return history.stream()
+        .filter(this::isCorrectionOf)
+        .min(Comparator.comparingLong(HeldSummary::position))
+        .filter(attempted -> !attempted.fingerprint.equals(fingerprint))
+        .isPresent();
   }
 
   /** Returns whether this message replaced the original and has had no attempt since. */

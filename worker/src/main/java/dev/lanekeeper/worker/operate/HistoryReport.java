@@ -1,11 +1,16 @@
 package dev.lanekeeper.worker.operate;
 
+import dev.lanekeeper.api.DedupKey;
+import dev.lanekeeper.worker.store.GroupEvent;
 import dev.lanekeeper.worker.store.GroupKey;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jdbi.v3.core.Jdbi;
 
 /** Reads the history of message groups. Takes no locks. Thread-safe. */
@@ -42,7 +47,38 @@ public final class HistoryReport {
     boolean isComplete = newest.size() <= limit;
     List<Timeline.Entry> entries = new ArrayList<>(isComplete ? newest : newest.subList(0, limit));
     Collections.reverse(entries);
-    return new History(key, entries, isComplete);
+    return new History(key, withArrivalsFirst(entries, isComplete), isComplete);
+  }
+
+  /**
+   * Puts the arrival of each message before its first failure. The tables only have the time of the
+   * last delivery, and none for a message that is still being retried.
+   */
+  private static List<Timeline.Entry> withArrivalsFirst(
+      List<Timeline.Entry> entries, boolean isComplete) {
+    Set<Optional<DedupKey>> recorded =
+        entries.stream()
+            .filter(Timeline.Entry::isArrival)
+            .map(Timeline.Entry::id)
+            .collect(Collectors.toSet());
+    Set<Optional<DedupKey>> arrived = new HashSet<>();
+    Set<Optional<DedupKey>> moved = new HashSet<>();
+    List<Timeline.Entry> ordered = new ArrayList<>();
+    for (Timeline.Entry entry : entries) {
+      if (entry.isArrival()) {
+        arrived.add(entry.id());
+        if (moved.remove(entry.id())) {
+          continue;
+        }
+      } else if (entry.event().equals(GroupEvent.FAILED.label())
+          && (isComplete || recorded.contains(entry.id()))
+          && arrived.add(entry.id())) {
+        moved.add(entry.id());
+        ordered.add(entry.asArrival());
+      }
+      ordered.add(entry);
+    }
+    return ordered;
   }
 
   /**

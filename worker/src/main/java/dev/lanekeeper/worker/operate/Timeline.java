@@ -126,7 +126,18 @@ public final class Timeline {
       int attempts,
       int times,
       String author,
-      String detail) {}
+      String detail) {
+    private static final String RECEIVED = "received";
+
+    boolean isArrival() {
+      return event.equals(RECEIVED);
+    }
+
+    /** Returns an arrival of this event's message, at the time of this event. */
+    Entry asArrival() {
+      return new Entry(firstAt, firstAt, RECEIVED, "", sequence, id, 0, 1, "", "");
+    }
+  }
 
   /** The numbers of duplicates, conflicts and retries of a group. Immutable. */
   public record Repeats(

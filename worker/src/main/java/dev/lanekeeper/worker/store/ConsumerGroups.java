@@ -66,7 +66,8 @@ public final class ConsumerGroups {
         .one();
   }
 
-  List<String> topics(Handle handle, String consumerGroup) {
+  /** Returns the topics in which a consumer group has message groups. */
+  public List<String> topics(Handle handle, String consumerGroup) {
     return distinctValues(
         () -> handle.createQuery(NEXT_TOPIC).bind("consumer_group", consumerGroup));
   }

@@ -36,6 +36,7 @@ public final class GroupHistory {
          and event = :event
          and why = :why
          and error = :error
+             and (event <> 'failed' or (source = :source and event_id = :event_id))
          and first_at > current_timestamp - interval '1' hour
       """;
 

@@ -16,15 +16,22 @@
       || !document.getSelection().isCollapsed;
   };
 
+  const REFRESH_SECONDS = 5;
+  const TIMEOUT_MILLIS = 20000;
+
+  // A page with fixed content only refreshes its banner.
   const refresh = () => {
-    if (!isBusy()) {
-      htmx.ajax('GET', location.href, {target: '#live', select: '#live', swap: 'outerHTML'});
+    const url = one('#live')?.dataset.live ? location.href : one('#banner')?.dataset.url;
+    if (url && !document.hidden) {
+      htmx.ajax('GET', url, {target: '#live', select: '#live', swap: 'outerHTML'}).catch(() => {
+        // The listeners below show the failure.
+      });
     }
   };
   let waited = 0;
   setInterval(() => {
     waited += 1;
-    if (waited >= Number(one('#live')?.dataset.live)) {
+    if (waited >= Number(one('#live')?.dataset.live ?? REFRESH_SECONDS)) {
       waited = 0;
       refresh();
     }
@@ -32,20 +39,55 @@
   document.addEventListener('visibilitychange', refresh);
 
   const isRefresh = (event) => event.detail.target && event.detail.target.id === 'live';
-  const showLost = (isLost) => {
+
+  // An old headline must not look like the current state.
+  const showFailure = (reason) => {
     const banner = one('#lost');
     if (banner) {
-      banner.hidden = !isLost;
+      banner.textContent = `${reason}. You see an old state.`;
+      banner.hidden = false;
+    }
+    const headline = document.createElement('h1');
+    headline.className = 'headline bad';
+    headline.textContent = reason;
+    one('#headline')?.replaceChildren(headline);
+  };
+
+  // These parts are also updated while the operator is busy with the content.
+  const showState = (response) => {
+    one('#lost').hidden = true;
+    const version = (part) => part.dataset.version ?? part.innerHTML;
+    for (const selector of ['#banner', '#headline', '#clock']) {
+      const [old, fresh] = [one(selector), response.querySelector(selector)];
+      if (old && fresh && version(old) !== version(fresh)) {
+        old.replaceWith(fresh);
+        htmx.process(fresh);
+      }
     }
   };
-  document.addEventListener('htmx:sendError', () => showLost(true));
-  document.addEventListener('htmx:beforeSwap', (event) => {
+
+  document.addEventListener('htmx:configRequest', (event) => {
     if (isRefresh(event)) {
-      const failed = event.detail.xhr.status >= 400;
-      showLost(failed);
-      // The operator may have opened a form, or another page, since the request.
-      event.detail.shouldSwap = !failed && !isBusy() && document.contains(event.detail.target);
-      current = place();
+      event.detail.timeout = TIMEOUT_MILLIS;
+    }
+  });
+  document.addEventListener('htmx:timeout', () => showFailure('The state is unknown'));
+  document.addEventListener('htmx:sendError', () => showFailure('The console does not answer'));
+  document.addEventListener('htmx:beforeSwap', (event) => {
+    if (!isRefresh(event)) {
+      return;
+    }
+    const {xhr, target} = event.detail;
+    const response = new DOMParser().parseFromString(xhr.responseText, 'text/html');
+    const failed = xhr.status >= 400;
+    // The operator may have opened a form, or another page, since the request.
+    const isSamePage = document.contains(target);
+    event.detail.shouldSwap = isSamePage && !failed && !isBusy() && response.querySelector('#live') !== null;
+    current = place();
+    if (isSamePage && failed) {
+      showFailure(response.querySelector('main.alone h1')?.textContent ?? 'The console does not answer');
+    } else if (isSamePage) {
+      showState(response);
     }
   });
   document.addEventListener('htmx:afterSwap', () => mark(current));

@@ -1,6 +1,7 @@
 package dev.lanekeeper.worker.cli;
 
 import static dev.lanekeeper.worker.testing.Messages.sequenced;
+import static dev.lanekeeper.worker.testing.Messages.unsequenced;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.program.database.Engine;
@@ -11,6 +12,7 @@ import dev.lanekeeper.worker.store.FirstSequence;
 import dev.lanekeeper.worker.store.GroupKey;
 import dev.lanekeeper.worker.testing.EachDatabase;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -63,6 +65,30 @@ class AllConsumersTest {
         .contains(warning);
     json("resume");
     assertThat(fixture.query("select consumer_group from consumer_pause")).isEmpty();
+  }
+
+  @Test
+  void findCoversAllConsumerGroupsUnlessOneIsNamed() {
+    fixture.handlerDoes((message, handle) -> Optional.of("booked"));
+    fixture.process(unsequenced("C", "e-7"));
+
+    assertThat(CommandRun.onDatabase(fixture, "find", "key-C", "--since", "1h").out())
+        .containsSubsequence(
+            "/test/C#e-7",
+            "applied",
+            "tests",
+            "test.v1",
+            "attempts",
+            "received at",
+            "settled at",
+            "{\"id\":\"e-7\"}",
+            "booked");
+    JsonNode held =
+        JsonMapper.shared()
+            .readTree(CommandRun.onDatabase(fixture, "find", "A", "--output", "json").out());
+    assertThat(held.path(0).path("attempts").asInt()).isEqualTo(ProcessingFixture.MAX_ATTEMPTS);
+    assertThat(CommandRun.onDatabase(fixture, "find", "e-7", "--group", "billing").exitCode())
+        .isEqualTo(65);
   }
 
   private JsonNode json(String... command) {

@@ -269,7 +269,7 @@ class OperatorCommandsTest {
         JsonMapper.shared()
             .readTree(run("groups", "list", "--state", "waiting", "--output", "json").out());
     assertThat(json.get(0).path("missing").asInt()).isEqualTo(1);
-    assertThat(run("groups", "show", "W").out()).contains("It waits for sequence 1");
+    assertThat(run("groups", "show", "W").out()).contains("sequences 1, 2, 3 and 4");
   }
 
   @Test

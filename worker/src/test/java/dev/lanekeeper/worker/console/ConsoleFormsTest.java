@@ -144,10 +144,10 @@ class ConsoleFormsTest {
 
   private Console console(Optional<URI> publicUrl, Optional<Login> login) {
     return new Console(
-        new ConsoleSettings(CONSUMER_GROUP, "127.0.0.1", 0, publicUrl, false, login),
+        new ConsoleSettings(CONSUMER_GROUP, false, "127.0.0.1", 0, publicUrl, false, login),
         shop.fixture().database(),
         CommandHints.PLAIN,
-        login.map(allowed -> TestRequests.localClient(shop.fixture())));
+        login.map(allowed -> name -> TestRequests.localClient(shop.fixture())));
   }
 
   private static void assertRefused(HttpResponse<String> answer, int status, String why) {

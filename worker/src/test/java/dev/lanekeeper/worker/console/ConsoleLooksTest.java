@@ -1,13 +1,16 @@
 package dev.lanekeeper.worker.console;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.microsoft.playwright.Page;
 import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.program.database.Engine;
 import dev.lanekeeper.worker.config.Login;
 import dev.lanekeeper.worker.operate.ConsumerOperations;
+import dev.lanekeeper.worker.operate.GroupOperations;
 import dev.lanekeeper.worker.operate.Operator;
+import dev.lanekeeper.worker.operate.Payload;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -43,11 +46,18 @@ class ConsoleLooksTest {
     look("group", "group?topic=test&name=order-200");
     look("dead-letter", "dead-letter?topic=test&name=order-300%2F1");
     look("effect", effect);
+    look("find", "find?q=order-101");
+    look("message", "message?source=/test/order-200&id=1");
 
     tab.signIn(TOKEN);
     look("overview-forms", "");
     look("groups-forms", "groups");
     look("groups-none", "groups?name=nobody");
+    new GroupOperations(shop.fixture().database().jdbi())
+        .replaceHead(
+            ProcessingFixture.key("order-200"),
+            new Payload("{\"amount\": 12.50, \"currency\": \"EUR\"}".getBytes(UTF_8)),
+            Operator.of("ada", ""));
     look("group-forms", "group?topic=test&name=order-200");
     look("failures-forms", "failures");
     look("dead-letters", "dead-letters");

@@ -67,16 +67,19 @@ class ConsolePagesTest {
     assertThat(get("")).contains("13 groups are parked", "order * has no currency", "orders-1");
     assertThat(get("failures")).contains("order * has no currency", ">12<");
     assertThat(get("group?topic=test&name=order-101")).contains("groups replace-head", "12.50");
-    assertThat(get("group?topic=test&name=late")).contains("It waits for sequence 1");
+    assertThat(get("group?topic=test&name=late")).contains("It waits for sequences 1 and 2");
     assertThat(get("dead-letters")).contains("order-300/1");
     assertThat(get("dead-letter?topic=test&name=order-300%2F1"))
         .contains("dead-letters replay", "dead-letters discard");
+    assertThat(get("find?q=key-order-7")).contains("applied", "test.v1", "12.50");
+    assertThat(get("message?source=/test/order-101&id=2")).contains("held", "test.v1");
+    assertThat(get("livez")).isEqualTo("ok\n");
     assertThat(get("effects")).contains("The result of every call is known.");
     assertThat(get("log")).contains("skip head", "ada");
   }
 
   @Test
-  void outagesAreNamedFirst() throws Exception {
+  void headlineComesFromTheHeartbeatAndNotFromAnEarlierGap() throws Exception {
     String longAgo = "timestamp '2026-01-02 03:04:05'";
     try (StuckShop broken = new StuckShop(engine)) {
       Jdbi jdbi = broken.fixture().database().jdbi();
@@ -85,12 +88,11 @@ class ConsolePagesTest {
             new ReceivingPeriods().confirm(handle, ProcessingFixture.CONSUMER_GROUP);
             handle.execute("update receiving_period set ended_at = " + longAgo);
           });
-      assertThat(send(broken.url()).body())
-          .contains("No worker has received messages for", "The broker may be");
+      assertThat(send(broken.url()).body()).contains("13 groups are parked</h1>");
 
       jdbi.useHandle(handle -> handle.execute("update worker set heartbeat_at = " + longAgo));
       assertThat(send(broken.url()).body())
-          .contains("No worker is running", "ran on orders-1 and disappeared after");
+          .contains("The state is unknown</h1>", "came from orders-1", "13 groups are parked");
     }
   }
 
@@ -117,6 +119,7 @@ class ConsolePagesTest {
     ConsoleSettings settings =
         new ConsoleSettings(
             ProcessingFixture.CONSUMER_GROUP,
+            false,
             "127.0.0.1",
             0,
             Optional.of(URI.create("https://ops.example/lanes/")),

@@ -38,6 +38,7 @@ class ConsoleRedriveTest {
         new Console(
             new ConsoleSettings(
                 ProcessingFixture.CONSUMER_GROUP,
+                false,
                 "127.0.0.1",
                 0,
                 Optional.empty(),
@@ -45,7 +46,7 @@ class ConsoleRedriveTest {
                 Optional.of(Login.withToken(TOKEN))),
             fixture.database(),
             CommandHints.PLAIN,
-            Optional.of(TestRequests.localClient(fixture)));
+            Optional.of(name -> TestRequests.localClient(fixture)));
   }
 
   @BeforeEach

@@ -132,6 +132,7 @@ class ConsoleRequestsTest {
     return new Console(
         new ConsoleSettings(
             CONSUMER_GROUP,
+            false,
             "127.0.0.1",
             0,
             Optional.empty(),
@@ -139,6 +140,6 @@ class ConsoleRequestsTest {
             Optional.of(Login.withToken(TOKEN))),
         fixture.database(),
         CommandHints.PLAIN,
-        Optional.of(client));
+        Optional.of(name -> client));
   }
 }

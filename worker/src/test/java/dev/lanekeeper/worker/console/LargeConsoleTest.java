@@ -48,7 +48,7 @@ class LargeConsoleTest {
       try (Console console =
           new Console(
               new ConsoleSettings(
-                  "tests", "127.0.0.1", 0, Optional.empty(), false, Optional.empty()),
+                  "tests", false, "127.0.0.1", 0, Optional.empty(), false, Optional.empty()),
               database,
               CommandHints.PLAIN,
               Optional.empty())) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
+import com.microsoft.playwright.options.ScreenshotCaret;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -70,7 +71,10 @@ final class Looks {
     String folder = System.getProperty("console.pictures");
     if (folder != null) {
       page.screenshot(
-          new Page.ScreenshotOptions().setPath(Path.of(folder, name + ".png")).setFullPage(true));
+          new Page.ScreenshotOptions()
+              .setPath(Path.of(folder, name + ".png"))
+              .setFullPage(true)
+              .setCaret(ScreenshotCaret.INITIAL));
     }
   }
 

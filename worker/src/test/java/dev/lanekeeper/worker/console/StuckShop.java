@@ -8,6 +8,7 @@ import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.api.UnknownOutcomeException;
 import dev.lanekeeper.program.database.Engine;
 import dev.lanekeeper.worker.config.Login;
+import dev.lanekeeper.worker.consumer.WorkerHealth;
 import dev.lanekeeper.worker.consumer.WorkerRow;
 import dev.lanekeeper.worker.consumer.WorkerRows;
 import dev.lanekeeper.worker.consumer.WorkerState;
@@ -51,24 +52,34 @@ final class StuckShop implements AutoCloseable {
     reject("order-300", "the customer is unknown");
     groups.skipHead(key("order-300"), ada);
     groups.pause(key("order-1"), ada);
+    addWorker(CONSUMER_GROUP);
+    console =
+        new Console(
+            new ConsoleSettings(
+                CONSUMER_GROUP, false, "127.0.0.1", 0, Optional.empty(), false, login),
+            fixture.database(),
+            CommandHints.PLAIN,
+            login.map(allowed -> name -> TestRequests.localClient(fixture)));
+  }
+
+  /** Adds a healthy worker, whose heartbeat stays recent during the test. */
+  void addWorker(String consumerGroup) {
     fixture
         .database()
         .jdbi()
         .useHandle(
-            handle ->
-                new WorkerRows()
-                    .insert(
-                        handle,
-                        "w1",
-                        new WorkerRow.Identity(
-                            CONSUMER_GROUP, "test", "orders-1", 4711, "1.0", "simple", List.of()),
-                        WorkerState.RECEIVING));
-    console =
-        new Console(
-            new ConsoleSettings(CONSUMER_GROUP, "127.0.0.1", 0, Optional.empty(), false, login),
-            fixture.database(),
-            CommandHints.PLAIN,
-            login.map(allowed -> TestRequests.localClient(fixture)));
+            handle -> {
+              WorkerRows rows = new WorkerRows();
+              rows.insert(
+                  handle,
+                  "w1",
+                  new WorkerRow.Identity(
+                      consumerGroup, "test", "orders-1", 4711, "1.0", "simple", List.of()),
+                  WorkerState.RECEIVING);
+              rows.reportHealth(handle, consumerGroup, "w1", WorkerHealth.GOOD);
+              handle.execute(
+                  "update worker set heartbeat_at = current_timestamp + interval '1' hour");
+            });
   }
 
   private void reject(String group, String error) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.api.RejectedMessageException;
 import java.io.IOException;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ErrorTextTest {
@@ -21,14 +22,31 @@ class ErrorTextTest {
   }
 
   @Test
-  void causesAndThePlaceFollowInLinesOfTheirOwn() {
+  void causesAndTheStackTraceFollowTheMessage() {
     Exception failure = new IllegalStateException("not booked", new IOException("disk full"));
-    assertThat(ErrorText.of(failure).lines())
-        .startsWith("not booked", "caused by disk full")
-        .last()
-        .asString()
-        .startsWith("at ")
-        .contains("ErrorTextTest.java:");
+
+    assertThat(ErrorText.of(failure))
+        .startsWith(
+            "not booked\ncaused by disk full\nstack trace:\njava.lang.IllegalStateException\n  at ")
+        .contains("ErrorTextTest.java:", "caused by java.io.IOException");
+  }
+
+  @Test
+  void handlersFrameSurvivesALongMessageAndADeepFramework() {
+    Exception failure = new IllegalStateException("x".repeat(9000));
+    failure.setStackTrace(
+        IntStream.rangeClosed(0, 300)
+            .mapToObj(
+                line ->
+                    new StackTraceElement(
+                        line < 300 ? "org.orm.Session" : "com.shop.Handler", "run", "A.java", line))
+            .toArray(StackTraceElement[]::new));
+
+    assertThat(ErrorText.of(failure))
+        .hasSize(4000)
+        .startsWith("xxx")
+        .contains("(A.java:0)")
+        .endsWith("com.shop.Handler.run(A.java:300)");
   }
 
   @Test

@@ -32,6 +32,7 @@ import io.opentelemetry.context.Scope;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -74,7 +75,7 @@ class LogEventTest {
         Fate.HELD,
         Reason.ATTEMPTS,
         3,
-        ErrorText.of(new IllegalStateException("no such article")));
+        "no such article");
 
     JsonNode line = only();
     assertThat(line.path("event").asString()).isEqualTo("given_up");
@@ -92,6 +93,21 @@ class LogEventTest {
     assertThat(line.path("trace_id").asString()).isEqualTo(trace);
     assertThat(line.path("formattedMessage").asString())
         .startsWith("held (attempts): no such article: topic=test");
+  }
+
+  @Test
+  void equalStackTracesAreLoggedOnce() {
+    for (String group : List.of("A", "B")) {
+      String error = ErrorText.of(new IllegalStateException(group, new IOException("disk full")));
+      log.givenUp(sequenced(group, 1), Fate.HELD, Reason.ATTEMPTS, 3, error);
+    }
+
+    assertThat(written.list)
+        .extracting(ILoggingEvent::getFormattedMessage)
+        .filteredOn(line -> line.contains("LogEventTest.java"))
+        .singleElement()
+        .asString()
+        .contains("caused by disk full", "caused by java.io.IOException");
   }
 
   @Test

@@ -105,7 +105,7 @@ class GroupOperationsTest {
     fixture.process(sequenced("A", 3));
     fixture.hoursPass();
     fixture.processing().gapTimeout().parkOverdue();
-    assertThat(explain("A")).contains("Sequence 1 did not come");
+    assertThat(explain("A")).contains("Sequences 1 and 2 did not come");
 
     assertThat(operations.skipHead(key("A"), OPERATOR)).contains("missing sequences 1 to 2");
     fixture.drain("A");

@@ -146,7 +146,11 @@ class HistoryReportTest {
                     CONSUMER_GROUP));
     fixture.processToTheEnd(again(message, 2));
 
-    assertThat(history("A")).first().asString().startsWith("failed 1: attempt 1 did not end");
+    assertThat(history("A"))
+        .startsWith("received 1")
+        .element(1)
+        .asString()
+        .startsWith("failed 1: attempt 1 did not end");
   }
 
   @Test

@@ -37,6 +37,7 @@ final class GroupJson {
               json.put("earlier_content", content.text().orElse(null));
             });
     detail.firstMessage().ifPresent(first -> put(json.putObject("head"), first));
+    detail.originalPayload().ifPresent(original -> putBody(json.putObject("original"), original));
     ArrayNode messages = json.putArray("messages");
     detail.held().forEach(held -> put(messages.addObject(), held));
     ArrayNode actions = json.putArray("actions");
@@ -46,7 +47,11 @@ final class GroupJson {
 
   private static void put(ObjectNode json, HeldMessage head) {
     json.put("id", head.dedupKey().toString());
-    byte[] body = head.raw().body();
+    putBody(json, head.raw().body());
+  }
+
+  /** Adds a payload as text or, if it is binary, in Base64. */
+  static void putBody(ObjectNode json, byte[] body) {
     BodyText.decode(body)
         .ifPresentOrElse(
             text -> json.put("body", text),
@@ -58,7 +63,7 @@ final class GroupJson {
     held.sequence().ifPresent(sequence -> json.put("sequence", sequence));
     json.put("status", held.status());
     json.put("why", held.reason());
-    json.put("id", held.dedupKey());
+    json.put("id", held.dedupKey().toString());
     json.put("attempts", held.attempts());
     held.lastError().ifPresent(error -> json.put("last_error", error));
     json.put("held_at", held.heldAt().toString());

@@ -31,6 +31,7 @@ import picocli.CommandLine.Mixin;
       SkipHead.class,
       ReplaceHead.class,
       ReplaceHeads.class,
+      RevertHead.class,
       AcceptHead.class,
       ReopenGroup.class
     })

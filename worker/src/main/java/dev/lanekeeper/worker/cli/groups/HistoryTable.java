@@ -3,6 +3,7 @@ package dev.lanekeeper.worker.cli.groups;
 import dev.lanekeeper.program.output.Table;
 import dev.lanekeeper.worker.message.ErrorText;
 import dev.lanekeeper.worker.operate.HistoryReport;
+import dev.lanekeeper.worker.operate.IdText;
 import dev.lanekeeper.worker.operate.Timeline;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -44,7 +45,7 @@ final class HistoryTable {
           TIME.format(entry.firstAt()),
           entry.event(),
           sequence(entry),
-          id(entry),
+          IdText.readable(id(entry)),
           String.join(", ", details(entry)));
     }
     return table;

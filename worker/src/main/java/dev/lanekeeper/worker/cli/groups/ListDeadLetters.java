@@ -6,6 +6,7 @@ import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
 import dev.lanekeeper.worker.message.ErrorText;
 import dev.lanekeeper.worker.operate.DeadLetters;
+import dev.lanekeeper.worker.operate.IdText;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -37,7 +38,7 @@ final class ListDeadLetters implements Callable<Integer> {
       table.row(
           letter.name(),
           letter.key().topic(),
-          letter.dedupKey(),
+          IdText.of(letter.dedupKey(), output.format()),
           letter.message().reason().label(),
           letter.message().attempts(),
           letter.message().lastError().map(ErrorText::brief).orElse(""));

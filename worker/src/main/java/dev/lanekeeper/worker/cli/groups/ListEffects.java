@@ -5,6 +5,7 @@ import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
 import dev.lanekeeper.worker.operate.EffectReport;
+import dev.lanekeeper.worker.operate.IdText;
 import dev.lanekeeper.worker.store.EffectState;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -59,7 +60,7 @@ final class ListEffects implements Callable<Integer> {
           effect.state().label(),
           effect.group().topic(),
           effect.group().name(),
-          effect.key().dedupKey(),
+          IdText.of(effect.key().dedupKey(), output.format()),
           effect.owner(),
           effect.changedAt());
     }

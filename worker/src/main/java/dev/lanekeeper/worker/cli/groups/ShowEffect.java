@@ -4,6 +4,7 @@ import dev.lanekeeper.program.CommonOptions;
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.worker.operate.EffectAdvice;
 import dev.lanekeeper.worker.operate.EffectReport;
+import dev.lanekeeper.worker.operate.IdText;
 import java.io.PrintWriter;
 import java.util.Locale;
 import java.util.concurrent.Callable;
@@ -40,7 +41,8 @@ final class ShowEffect implements Callable<Integer> {
     EffectReport.Effect effect = report.find(session.consumerGroup(), key);
     PrintWriter out = spec.commandLine().getOut();
     out.printf(Locale.ROOT, "key            %s%n", effect.idempotencyKey());
-    out.printf(Locale.ROOT, "message        %s%n", effect.key().dedupKey());
+    out.printf(
+        Locale.ROOT, "message        %s%n", IdText.readable(effect.key().dedupKey().toString()));
     out.printf(Locale.ROOT, "group          %s%n", effect.group().name());
     out.printf(Locale.ROOT, "topic          %s%n", effect.group().topic());
     out.printf(Locale.ROOT, "state          %s%n", effect.state().label());

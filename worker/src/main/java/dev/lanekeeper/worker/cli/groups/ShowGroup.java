@@ -12,6 +12,7 @@ import dev.lanekeeper.worker.operate.BodyText;
 import dev.lanekeeper.worker.operate.Explanation;
 import dev.lanekeeper.worker.operate.GroupReport;
 import dev.lanekeeper.worker.operate.HeldSummary;
+import dev.lanekeeper.worker.operate.IdText;
 import dev.lanekeeper.worker.operate.KnownGroups;
 import dev.lanekeeper.worker.operate.OperatorActions;
 import dev.lanekeeper.worker.store.GroupKey;
@@ -59,6 +60,10 @@ final class ShowGroup implements Callable<Integer> {
         .ifPresent(
             first ->
                 out.printf(Locale.ROOT, "head           %s%n", BodyText.line(first.raw().body())));
+    detail
+        .originalPayload()
+        .ifPresent(
+            original -> out.printf(Locale.ROOT, "original       %s%n", BodyText.line(original)));
     out.printf(Locale.ROOT, "%n%s%n", explanation);
     detail
         .contradicted()
@@ -107,7 +112,7 @@ final class ShowGroup implements Callable<Integer> {
           held.reason(),
           held.attempts(),
           held.heldAt(),
-          held.dedupKey(),
+          IdText.readable(held.dedupKey().toString()),
           held.lastError().map(ErrorText::brief).orElse(""));
     }
     return table;

@@ -1,5 +1,6 @@
 package dev.lanekeeper.worker.operate.blocked;
 
+import dev.lanekeeper.worker.store.ConsumerGroups;
 import dev.lanekeeper.worker.store.GroupState;
 import java.sql.Timestamp;
 import java.time.Duration;
@@ -19,18 +20,8 @@ import org.jdbi.v3.core.statement.Query;
  * thread-safe.
  */
 public final class BlockedSearch {
-  private static final int MAX_TOPICS = 20;
-  private static final Instant NEVER = Instant.parse("9999-01-01T00:00:00Z");
 
-  /** Skips to the next distinct value in the primary key, without scanning rows. */
-  private static final String NEXT_TOPIC =
-      """
-      select topic
-        from message_group
-       where consumer_group = :consumer_group and topic > :topic
-       order by topic
-       fetch first 1 row only
-      """;
+  private static final Instant NEVER = Instant.parse("9999-01-01T00:00:00Z");
 
   private static final String GROUPS =
       """
@@ -155,7 +146,7 @@ public final class BlockedSearch {
                     .bind("after", Timestamp.from(time.after()))
                     .bind("until", Timestamp.from(time.until().orElse(NEVER))));
     if (filter.name().isPresent()) {
-      List<String> topics = topics(handle, consumerGroup);
+      List<String> topics = new ConsumerGroups().topics(handle, consumerGroup);
       if (topics.isEmpty()) {
         return;
       }
@@ -168,24 +159,5 @@ public final class BlockedSearch {
         .setFetchSize(GroupHeads.FETCH_SIZE)
         .map((row, context) -> BlockedGroup.read(consumerGroup, row))
         .forEach(reader);
-  }
-
-  private static List<String> topics(Handle handle, String consumerGroup) {
-    List<String> found = new ArrayList<>();
-    Optional<String> next = next(handle, consumerGroup, "");
-    while (next.isPresent() && found.size() < MAX_TOPICS) {
-      found.add(next.get());
-      next = next(handle, consumerGroup, next.get());
-    }
-    return found;
-  }
-
-  private static Optional<String> next(Handle handle, String consumerGroup, String topic) {
-    return handle
-        .createQuery(NEXT_TOPIC)
-        .bind("consumer_group", consumerGroup)
-        .bind("topic", topic)
-        .mapTo(String.class)
-        .findOne();
   }
 }

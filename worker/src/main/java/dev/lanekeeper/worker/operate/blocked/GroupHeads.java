@@ -37,16 +37,16 @@ public final class GroupHeads {
           + String.format(Locale.ROOT, HEAD_FIRST, ":why");
 
   /**
-   * A head counts as corrected until its next attempt, because its error belongs to the old
-   * payload.
+   * A head counts as corrected until its next attempt or a revert, because its error belongs to the
+   * old payload.
    */
   private static final String BLOCKED_COLUMNS =
       """
       select known.topic, known.name, known.state, known.reason, known.held_count, known.changed_at,
              head.position, head.event_id, head.sequence, head.attempts, head.fingerprint,
              head.last_error,
-             exists (select 1
-                       from held_message original
+             head.fingerprint <>
+                    (select original.fingerprint from held_message original
                       where original.consumer_group = head.consumer_group
                         and original.topic = head.topic
                         and original.message_group = head.message_group
@@ -55,7 +55,9 @@ public final class GroupHeads {
                         and original.message_id = head.message_id
                         and original.source = head.source
                         and original.event_id = head.event_id
-                        and original.attempts = head.attempts) as is_corrected
+                        and original.attempts = head.attempts
+                      order by original.position
+                      fetch first 1 row only) as is_corrected
         from
       """;
 

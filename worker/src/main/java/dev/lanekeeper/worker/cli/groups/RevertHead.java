@@ -1,0 +1,45 @@
+package dev.lanekeeper.worker.cli.groups;
+
+import dev.lanekeeper.program.CommonOptions;
+import dev.lanekeeper.program.ExitCode;
+import dev.lanekeeper.worker.operate.GroupOperations;
+import dev.lanekeeper.worker.operate.Operator;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** Restores the original payload of a group's head. */
+@Command(
+    name = "revert-head",
+    description = {
+      "Undo all corrections of the first message of a parked group.",
+      "",
+      "The group stays parked."
+    },
+    footer = {
+      "  java -jar worker.jar groups show order-17",
+      "  java -jar worker.jar groups revert-head order-17 --reason \"wrong file\""
+    })
+final class RevertHead implements Callable<Integer> {
+  @Spec private CommandSpec spec = CommandSpec.create();
+  @Mixin private CommonOptions common = new CommonOptions();
+  @Mixin private Target target = new Target();
+  @Mixin private OperatorOptions operator = new OperatorOptions();
+
+  @Override
+  public Integer call() throws Exception {
+    Operator author = operator.operatorWithReason();
+    Session session = target.session();
+    return session.run(
+        database -> {
+          new GroupOperations(database.jdbi(), session.hints(spec))
+              .revertHead(target.key(), author);
+          spec.commandLine()
+              .getOut()
+              .println("the head of " + target.key() + " has its original payload again");
+          return ExitCode.OK.code();
+        });
+  }
+}

@@ -1,0 +1,17 @@
+package dev.lanekeeper.worker.console;
+
+import dev.lanekeeper.worker.operate.MessageSearch;
+import dev.lanekeeper.worker.store.FoundMessage;
+import java.util.List;
+
+/** A message with its content, as pages show it. Immutable. */
+public record MessageView(FoundMessage message, FoundMessage.Content content) {
+  /** Reads the content of messages, and leaves out those that were removed after the search. */
+  static List<MessageView> read(MessageSearch search, List<FoundMessage> messages) {
+    return messages.stream()
+        .flatMap(
+            message ->
+                search.content(message).map(content -> new MessageView(message, content)).stream())
+        .toList();
+  }
+}

@@ -1,0 +1,68 @@
+package dev.lanekeeper.worker.console;
+
+import gg.jte.ContentType;
+import gg.jte.TemplateEngine;
+import gg.jte.output.StringOutput;
+import io.javalin.http.Context;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** Renders templates, without using the database. Thread-safe. */
+final class Renderer {
+  private static final String TEMPLATES = "dev.lanekeeper.worker.console.page";
+  private static final String ANSWERED = "answered";
+
+  private final TemplateEngine templates =
+      TemplateEngine.createPrecompiled(
+          null, ContentType.Html, Renderer.class.getClassLoader(), TEMPLATES);
+  private final ConsoleSettings settings;
+  private final Assets assets;
+  private final Visitors visitors;
+
+  Renderer(ConsoleSettings settings, Assets assets, Visitors visitors) {
+    this.settings = settings;
+    this.assets = assets;
+    this.visitors = visitors;
+  }
+
+  Visitors visitors() {
+    return visitors;
+  }
+
+  /** Returns the layout of a page that shows neither a consumer group nor the time. */
+  Frame frame(Context request, String title) {
+    return frame(request, title, Instant.EPOCH, Optional.empty());
+  }
+
+  Frame frame(Context request, String title, Instant now, Optional<Frame.Scope> scope) {
+    return new Frame(
+        title,
+        now,
+        scope,
+        Links.of(assets, request, settings.showsAll()),
+        visitors.of(request),
+        settings.hidesBodies());
+  }
+
+  /** Renders a template as the response. */
+  void show(Context request, String template, Frame frame, Map<String, Object> values) {
+    Map<String, Object> all = new HashMap<>(values);
+    all.put("frame", frame);
+    StringOutput html = new StringOutput();
+    templates.render(template + ".jte", all, html);
+    request.html(html.toString());
+    request.attribute(ANSWERED, true);
+  }
+
+  /** Returns whether a page was rendered for this request. */
+  boolean hasAnswered(Context request) {
+    return request.attribute(ANSWERED) != null;
+  }
+
+  void error(Context request, int status, String title, String text) {
+    request.status(status);
+    show(request, "error", frame(request, title), Map.of("text", text));
+  }
+}

@@ -1,0 +1,151 @@
+package dev.lanekeeper.worker.console;
+
+import dev.lanekeeper.worker.operate.ConsumerStatus;
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import io.javalin.http.Handler;
+import io.javalin.http.HttpStatus;
+import io.javalin.http.NotFoundResponse;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+
+/**
+ * Passes each HTTP request to the pages of its consumer group, which are under {@code
+ * consumers/NAME/}. An address without that prefix belongs to the default consumer group. The
+ * selection is never kept in the session, so a form always changes the consumer group that its page
+ * showed. Thread-safe.
+ */
+final class Router implements AutoCloseable {
+  private static final String CONSUMER = "consumer";
+
+  private final ConsoleSettings settings;
+  private final Renderer renderer;
+  private final VisibleConsumers consumers;
+  private final SearchPage search;
+  private final Function<String, Routes> newRoutes;
+  private final Map<String, Routes> routes = new ConcurrentHashMap<>();
+
+  /** Creates a router that calls {@code newRoutes} once for each consumer group that is opened. */
+  Router(
+      ConsoleSettings settings,
+      Renderer renderer,
+      VisibleConsumers consumers,
+      SearchPage search,
+      Function<String, Routes> newRoutes) {
+    this.settings = settings;
+    this.renderer = renderer;
+    this.consumers = consumers;
+    this.search = search;
+    this.newRoutes = newRoutes;
+    routes.put(settings.consumerGroup(), newRoutes.apply(settings.consumerGroup()));
+  }
+
+  /** Returns the consumer group that the address of a request names. */
+  static Optional<String> namedConsumerGroup(Context request) {
+    return Optional.ofNullable(request.attribute(CONSUMER));
+  }
+
+  /** Registers the pages and forms under a path prefix. The first matching route wins. */
+  void add(RoutesConfig server, String prefix, Optional<SignInPage> signIn) {
+    String scoped = prefix + "/consumers/{consumer}";
+    Handler select = request -> request.attribute(CONSUMER, request.pathParam(CONSUMER));
+    server.before(scoped, select);
+    server.before(scoped + "/{route}", select);
+    server.get(prefix + "/", this::showStart);
+    server.get(prefix + "/all", this::showAll);
+    server.get(scoped, this::showOverview);
+    for (String base : List.of(scoped, prefix)) {
+      signIn.ifPresent(
+          page -> {
+            server.get(base + "/" + SignInPage.ROUTE, page::show);
+            server.post(base + "/" + SignInPage.ROUTE, page::signIn);
+            server.post(base + "/sign-out", page::signOut);
+          });
+      server.get(base + "/find", this::showSearch);
+      server.get(base + "/{route}", request -> showPage(request, request.pathParam("route")));
+      server.post(base + "/{route}", request -> dispatch(request, request.pathParam("route")));
+    }
+  }
+
+  private void showStart(Context request) throws Exception {
+    if (consumers.names().size() > 1) {
+      showAll(request);
+    } else {
+      showPage(request, "");
+    }
+  }
+
+  private void showAll(Context request) {
+    List<ConsumerStatus> statuses = consumers.statuses();
+    renderer.show(
+        request,
+        "consumers",
+        renderer.frame(request, "Consumer groups", statuses.get(0).now(), Optional.empty()),
+        Map.of("statuses", statuses));
+  }
+
+  private void showOverview(Context request) throws Exception {
+    if (request.path().endsWith("/")) {
+      dispatch(request, "");
+    } else {
+      // Relative links need the final slash.
+      redirect(request, "../" + Links.consumerPath(request.pathParam(CONSUMER)));
+    }
+  }
+
+  private void showSearch(Context request) {
+    boolean hasScope = namedConsumerGroup(request).isPresent() || !settings.showsAll();
+    search.show(
+        request,
+        hasScope
+            ? routesOf(request).pages().frame(request, "Search", Frame.Section.GROUPS)
+            : renderer.frame(request, "Search"),
+        consumers.names());
+  }
+
+  /** Shows a page. If the default consumer group is unused, the worst one takes its place. */
+  private void showPage(Context request, String route) throws Exception {
+    if (namedConsumerGroup(request).isPresent()
+        || consumers.names().contains(settings.consumerGroup())) {
+      dispatch(request, route);
+    } else {
+      redirect(
+          request,
+          Links.consumerPath(consumers.statuses().get(0).consumerGroup()) + Links.here(request));
+    }
+  }
+
+  private void dispatch(Context request, String route) throws Exception {
+    Optional<Handler> handler = routesOf(request).find(request.method(), route);
+    if (handler.isPresent()) {
+      handler.get().handle(request);
+    } else {
+      request.status(HttpStatus.NOT_FOUND);
+    }
+  }
+
+  private Routes routesOf(Context request) {
+    String name = namedConsumerGroup(request).orElse(settings.consumerGroup());
+    if (!routes.containsKey(name) && !consumers.names().contains(name)) {
+      throw new NotFoundResponse("This console has no consumer group " + name + ".");
+    }
+    return routes.computeIfAbsent(name, newRoutes);
+  }
+
+  /** Redirects the whole tab, also if the request only refreshes a part of its page. */
+  private static void redirect(Context request, String url) {
+    if (Visitors.isRefresh(request)) {
+      request.header("HX-Redirect", url);
+    } else {
+      request.redirect(url);
+    }
+  }
+
+  @Override
+  public void close() {
+    routes.values().forEach(Routes::close);
+  }
+}

@@ -1,0 +1,36 @@
+package dev.lanekeeper.worker.console;
+
+import dev.lanekeeper.worker.operate.ConsumerOperations;
+import dev.lanekeeper.worker.operate.ConsumerStatus;
+import java.util.List;
+import java.util.concurrent.Executor;
+import org.jdbi.v3.core.Jdbi;
+
+/** The consumer groups that a console shows. Thread-safe. */
+final class VisibleConsumers {
+  private final ConsoleSettings settings;
+  private final ConsumerOperations consumers;
+  private final QueryCache<List<ConsumerStatus>> statuses;
+
+  VisibleConsumers(ConsoleSettings settings, Jdbi jdbi, Executor queries) {
+    this.settings = settings;
+    this.consumers = new ConsumerOperations(jdbi);
+    this.statuses = new QueryCache<>(this::statuses, queries, System::nanoTime);
+  }
+
+  /** Returns the sorted names. An empty database has the default consumer group. */
+  List<String> names() {
+    List<String> names = settings.showsAll() ? consumers.names() : List.of();
+    return names.isEmpty() ? List.of(settings.consumerGroup()) : names;
+  }
+
+  /** Reads the current states, the worst first. */
+  List<ConsumerStatus> statuses() {
+    return consumers.statuses(names());
+  }
+
+  /** Returns recent states for notes about other consumer groups; none if only one is visible. */
+  List<ConsumerStatus> recentStatuses() {
+    return settings.showsAll() ? statuses.get() : List.of();
+  }
+}
