@@ -6,7 +6,6 @@ import java.util.stream.IntStream;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.PreparedBatch;
 import org.jdbi.v3.core.statement.SqlStatement;
-import org.jdbi.v3.core.statement.TemplateEngine;
 import org.jdbi.v3.core.statement.Update;
 
 /**
@@ -112,7 +111,6 @@ final class PostgresFastPath implements FastPath {
   @Override
   public boolean enter(Handle handle, IncomingMessage incoming, int attempt) {
     Update statement = handle.createUpdate(sql(incoming));
-    statement.setTemplateEngine(TemplateEngine.NOP); // Avoids a copy of the SQL text for each call.
     return bind(statement, incoming, attempt).execute() == 1;
   }
 
@@ -137,7 +135,6 @@ final class PostgresFastPath implements FastPath {
   private List<IncomingMessage> enterAlike(
       Handle handle, List<IncomingMessage> alike, int attempt) {
     PreparedBatch batch = handle.prepareBatch(sql(alike.get(0)));
-    batch.setTemplateEngine(TemplateEngine.NOP);
     alike.forEach(incoming -> bind(batch, incoming, attempt).add());
     int[] rows = batch.execute();
     return IntStream.range(0, rows.length).filter(i -> rows[i] != 1).mapToObj(alike::get).toList();

@@ -63,13 +63,17 @@ class SqlConventionsTest {
   }
 
   @Test
-  void statementsJoinTablesWithAKeyword() throws IOException {
+  void everyTableNameCanBeQualified() throws IOException {
     String table =
         SchemaParts.ofMigrations(Engine.H2).names().stream().collect(joining("|", "(", ")\\b"));
     Pattern commaJoin = Pattern.compile("(?m)^[^*/\\n]*\\b(from|using) \\w+( \\w+)?,\\s+" + table);
     try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
-        assertThat(commaJoin.matcher(Files.readString(file)).results().map(MatchResult::group))
+        String source = Files.readString(file);
+        assertThat(source.contains(".setTemplateEngine("))
+            .as("%s: keep the template engine, which adds --schema to table names", file)
+            .isFalse();
+        assertThat(commaJoin.matcher(source).results().map(MatchResult::group))
             .as("%s: write 'join', because --schema is not added to a table after a comma", file)
             .isEmpty();
       }
