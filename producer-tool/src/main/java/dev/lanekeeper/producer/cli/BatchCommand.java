@@ -2,6 +2,8 @@ package dev.lanekeeper.producer.cli;
 
 import dev.lanekeeper.producer.check.CheckResult;
 import dev.lanekeeper.producer.send.BatchSender;
+import dev.lanekeeper.producer.send.MessageSender;
+import dev.lanekeeper.producer.send.OutageLoggingSender;
 import dev.lanekeeper.producer.send.RocketMqSender;
 import dev.lanekeeper.producer.send.SendResult;
 import dev.lanekeeper.producer.send.SendResult.Failure;
@@ -79,7 +81,8 @@ final class BatchCommand implements Callable<Integer> {
     ClientStart start = ClientStart.ofProducer(broker, topic);
     SendResult result;
     try (RocketMqSender sender = RocketMqSender.start(broker, start)) {
-      result = BatchSender.send(check, sender, ledger, records, sender.maxBodyBytes());
+      MessageSender logged = new OutageLoggingSender(sender, start, System::nanoTime);
+      result = BatchSender.send(check, logged, ledger, records, sender.maxBodyBytes());
     }
     BatchSummary.of(check, result.sent()).print(spec.commandLine().getOut(), output.format());
     Optional<Failure> failure = result.failure();

@@ -42,7 +42,11 @@ public final class BatchSender {
     // No checkpoint is needed: the worker deduplicates the records by their own keys.
     GroupDispatcher grouped =
         new GroupDispatcher(
-            sender, SendPolicy.of(1), Confirmations.NONE, Progress.NONE, () -> false);
+            sender,
+            SendPolicy.of(1).awaitingFailover(),
+            Confirmations.NONE,
+            Progress.NONE,
+            () -> false);
     BatchSender dispatcher = new BatchSender(grouped, ledger, maxRecords, maxBodyBytes);
     try {
       if (CheckedRecords.forEach(check.files(), dispatcher::accept)) {

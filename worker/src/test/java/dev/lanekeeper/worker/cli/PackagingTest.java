@@ -260,7 +260,8 @@ class PackagingTest {
 
   @Test
   void scriptsAreLinted() throws Exception {
-    Tool.onThePath("shellcheck", "shellcheck").run(OPS, "demo", "reproducible", "benchmark/run");
+    Tool.onThePath("shellcheck", "shellcheck")
+        .run(OPS, "demo", "reproducible", "benchmark/run", "cluster/run", "cluster/bin/java");
   }
 
   private JsonNode container() {

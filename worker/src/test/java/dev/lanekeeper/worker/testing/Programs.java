@@ -29,7 +29,7 @@ public final class Programs {
     this(folder, broker.endpoints(), topic, group, Map.of());
   }
 
-  private Programs(
+  public Programs(
       Path folder, String endpoints, String topic, String group, Map<String, String> environment) {
     this.environment = environment;
     this.folder = folder;

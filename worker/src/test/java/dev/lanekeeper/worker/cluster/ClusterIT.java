@@ -1,0 +1,295 @@
+package dev.lanekeeper.worker.cluster;
+
+import static dev.lanekeeper.worker.cluster.ClusterWorker.ADMIN;
+import static dev.lanekeeper.worker.cluster.StockCluster.TIMEOUT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertAll;
+
+import dev.lanekeeper.worker.cluster.StockCluster.Feature;
+import dev.lanekeeper.worker.cluster.StockCluster.Node;
+import dev.lanekeeper.worker.testing.JavaProcess;
+import dev.lanekeeper.worker.testing.Programs;
+import dev.lanekeeper.worker.testing.TestLedger;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** Incidents on stock RocketMQ clusters. Start it with {@code ops/cluster/run}. */
+@EnabledIfSystemProperty(named = "cluster.folder", matches = ".+")
+@EnabledIfSystemProperty(named = "lanekeeper.broker", matches = "local")
+@Execution(ExecutionMode.SAME_THREAD)
+class ClusterIT {
+  private static final String CURRENT = "5.5.0";
+  private static final String REASON = "--reason=incident";
+  private static final Results RESULTS = new Results();
+
+  private final Deque<AutoCloseable> resources = new ArrayDeque<>();
+
+  @AfterEach
+  void closeAll() {
+    assertAll(resources.stream().map(resource -> resource::close));
+  }
+
+  @Test
+  void brokerFails() throws Exception {
+    StockCluster cluster = twoBrokersAndProxies();
+    Deployment orders = deploy(cluster, "orders", Map.of(), Node.A, Node.B);
+    cluster.admin("updateTopic -c DefaultCluster -t ledger -a +message.type=FIFO");
+    orders.start();
+
+    orders.incident(
+        "restart a broker",
+        load -> {
+          cluster.process(Node.B).terminate();
+          cluster.process(Node.B).await(TIMEOUT);
+          cluster.start(Node.B);
+          load.awaitRounds(15); // Longer than the route cache.
+        });
+    orders.incident(
+        "kill a broker with a backlog",
+        load -> {
+          orders.operate("pause", REASON);
+          load.awaitRounds(3);
+          JavaProcess replay = startReplay(cluster);
+          cluster.process(Node.B).kill();
+          orders.operate("resume");
+          orders.awaitMissingBrokers(1);
+          orders.simple.awaitMetric("lanekeeper_backlog{", value -> value.isNaN());
+          orders.push.awaitLog("broker broker-b of topic orders is missing");
+          orders.push.doctor().shows("warning", "brokers", "broker-b is missing");
+          assertThat(replay.await(TIMEOUT).exitCode()).as(replay.stderr()).isZero();
+          assertThat(replay.stderr()).contains("the broker at " + Node.B.address());
+          load.awaitRounds(3);
+          cluster.start(Node.B);
+          orders.awaitMissingBrokers(0);
+        });
+    orders.incident(
+        "freeze a broker",
+        load -> {
+          JavaProcess replay = startReplay(cluster);
+          cluster.process(Node.B).standStill();
+          orders.awaitMissingBrokers(1);
+          assertThat(replay.await(TIMEOUT).exitCode()).as(replay.stderr()).isZero();
+          load.awaitRounds(3);
+          cluster.process(Node.B).goOn();
+          orders.awaitMissingBrokers(0);
+        });
+  }
+
+  @Test
+  void clusterChanges() throws Exception {
+    StockCluster cluster = twoBrokersAndProxies();
+    Deployment orders = deploy(cluster, "orders", Map.of(), Node.A, Node.B);
+    orders.start();
+
+    orders.incident(
+        "add a broker with a backlog",
+        load -> {
+          cluster.start(Node.C);
+          orders.simple.doctor(ADMIN).shows("warning", "cluster", "missing on broker-c");
+          orders.createGroups();
+          orders.operate("pause", REASON);
+          orders.createTopic(Node.C);
+          load.awaitRounds(20); // Longer than the route cache.
+          orders.operate("resume");
+        });
+    orders.incident(
+        "kill each proxy in turn",
+        load -> {
+          for (Node proxy : List.of(Node.PROXY_1, Node.PROXY_2)) {
+            cluster.process(proxy).kill();
+            load.awaitRounds(3);
+            cluster.start(proxy);
+          }
+        });
+    assertDoctorReportsOrAvoidsAutomaticCreation(cluster);
+  }
+
+  private static void assertDoctorReportsOrAvoidsAutomaticCreation(StockCluster cluster)
+      throws Exception {
+    cluster.admin("updateBrokerConfig -c DefaultCluster -k autoCreateSubscriptionGroup -v true");
+    try (ClusterWorker typo = new ClusterWorker(cluster, "orders", "typo", Map.of())) {
+      for (int run = 0; run < 2; run++) {
+        typo.doctor(ADMIN).shows("error", "consumer group", "does not exist");
+      }
+      typo.doctor().shows("note", "consumer group", "even by this check");
+    }
+  }
+
+  @Test
+  void controllerFailover() throws Exception {
+    StockCluster cluster = own(new StockCluster(CURRENT, CURRENT, Feature.CONTROLLER));
+    cluster.boot(Node.A, Node.A_REPLICA);
+    Deployment orders = deploy(cluster, "orders", Map.of(), Node.A);
+    orders.start();
+
+    orders.incident(
+        "controller failover",
+        load -> {
+          cluster.admin("getSyncStateSet -a 127.0.0.1:9878 -b broker-a", "SyncStateSetNums\\s+2");
+          await()
+              .atMost(TIMEOUT)
+              .pollInterval(Duration.ofSeconds(3))
+              .untilAsserted(() -> orders.simple.doctor().shows("ok", "brokers", "1 replica"));
+          orders.simple.doctor().shows("ok", "topic", "FIFO, 8 queues");
+          cluster.process(Node.A).kill();
+        });
+  }
+
+  @Test
+  void accessControl() throws Exception {
+    StockCluster cluster = own(new StockCluster(CURRENT, CURRENT, Feature.ACL));
+    cluster.boot(Node.A);
+    Deployment orders = deploy(cluster, "orders", createUser(cluster), Node.A);
+    Instant start = Instant.now();
+
+    orders.incident(
+        "ACL, late start and rewind",
+        load -> {
+          orders.workers().forEach(worker -> worker.start(ADMIN));
+          orders.simple.awaitLog("is new: it starts at the first of");
+          orders.operate("pause", REASON);
+          orders.simple.awaitMetric("lanekeeper_backlog{", value -> value > 0);
+          assertThat(orders.simple.doctor(ADMIN).text())
+              .contains("has version 5.5.0")
+              .doesNotContain("access denied");
+          assertThat(orders.simple.command("rewind", "--to=" + start, ADMIN, REASON).stderr())
+              .contains("access denied");
+          grant(cluster, "Pub,Sub,Get,Update");
+          orders.operate("rewind", "--to=" + start, ADMIN, REASON);
+          orders.operate("resume");
+        });
+  }
+
+  @Test
+  void brokerThatDeliversNothingIsExplained() throws Exception {
+    StockCluster cluster = own(new StockCluster("5.3.3", "5.3.3", Feature.ACL));
+    cluster.boot(Node.A);
+    Deployment orders = deploy(cluster, "orders", createUser(cluster), Node.A);
+
+    orders.simple.doctor(ADMIN).shows("error", "cluster", "5.3.3", "rocketmq#9518");
+    orders.simple.doctor().shows("note", "credentials", "rocketmq#9518");
+    for (ClusterWorker worker : orders.workers()) {
+      worker.start("--until-idle=5s");
+      worker.awaitLog("ends every receive at once");
+      worker.awaitMetric("lanekeeper_outage{side=\"receiving\"", value -> value == 1);
+      assertThat(worker.process().stderr()).doesNotContain("no message for");
+    }
+  }
+
+  @Test
+  void rewindOnAnOldBrokerNamesItsSetting() throws Exception {
+    StockCluster cluster = own(new StockCluster("5.1.4", "5.1.3"));
+    cluster.boot(Node.A);
+    Deployment orders = deploy(cluster, "orders", Map.of(), Node.A);
+    orders.start();
+    String[] rewind = {"rewind", "--to=" + Instant.now(), ADMIN, REASON};
+
+    orders.incident(
+        "rewind on 5.1.4",
+        load -> {
+          orders.operate("pause", REASON);
+          orders
+              .simple
+              .doctor(ADMIN)
+              .shows("warning", "cluster", "5.1.4", "useServerSideResetOffset");
+          assertThat(orders.simple.command(rewind).stderr())
+              .contains("useServerSideResetOffset=true");
+          cluster.admin("updateBrokerConfig -c DefaultCluster -k useServerSideResetOffset -v true");
+          orders.operate(rewind);
+          orders.operate("resume");
+        });
+  }
+
+  /** Measures both topics at the same time, so that other work on the machine affects both. */
+  @Test
+  void delayOfABusyGroup() throws Exception {
+    StockCluster cluster = own(new StockCluster(CURRENT, CURRENT));
+    cluster.boot(Node.A, Node.B);
+    Deployment one = deploy(cluster, "one", Map.of(), Node.A);
+    Deployment two = deploy(cluster, "two", Map.of(), Node.A, Node.B);
+    one.start();
+    two.start();
+    List<Load.Group> busy = List.of(new Load.Group("busy", false));
+    int warmUp = 200;
+
+    Load toOne = one.load(busy, Duration.ofMillis(50));
+    Load toTwo = two.load(busy, Duration.ofMillis(50));
+    try (toOne;
+        toTwo) {
+      toTwo.awaitRounds(warmUp + 400);
+    }
+
+    for (int mode = 0; mode < one.workers().size(); mode++) {
+      ClusterWorker ofOne = one.workers().get(mode);
+      ClusterWorker ofTwo = two.workers().get(mode);
+      one.awaitApplied(ofOne, toOne, busy);
+      two.awaitApplied(ofTwo, toTwo, busy);
+      Duration withOne = ofOne.medianDelay(toOne, warmUp);
+      Duration withTwo = ofTwo.medianDelay(toTwo, warmUp);
+      RESULTS.addDelay(ofOne.mode, withOne, withTwo);
+      assertThat(withTwo).as(ofTwo.mode).isLessThanOrEqualTo(withOne.multipliedBy(2));
+    }
+  }
+
+  private StockCluster twoBrokersAndProxies() throws IOException {
+    StockCluster cluster = own(new StockCluster(CURRENT, CURRENT));
+    cluster.boot(Node.A, Node.B);
+    cluster.start(Node.PROXY_2);
+    return cluster;
+  }
+
+  private Deployment deploy(
+      StockCluster cluster, String topic, Map<String, String> environment, Node... brokers)
+      throws IOException {
+    Deployment deployment = own(new Deployment(cluster, topic, RESULTS, environment));
+    deployment.createTopic(brokers);
+    return deployment;
+  }
+
+  /** Starts a replay of 15 seconds, and waits for its first confirmed message. */
+  private JavaProcess startReplay(StockCluster cluster) throws IOException {
+    Path folder = Files.createTempDirectory(cluster.folder(), "replay");
+    Path receipts = folder.resolve("receipts");
+    JavaProcess replay =
+        own(
+            new Programs(folder, cluster.endpoints(), "ledger", "unused", Map.of())
+                .startReplay(
+                    TestLedger.interleaved(30, 5, 1), "--rate=10", "--receipts=" + receipts));
+    await().atMost(TIMEOUT).until(() -> Files.exists(receipts) && Files.size(receipts) > 0);
+    return replay;
+  }
+
+  /** Creates a user with the rights that the manual lists for producers and workers. */
+  private static Map<String, String> createUser(StockCluster cluster) {
+    String secret = "k" + UUID.randomUUID();
+    cluster.admin("createUser -c DefaultCluster -u shop -t Normal -p " + secret);
+    grant(cluster, "Pub,Sub,Get");
+    return Map.of("LANEKEEPER_ACCESS_KEY", "shop", "LANEKEEPER_SECRET_KEY", secret);
+  }
+
+  private static void grant(StockCluster cluster, String actions) {
+    cluster.admin(
+        "createAcl -c DefaultCluster -s User:shop -d Allow"
+            + " -r Topic:orders,Group:orders-simple*,Group:orders-push* -a "
+            + actions);
+  }
+
+  private <T extends AutoCloseable> T own(T resource) {
+    resources.push(resource);
+    return resource;
+  }
+}
