@@ -90,6 +90,13 @@ groups:
           summary: "{{ $labels.job }}: the backlog cannot be read"
           runbook: ops/README.md#a-broker-is-missing
 
+      - alert: LanekeeperMessagesReordered
+        expr: sum by (job) (increase(lanekeeper_reordered_total[15m])) > 0
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.job }}: messages were overtaken by later ones of their group"
+          runbook: ops/README.md#messages-were-reordered
+
       - alert: LanekeeperBacklogGrows
         expr: |
           max by (job) (lanekeeper_backlog) > 1000 and max by (job) (deriv(lanekeeper_backlog[15m])) > 0

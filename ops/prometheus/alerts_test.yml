@@ -179,6 +179,21 @@ tests:
             exp_annotations:
               summary: "lanekeeper: the backlog cannot be read"
               runbook: ops/README.md#a-broker-is-missing
+  - name: LanekeeperMessagesReordered
+    interval: 1m
+    input_series:
+      - series: 'lanekeeper_reordered_total{job="lanekeeper", instance="one"}'
+        values: '0+1x20'
+      - series: 'lanekeeper_reordered_total{job="healthy", instance="two"}'
+        values: '3x20'
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: LanekeeperMessagesReordered
+        exp_alerts:
+          - exp_labels: {severity: page, job: lanekeeper}
+            exp_annotations:
+              summary: "lanekeeper: messages were overtaken by later ones of their group"
+              runbook: ops/README.md#messages-were-reordered
   - name: LanekeeperBacklogGrows
     interval: 1m
     input_series:

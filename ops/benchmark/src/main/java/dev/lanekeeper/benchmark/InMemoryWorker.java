@@ -14,6 +14,7 @@ import dev.lanekeeper.worker.message.KeyRules;
 import dev.lanekeeper.worker.message.RawMessage;
 import dev.lanekeeper.worker.process.CrashDetection;
 import dev.lanekeeper.worker.process.OnExhausted;
+import dev.lanekeeper.worker.process.OnReordered;
 import dev.lanekeeper.worker.process.Outcome;
 import dev.lanekeeper.worker.process.Processing;
 import dev.lanekeeper.worker.store.Dialect;
@@ -59,6 +60,7 @@ final class InMemoryWorker implements AutoCloseable {
                 CONSUMER_GROUP,
                 SequencePolicy.DEFAULT,
                 OnExhausted.PARK,
+                OnReordered.APPLY,
                 OnUnknownEffect.AUTO,
                 new RetryPolicy(
                     5, Duration.ofMillis(1), Duration.ofMillis(10), Duration.ofSeconds(60)),

@@ -8,6 +8,7 @@ import dev.lanekeeper.program.settings.Problems;
 import dev.lanekeeper.worker.effect.OnUnknownEffect;
 import dev.lanekeeper.worker.failure.RetryPolicy;
 import dev.lanekeeper.worker.process.OnExhausted;
+import dev.lanekeeper.worker.process.OnReordered;
 import java.time.Duration;
 import picocli.CommandLine.Option;
 
@@ -34,11 +35,20 @@ final class FailureOptions {
   private OnExhausted onExhausted = OnExhausted.PARK;
 
   @Option(
+      names = "--on-reordered",
+      paramLabel = "POLICY",
+      defaultValue = "apply",
+      description =
+          "What to do with a message without a sequence number that a later one has overtaken in another queue, as after a broker failure: apply or park. Both report it. With park, its message group waits for an operator. Default: ${DEFAULT-VALUE}.")
+  @InSection(Section.RARE)
+  private OnReordered onReordered = OnReordered.APPLY;
+
+  @Option(
       names = "--gap-timeout",
       paramLabel = "DURATION",
       defaultValue = "10m",
       description =
-          "How long a message group waits for a missing sequence number before it is parked. Only the time during which a worker receives messages counts. Default: ${DEFAULT-VALUE}.")
+          "How long a message group waits for a missing sequence number before it is parked. Only the time during which a worker receives messages, and no broker is missing, counts. Default: ${DEFAULT-VALUE}.")
   private Duration gapTimeout = Duration.ofMinutes(10);
 
   @Option(
@@ -85,6 +95,10 @@ final class FailureOptions {
 
   int maxAttempts() {
     return maxAttempts;
+  }
+
+  OnReordered onReordered() {
+    return onReordered;
   }
 
   OnExhausted onExhausted() {

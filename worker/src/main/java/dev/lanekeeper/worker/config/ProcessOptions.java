@@ -115,6 +115,7 @@ public final class ProcessOptions {
         consumerGroup,
         sequences,
         failures.onExhausted(),
+        failures.onReordered(),
         effectPolicy.orElse(failures.onUnknownEffect()),
         failures.retries(),
         failures.maxHeld(),

@@ -73,6 +73,7 @@ public final class Text {
       case "rejected" -> "rejected by the handler";
       case "conflict" -> "conflicts with an earlier message";
       case "misrouted" -> "belongs to another group";
+      case "reordered" -> "overtaken by a later message";
       case "ended" -> "its group had ended";
       case "gap" -> "a message is missing";
       case "replaced" -> "replaced by a corrected message";
@@ -91,6 +92,7 @@ public final class Text {
         Reason.CONFLICT,
         Reason.GAP,
         Reason.MISROUTED,
+        Reason.REORDERED,
         Reason.PARTLY_APPLIED,
         Reason.UNKNOWN_EFFECT);
   }

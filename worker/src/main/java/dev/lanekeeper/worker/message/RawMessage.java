@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param deliveryAttempt the broker's count of deliveries, from 1; it can be too high or too low
  * @param bornAt when the producer's client built the message
  * @param queueOffset the position of an ordered delivery; empty for a message from the database
+ * @param queue the name of the queue that delivered it; also known for a message from the database
  */
 public record RawMessage(
     String topic,
@@ -30,7 +31,8 @@ public record RawMessage(
     String messageId,
     int deliveryAttempt,
     Instant bornAt,
-    Optional<QueueOffset> queueOffset) {
+    Optional<QueueOffset> queueOffset,
+    Optional<String> queue) {
 
   /**
    * The property that marks a body which does not match its checksum. It is stored with the
@@ -62,6 +64,7 @@ public record RawMessage(
         messageId,
         deliveryAttempt,
         bornAt,
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -82,7 +85,8 @@ public record RawMessage(
         messageId,
         deliveryAttempt,
         bornAt,
-        queueOffset);
+        queueOffset,
+        queue);
   }
 
   /** Returns a copy with the position at which the broker delivered it. */
@@ -97,7 +101,24 @@ public record RawMessage(
         messageId,
         deliveryAttempt,
         bornAt,
-        position);
+        position,
+        position.map(QueueOffset::queue).or(() -> queue));
+  }
+
+  /** Returns a copy of a stored message with the queue that delivered it, if that is known. */
+  public RawMessage fromQueue(@Nullable String name) {
+    return new RawMessage(
+        topic,
+        messageGroup,
+        tag,
+        keys,
+        properties,
+        content,
+        messageId,
+        deliveryAttempt,
+        bornAt,
+        queueOffset,
+        Optional.ofNullable(name));
   }
 
   /** Returns a copy in another message group. */
@@ -112,7 +133,8 @@ public record RawMessage(
         messageId,
         deliveryAttempt,
         bornAt,
-        queueOffset);
+        queueOffset,
+        queue);
   }
 
   /** Returns whether the message is a group by itself, and therefore has no order. */

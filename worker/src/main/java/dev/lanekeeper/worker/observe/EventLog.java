@@ -37,6 +37,7 @@ public final class EventLog implements ProcessListener {
   private final AtomicBoolean ungroupedBefore = new AtomicBoolean();
   private final AtomicBoolean groupedByQueueBefore = new AtomicBoolean();
   private final RateLimiter stale = atMostOnceAMinute();
+  private final RateLimiter reordered = atMostOnceAMinute();
   private final RateLimiter resent = atMostOnceAMinute();
   private final RateLimiter connectionLost = atMostOnceAMinute();
   private final Set<GroupKey> full = ConcurrentHashMap.newKeySet();
@@ -184,6 +185,20 @@ public final class EventLog implements ProcessListener {
                 + " again with growing pauses. To check the schema and the worker's rights, run:"
                 + " worker.jar doctor",
             ErrorText.brief(cause));
+  }
+
+  @Override
+  public void reordered(Message message, String explanation) {
+    if (reordered.acquirePermission()) {
+      message(LogEvent.REORDERED.line(), message)
+          .log(
+              "reordered: topic={} message_group={} message_id={}: {}. See"
+                  + " ops/README.md#messages-were-reordered",
+              message.topic(),
+              message.messageGroup(),
+              message.messageId(),
+              explanation);
+    }
   }
 
   @Override

@@ -32,6 +32,9 @@ public enum LogEvent {
   RESENT(
       Level.INFO,
       "a producer sent a message again, or used an id for several events; at most once a minute"),
+  REORDERED(
+      Level.ERROR,
+      "a later message from another queue has overtaken this one; at most once a minute"),
   SECOND_TOPIC(Level.WARN, "the consumer group has processed another topic before"),
   GROUP_CHANGED(
       Level.INFO,

@@ -128,12 +128,16 @@ public enum Metric {
       Type.COUNTER,
       "parkings",
       "groups that were parked: `attempts`, `rejected`, `conflict`, `misrouted`, `gap`,"
-          + " `unknown effect`",
+          + " `reordered`, `unknown effect`",
       "reason"),
   RESENT(
       Type.COUNTER,
       "resent",
       "duplicates that the producer sent again, or different events with the same id"),
+  REORDERED(
+      Type.COUNTER,
+      "reordered",
+      "messages without a sequence number that a later one has overtaken in another queue"),
   EARLY_ARRIVALS(Type.COUNTER, "early.arrivals", "messages that came before their predecessors"),
   REDRIVEN(Type.GAUGE, "redriven", "messages that operators have redriven"),
   REDRIVES_EXHAUSTED(

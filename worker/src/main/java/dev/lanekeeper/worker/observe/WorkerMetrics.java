@@ -39,6 +39,7 @@ public final class WorkerMetrics implements ProcessListener, ReceiveListener {
           Reason.REJECTED,
           Reason.CONFLICT,
           Reason.MISROUTED,
+          Reason.REORDERED,
           Reason.GAP,
           Reason.PARTLY_APPLIED,
           Reason.UNKNOWN_EFFECT);
@@ -52,6 +53,7 @@ public final class WorkerMetrics implements ProcessListener, ReceiveListener {
   private final Counters<Acknowledgement> acknowledgements;
   private final Counter early;
   private final Counter resent;
+  private final Counter reordered;
   private final Counter groupFull;
   private final Counter repeatedFailed;
   private final Counter attempts;
@@ -93,6 +95,7 @@ public final class WorkerMetrics implements ProcessListener, ReceiveListener {
             EnumSet.allOf(Acknowledgement.class),
             WorkerMetrics::lower);
     this.resent = Metric.RESENT.counter(registry);
+    this.reordered = Metric.REORDERED.counter(registry);
     this.early = Metric.EARLY_ARRIVALS.counter(registry);
     this.groupFull = Metric.GROUP_FULL.counter(registry);
     this.repeatedFailed = Metric.RESULTS_NOT_GIVEN_BACK.counter(registry);
@@ -175,6 +178,11 @@ public final class WorkerMetrics implements ProcessListener, ReceiveListener {
   @Override
   public void failed(FailureClassifier.Kind kind, Throwable cause) {
     failedAttempts.count(kind);
+  }
+
+  @Override
+  public void reordered(Message message, String explanation) {
+    reordered.increment();
   }
 
   @Override

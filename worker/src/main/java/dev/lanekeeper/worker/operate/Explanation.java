@@ -115,6 +115,10 @@ public final class Explanation {
       case MISROUTED -> misrouted(name, error);
       case CONFLICT -> conflict(name, error);
       case GAP -> gap();
+      case REORDERED ->
+          new Advice(name + " is out of order: " + sentence(error) + heldMessages())
+              .option("To apply it and the other late messages anyway:", redrive())
+              .option("Or, to continue without it:", skipHead());
       case PARTLY_APPLIED ->
           new Advice(
                   "The handler did not finish "

@@ -73,7 +73,7 @@ final class DeadLetter implements FailurePolicy {
         leave(handle, message, group);
         yield new Outcome.GivenUp(Fate.REJECTED, reason, false);
       }
-      case ATTEMPTS, PARTLY_APPLIED, UNKNOWN_EFFECT ->
+      case ATTEMPTS, PARTLY_APPLIED, REORDERED, UNKNOWN_EFFECT ->
           passed(handle, message, group, Fate.DEAD_LETTERED, reason, attempts);
       case REJECTED, EARLY, BEHIND, REPLACED ->
           passed(handle, message, group, Fate.REJECTED, reason, attempts);

@@ -203,11 +203,12 @@ public final class HeldMessageProcessor {
     public Optional<Outcome> settleUnlessNext(Handle handle, MessageGroup group) {
       boolean isStillNext =
           next(handle, key, group, purpose).filter(now -> now.isStill(row, self)).isPresent();
+      boolean mayBeLate = purpose == Purpose.REDRIVE && row.message().reason() == Reason.REORDERED;
       return isStillNext
           ? transaction
               .settledBefore(handle, incoming, group)
               .map(known -> settleAgain(handle, group, known))
-              .or(() -> transaction.skipHeld(handle, incoming, group))
+              .or(() -> transaction.skipHeld(handle, incoming, group, mayBeLate))
           : Optional.of(new Outcome.Nothing());
     }
 
@@ -222,9 +223,7 @@ public final class HeldMessageProcessor {
 
     @Override
     public Outcome apply(Handle handle, MessageGroup group, int attempt) {
-      Outcome applied = transaction.apply(handle, incoming, group, attempt);
-      heldMessages.remove(handle, key, row.position());
-      return applied;
+      return transaction.applyHeld(handle, incoming, group, row, attempt);
     }
 
     /** Keeps a redriven message at its position, with the new reason. */

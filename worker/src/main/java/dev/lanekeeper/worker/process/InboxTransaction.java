@@ -14,6 +14,7 @@ import dev.lanekeeper.worker.store.GroupKey;
 import dev.lanekeeper.worker.store.GroupState;
 import dev.lanekeeper.worker.store.HeldKeys;
 import dev.lanekeeper.worker.store.HeldMessages;
+import dev.lanekeeper.worker.store.HeldRow;
 import dev.lanekeeper.worker.store.HeldStatus;
 import dev.lanekeeper.worker.store.Inbox;
 import dev.lanekeeper.worker.store.IncomingMessage;
@@ -40,6 +41,7 @@ final class InboxTransaction {
   private final LockedGroups groups;
   private final FailurePolicy policy;
   private final DeadLetter deadLetter;
+  private final ReorderCheck reorderCheck;
   private final Processing.Rules rules;
   private final Listeners<ProcessListener> listeners;
   private final FaultPoints faults;
@@ -52,12 +54,14 @@ final class InboxTransaction {
       LockedGroups groups,
       FailurePolicy policy,
       DeadLetter deadLetter,
+      ReorderCheck reorderCheck,
       Processing.Rules rules,
       Listeners<ProcessListener> listeners,
       FaultPoints faults) {
     this.groups = groups;
     this.policy = policy;
     this.deadLetter = deadLetter;
+    this.reorderCheck = reorderCheck;
     this.rules = rules;
     this.listeners = listeners;
     this.faults = faults;
@@ -79,7 +83,9 @@ final class InboxTransaction {
             settledBefore(handle, message, group),
             held(handle, message));
     return switch (decision.order()) {
-      case IN_ORDER -> ignoreIfUnwanted(handle, message, group);
+      case IN_ORDER ->
+          ignoreIfUnwanted(handle, message, group)
+              .or(() -> reorderCheck.parkIfOvertaken(handle, message, group));
       case STALE -> Optional.of(stale(handle, message, group));
       case DUPLICATE -> Optional.of(duplicate(handle, message, decision.known(), false));
       case DUPLICATE_IN_ORDER ->
@@ -95,16 +101,23 @@ final class InboxTransaction {
   }
 
   /**
-   * Settles the next held message if it is stale or of an ignored type.
+   * Settles the next held message if it is stale, of an ignored type, or overtaken.
    *
+   * @param mayBeLate whether an operator has decided to apply it out of order
    * @return empty if its handler has to run
    */
-  Optional<Outcome> skipHeld(Handle handle, IncomingMessage message, MessageGroup row) {
+  Optional<Outcome> skipHeld(
+      Handle handle, IncomingMessage message, MessageGroup row, boolean mayBeLate) {
     MessageGroup group = startSequence(handle, message, row);
     OptionalLong sequence = message.message().sequence();
     return sequence.isPresent() && rules.sequences().isStale(group, sequence.getAsLong())
         ? Optional.of(stale(handle, message, group))
-        : ignoreIfUnwanted(handle, message, group);
+        : ignoreIfUnwanted(handle, message, group)
+            .or(
+                () ->
+                    mayBeLate
+                        ? Optional.empty()
+                        : reorderCheck.parkIfOvertaken(handle, message, group));
   }
 
   /** Decides where a group's sequence starts, if this message is its first with a number. */
@@ -246,6 +259,21 @@ final class InboxTransaction {
    * @return the outcome, once the handler has run and the transaction is committed
    */
   Outcome apply(Handle handle, IncomingMessage message, MessageGroup group, int attempt) {
+    reorderCheck.applied(handle, message, group);
+    return recordApplied(handle, message, group, attempt);
+  }
+
+  /** Like {@link #apply}, for a held message, whose row it removes. */
+  Outcome applyHeld(
+      Handle handle, IncomingMessage message, MessageGroup group, HeldRow row, int attempt) {
+    reorderCheck.appliedHeld(handle, message, group, row);
+    Outcome applied = recordApplied(handle, message, group, attempt);
+    heldMessages.remove(handle, message.key(), row.position());
+    return applied;
+  }
+
+  private Outcome recordApplied(
+      Handle handle, IncomingMessage message, MessageGroup group, int attempt) {
     inbox.settle(handle, rules.inboxBody().of(message), Fate.APPLIED, attempt);
     return new Outcome.Applied(groups.pass(handle, message, group));
   }

@@ -91,7 +91,15 @@ final class Park implements FailurePolicy {
       case CONFLICT -> Fate.CONFLICT;
       case STALE -> Fate.STALE;
       case REJECTED, MISROUTED -> Fate.REJECTED;
-      case ATTEMPTS, EARLY, BEHIND, ENDED, GAP, REPLACED, PARTLY_APPLIED, UNKNOWN_EFFECT ->
+      case ATTEMPTS,
+          EARLY,
+          BEHIND,
+          ENDED,
+          GAP,
+          REORDERED,
+          REPLACED,
+          PARTLY_APPLIED,
+          UNKNOWN_EFFECT ->
           Fate.HELD;
     };
   }

@@ -106,7 +106,8 @@ final class PartialCommits {
               group.firstSequence(),
               group.lastSequence(),
               group.heldCount(),
-              Optional.empty());
+              Optional.empty(),
+              group.origin());
     }
     park.settle(handle, message, group, Reason.PARTLY_APPLIED, attempt.number(), error);
   }

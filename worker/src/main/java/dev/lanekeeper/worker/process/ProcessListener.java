@@ -53,6 +53,9 @@ public interface ProcessListener extends EffectListener {
    */
   default void resent(Message message) {}
 
+  /** Called after an overtaken message was applied, or has parked its group. */
+  default void reordered(Message message, String explanation) {}
+
   /** Returns the handler failed with the stored result of a duplicate. */
   default void repeatedFailed(Message message, Throwable cause) {}
 

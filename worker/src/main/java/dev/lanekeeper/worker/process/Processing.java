@@ -53,6 +53,7 @@ public record Processing(
       String consumerGroup,
       SequencePolicy sequences,
       OnExhausted onExhausted,
+      OnReordered onReordered,
       OnUnknownEffect onUnknownEffect,
       RetryPolicy retryPolicy,
       int maxHeld,
@@ -96,7 +97,14 @@ public record Processing(
           case SKIP -> deadLetter;
         };
     InboxTransaction transaction =
-        new InboxTransaction(groups, policy, deadLetter, rules, listeners, faults);
+        new InboxTransaction(
+            groups,
+            policy,
+            deadLetter,
+            new ReorderCheck(rules.onReordered(), park, listeners),
+            rules,
+            listeners,
+            faults);
     EffectCaller effects =
         new EffectCaller(
             jdbi,

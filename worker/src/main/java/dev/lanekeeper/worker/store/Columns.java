@@ -87,6 +87,7 @@ public final class Columns {
         .bind("delivery_attempt", raw.deliveryAttempt())
         .bind("born_at", Timestamp.from(raw.bornAt()))
         .bind("attempts", message.attempts())
+        .bind("queue_name", raw.queue().orElse(null))
         .bind("last_error", message.lastError());
   }
 }

@@ -104,8 +104,7 @@ public final class DeferredMessages {
           .bind("message_id", raw.messageId())
           .bind("delivery_attempt", raw.deliveryAttempt())
           .bind("born_at", Timestamp.from(raw.bornAt()))
-          .bindByType(
-              "queue_name", raw.queueOffset().map(QueueOffset::queue).orElse(null), String.class)
+          .bindByType("queue_name", raw.queue().orElse(null), String.class)
           .bindByType(
               "queue_offset", raw.queueOffset().map(QueueOffset::offset).orElse(null), Long.class)
           .bind("age", seconds(message.age()))
@@ -182,12 +181,13 @@ public final class DeferredMessages {
   }
 
   private static Row read(ResultSet row) throws SQLException {
-    long offset = row.getLong("queue_offset");
+    String queue = row.getString("queue_name");
     RawMessage raw =
         HeldRow.raw(row)
+            .fromQueue(queue)
             .at(
-                Optional.ofNullable(row.getString("queue_name"))
-                    .map(queue -> new QueueOffset(queue, offset)));
+                Optional.ofNullable(row.getObject("queue_offset", Long.class))
+                    .map(offset -> new QueueOffset(queue, offset)));
     return new Row(
         new DeferredCopy(row.getLong("position"), raw.messageId()),
         new DeferredMessage(

@@ -12,6 +12,9 @@ public enum GroupEvent {
   HELD(true),
   /** A message came whose dedup key or sequence is known with other content. */
   CONFLICT(false),
+  /** A message came after a later one of its group, from another queue. */
+  REORDERED(false),
+
   /** The group was parked. */
   PARKED(false),
   /** The group continued without a message. */

@@ -2,6 +2,7 @@ package dev.lanekeeper.worker.store;
 
 import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.worker.message.ErrorText;
+import java.sql.Timestamp;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -37,11 +38,11 @@ public final class HeldMessages {
         (consumer_group, topic, message_group, position, status, why,
          source, event_id, type, sequence, rising_sequence, message_format, fingerprint,
          tag, message_keys, properties, body, message_id, delivery_attempt, born_at,
-         attempts, last_error, received_at, held_at)
+         attempts, last_error, queue_name, received_at, held_at)
       select consumer_group, topic, name, coalesce(:position, last_position), :status, :why,
              :source, :event_id, :type, :sequence, :rising_sequence, :message_format, :fingerprint,
              :tag, :message_keys, :properties, :body, :message_id, :delivery_attempt, :born_at,
-             :attempts, :last_error,
+             :attempts, :last_error, :queue_name,
              current_timestamp - cast(:seconds_here as double precision) * interval '1' second,
              current_timestamp
         from message_group
@@ -85,6 +86,11 @@ public final class HeldMessages {
 
   private static final String REFUSE =
       "update held_message set status = 'dead', why = 'ended'\n" + OTHERS_HELD;
+
+  private static final String MARK_OVERTAKEN =
+      "update held_message set why = 'reordered'\n"
+          + OTHERS_HELD
+          + "   and why = 'behind' and queue_name != :queue_name and born_at < :born_at";
 
   private static final String REMOVE = "delete from held_message\n" + AT_POSITION;
 
@@ -194,6 +200,17 @@ public final class HeldMessages {
         .bind("position", exceptPosition.orElse(0))
         .execute();
     return positions;
+  }
+
+  /**
+   * Gives {@link Reason#REORDERED} to the other held messages that an applied one has overtaken.
+   */
+  public void markOvertaken(Handle handle, GroupKey key, long exceptPosition, Origin applied) {
+    Columns.bindGroup(handle.createUpdate(MARK_OVERTAKEN), key)
+        .bind("position", exceptPosition)
+        .bind("queue_name", applied.queue())
+        .bind("born_at", new Timestamp(applied.millis()))
+        .execute();
   }
 
   /** Removes a held message, or a dead letter, that was applied. */

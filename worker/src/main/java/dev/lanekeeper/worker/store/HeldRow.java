@@ -55,7 +55,7 @@ public record HeldRow(
   }
 
   static HeldMessage message(ResultSet row) throws SQLException {
-    RawMessage raw = raw(row);
+    RawMessage raw = raw(row).fromQueue(row.getString("queue_name"));
     return new HeldMessage(
         Reason.ofLabel(row.getString("why")),
         keys(row, raw),

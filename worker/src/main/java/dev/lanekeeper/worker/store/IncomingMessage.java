@@ -95,6 +95,13 @@ public record IncomingMessage(
         : Optional.of(keys.substring(0, end));
   }
 
+  /** Returns the origin, unless it is unknown or a sequence number decides the order. */
+  public Optional<Origin> origin() {
+    return message().sequence().isPresent()
+        ? Optional.empty()
+        : raw().queue().map(queue -> new Origin(queue, raw().bornAt().toEpochMilli()));
+  }
+
   public GroupKey key() {
     return GroupKey.of(message());
   }

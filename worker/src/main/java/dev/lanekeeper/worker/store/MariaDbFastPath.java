@@ -88,6 +88,10 @@ final class MariaDbFastPath implements FastPath {
         Map.entry("fingerprint", text(incoming.fingerprint())),
         Map.entry("json_fingerprint", text(incoming.storedJsonFingerprint().orElse(null))),
         Map.entry("deferred_position", Long.toString(incoming.deferredPosition())),
+        Map.entry("origin_queue", text(incoming.origin().map(Origin::queue).orElse(null))),
+        Map.entry(
+            "origin_millis",
+            incoming.origin().map(origin -> Long.toString(origin.millis())).orElse("null")),
         Map.entry("attempts", Integer.toString(attempt)),
         Map.entry("attempt_id", Long.toString(incoming.attemptId())),
         Map.entry("micros_here", Long.toString(incoming.sinceDelivery().toNanos() / 1000)),

@@ -11,13 +11,15 @@ import java.util.OptionalLong;
  * @param lastSequence the highest settled number; initially 0, and -1 while the group waits for 0
  * @param heldCount the number of held messages
  * @param reason why the group needs an operator
+ * @param origin the origin of the newest applied message without a sequence number
  */
 public record MessageGroup(
     GroupState state,
     OptionalLong firstSequence,
     long lastSequence,
     int heldCount,
-    Optional<String> reason) {
+    Optional<String> reason,
+    Optional<Origin> origin) {
 
   /** Returns whether the start of the group's sequence is decided. */
   boolean hasStarted() {

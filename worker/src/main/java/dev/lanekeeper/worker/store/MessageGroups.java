@@ -27,7 +27,7 @@ public final class MessageGroups {
 
   private static final String READ =
       """
-      select state, first_sequence, last_sequence, held_count, reason
+      select state, first_sequence, last_sequence, held_count, reason, origin_queue, origin_millis
         from message_group
        where consumer_group = :consumer_group and topic = :topic and name = :message_group
       """;
@@ -39,6 +39,14 @@ public final class MessageGroups {
       """
       update message_group
          set last_sequence = :last_sequence
+       where consumer_group = :consumer_group and topic = :topic and name = :message_group
+      """;
+
+  private static final String SET_ORIGIN =
+      """
+      update message_group
+         set origin_queue = :origin_queue,
+             origin_millis = :origin_millis
        where consumer_group = :consumer_group and topic = :topic and name = :message_group
       """;
 
@@ -159,6 +167,12 @@ public final class MessageGroups {
         .execute();
   }
 
+  /** Records the origin of the group's newest applied message. */
+  public void setOrigin(Handle handle, GroupKey key, Origin origin) {
+    Origin.bind(Columns.bindGroup(handle.createUpdate(SET_ORIGIN), key), Optional.of(origin))
+        .execute();
+  }
+
   /** Adds a positive or negative number to the count of held messages. */
   public void countHeld(Handle handle, GroupKey key, int more) {
     Columns.bindGroup(handle.createUpdate(COUNT_HELD), key).bind("more", more).execute();
@@ -217,7 +231,8 @@ public final class MessageGroups {
                     Columns.optionalLong(row, "first_sequence"),
                     row.getLong("last_sequence"),
                     row.getInt("held_count"),
-                    Optional.ofNullable(row.getString("reason"))))
+                    Optional.ofNullable(row.getString("reason")),
+                    Origin.read(row)))
         .findOne();
   }
 }

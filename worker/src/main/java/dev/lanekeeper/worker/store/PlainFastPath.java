@@ -31,6 +31,8 @@ final class PlainFastPath implements FastPath {
       update message_group
          set changed_at = case when state = :state then changed_at else current_timestamp end,
              last_sequence = coalesce(:sequence, last_sequence),
+             origin_queue = coalesce(:origin_queue, origin_queue),
+             origin_millis = coalesce(:origin_millis, origin_millis),
              state = :state
        where consumer_group = :consumer_group
          and topic = :topic
@@ -38,6 +40,7 @@ final class PlainFastPath implements FastPath {
          and state = 'open'
          and held_count = 0
          and (:sequence is null or %s)
+         and %s
          and name = case when %s then :message_group end
       """;
 
@@ -45,9 +48,9 @@ final class PlainFastPath implements FastPath {
       """
       insert into message_group
         (consumer_group, topic, name, state, last_sequence, held_count, changed_by, changed_at,
-         first_sequence)
+         first_sequence, origin_queue, origin_millis)
       select :consumer_group, :topic, :message_group, :state, :last_sequence, 0, 'worker',
-             current_timestamp, :sequence
+             current_timestamp, :sequence, :origin_queue, :origin_millis
        where
       """
           + DeferredMessages.NONE_AHEAD;
@@ -63,7 +66,11 @@ final class PlainFastPath implements FastPath {
   /** Returns the statement that advances an existing group if the message is next. */
   static String advanceSql(SequencePolicy sequences) {
     return String.format(
-        Locale.ROOT, ADVANCE, sequences.isNextSql(""), DeferredMessages.NONE_AHEAD);
+        Locale.ROOT,
+        ADVANCE,
+        sequences.isNextSql(""),
+        Origin.notOvertakenSql(""),
+        DeferredMessages.NONE_AHEAD);
   }
 
   @Override
@@ -143,7 +150,7 @@ final class PlainFastPath implements FastPath {
 
   private static <S extends SqlStatement<S>> S bind(
       S statement, IncomingMessage incoming, int attempt) {
-    return Columns.bind(statement, incoming, attempt)
+    return Columns.bind(Origin.bind(statement, incoming.origin()), incoming, attempt)
         .bind("last_sequence", incoming.message().sequence().orElse(0))
         .bind("state", incoming.stateAfter().label())
         .bind("fate", Fate.APPLIED.label());

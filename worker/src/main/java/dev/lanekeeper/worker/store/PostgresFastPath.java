@@ -78,15 +78,19 @@ final class PostgresFastPath implements FastPath {
       """
       with advanced as (
         insert into message_group as known
-          (consumer_group, topic, name, state, last_sequence, held_count, changed_by, changed_at)
-        select :consumer_group, :topic, :message_group, :state, 0, 0, 'worker', current_timestamp
+          (consumer_group, topic, name, state, last_sequence, held_count, changed_by, changed_at,
+           origin_queue, origin_millis)
+        select :consumer_group, :topic, :message_group, :state, 0, 0, 'worker', current_timestamp,
+               :origin_queue, :origin_millis
          where %s
         on conflict (consumer_group, topic, name) do update
            set state = excluded.state,
+               origin_queue = coalesce(excluded.origin_queue, known.origin_queue),
+               origin_millis = coalesce(excluded.origin_millis, known.origin_millis),
                changed_at = case when excluded.state = known.state then known.changed_at
                                  else excluded.changed_at end
          where known.state = 'open'
-           and known.held_count = 0
+           and known.held_count = 0 and %s
         returning consumer_group, topic, name
       )
       """
@@ -96,7 +100,11 @@ final class PostgresFastPath implements FastPath {
   private final String enterFirst;
   private final String enterNext;
   private final String enterUnsequenced =
-      String.format(Locale.ROOT, ENTER_UNSEQUENCED, DeferredMessages.NONE_AHEAD);
+      String.format(
+          Locale.ROOT,
+          ENTER_UNSEQUENCED,
+          DeferredMessages.NONE_AHEAD,
+          Origin.notOvertakenSql("known."));
 
   PostgresFastPath(SequencePolicy sequences) {
     this.sequences = sequences;
@@ -149,6 +157,7 @@ final class PostgresFastPath implements FastPath {
 
   private static <S extends SqlStatement<S>> S bind(
       S statement, IncomingMessage incoming, int attempt) {
-    return Columns.bind(statement, incoming, attempt).bind("state", incoming.stateAfter().label());
+    return Columns.bind(Origin.bind(statement, incoming.origin()), incoming, attempt)
+        .bind("state", incoming.stateAfter().label());
   }
 }

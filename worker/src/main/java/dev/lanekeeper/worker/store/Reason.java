@@ -16,6 +16,9 @@ public enum Reason {
   CONFLICT,
   /** Its body belongs to another message group. */
   MISROUTED,
+  /** A message that was sent later, to another queue, was applied before it. */
+  REORDERED,
+
   /** Its group had ended. */
   ENDED,
   /** The predecessors that it waits for did not come in time; a reason for a group. */

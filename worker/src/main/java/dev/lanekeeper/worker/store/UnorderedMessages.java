@@ -82,7 +82,7 @@ public record UnorderedMessages(String consumerGroup, String topic) {
                 new Entry(
                     queue,
                     row.getLong("queue_offset"),
-                    HeldRow.raw(row),
+                    HeldRow.raw(row).fromQueue(queue.toString()),
                     Status.valueOf(row.getString("status").toUpperCase(Locale.ROOT))))
         .list();
   }

@@ -9,9 +9,11 @@ import dev.lanekeeper.program.database.Engine;
 import dev.lanekeeper.worker.observe.GroupMetrics;
 import dev.lanekeeper.worker.operate.GroupCounts;
 import dev.lanekeeper.worker.process.OnExhausted;
+import dev.lanekeeper.worker.process.OnReordered;
 import dev.lanekeeper.worker.process.Outcome;
 import dev.lanekeeper.worker.store.FirstSequence;
 import dev.lanekeeper.worker.testing.Incident;
+import dev.lanekeeper.worker.testing.Messages;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -159,6 +161,25 @@ class IncidentsTest {
     fixture.drain("A");
     assertThat(fixture.effects("A")).containsExactly("1");
     assertThat(groups("parked")).isZero();
+  }
+
+  @Incident("messages-were-reordered")
+  @Test
+  void messagesWereOvertakenInAnotherQueue() throws IOException {
+    fixture.uses(OnReordered.PARK);
+    fixture.process(Messages.sentTo("b/0", 3, Messages.unsequenced("A", "3")));
+    fixture.process(Messages.sentTo("a/0", 1, Messages.unsequenced("A", "1")));
+    fixture.process(Messages.sentTo("a/0", 2, Messages.unsequenced("A", "2")));
+    Runbook runbook = Runbook.of("messages-were-reordered");
+    assertThat(follow(runbook, "history")).contains("reordered", "queue a/0");
+    assertThat(run("groups", "explain", "A")).contains("is out of order");
+
+    follow(runbook, "groups skip-head");
+    fixture.drain("A");
+    assertThat(fixture.effects("A")).containsExactly("3");
+    follow(runbook, "groups redrive");
+
+    assertThat(fixture.effects("A")).containsExactly("3", "2");
   }
 
   private void park(String group) {

@@ -25,6 +25,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
 
 /** One of two brokers leaves the route. {@code ClusterIT} does the same with real brokers. */
 class MissingBrokerTest {
@@ -33,6 +34,7 @@ class MissingBrokerTest {
   private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
   private Optional<Set<String>> route = Optional.empty();
 
+  @ParameterizedTest
   @EachDatabase
   void restartedWorkerReportsTheBrokerUntilItReturns(Engine engine) {
     try (ProcessingFixture fixture = fixture(engine)) {

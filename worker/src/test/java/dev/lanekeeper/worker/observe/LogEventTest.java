@@ -202,6 +202,21 @@ class LogEventTest {
   }
 
   @Test
+  void reorderedMessagesAreLoggedOnceAMinuteAndAllCounted() {
+    SimpleMeterRegistry registry = new SimpleMeterRegistry();
+    Listeners<ProcessListener> listeners =
+        Listeners.of(log, new WorkerMetrics(registry, Clock.systemUTC(), System::nanoTime));
+    Message message = new Decoder("tests", KeyRules.DEFAULT).decode(sequenced("A", 1)).message();
+
+    for (int i = 0; i < 2; i++) {
+      listeners.notifyListeners(listener -> listener.reordered(message, "it is late"));
+    }
+
+    assertThat(only().path("event").asString()).isEqualTo("reordered");
+    assertThat(registry.get("lanekeeper.reordered").counter().count()).isEqualTo(2);
+  }
+
+  @Test
   void stateOfAGroupIsToldOnceForEachChange() {
     log.groupChanged(
         new GroupKey("tests", "orders", "A"),

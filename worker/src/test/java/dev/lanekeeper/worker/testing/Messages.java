@@ -2,10 +2,12 @@ package dev.lanekeeper.worker.testing;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.lanekeeper.worker.message.QueueOffset;
 import dev.lanekeeper.worker.message.RawMessage;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 
 /** Messages as a broker delivers them. */
@@ -105,5 +107,20 @@ public final class Messages {
         UUID.randomUUID().toString(),
         deliveryAttempt,
         Instant.parse("2026-11-30T00:00:00Z"));
+  }
+
+  /** Returns a copy that was sent to a queue at the given millisecond, which is also its offset. */
+  public static RawMessage sentTo(String queue, long millis, RawMessage message) {
+    return new RawMessage(
+            message.topic(),
+            message.messageGroup(),
+            message.tag(),
+            message.keys(),
+            message.properties(),
+            message.body(),
+            message.messageId(),
+            message.deliveryAttempt(),
+            Instant.parse("2026-01-01T00:00:00Z").plusMillis(millis))
+        .at(Optional.of(new QueueOffset(queue, millis)));
   }
 }

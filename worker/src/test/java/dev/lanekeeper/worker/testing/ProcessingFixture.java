@@ -18,6 +18,7 @@ import dev.lanekeeper.worker.message.KeyRules;
 import dev.lanekeeper.worker.message.RawMessage;
 import dev.lanekeeper.worker.message.SequenceRule;
 import dev.lanekeeper.worker.process.OnExhausted;
+import dev.lanekeeper.worker.process.OnReordered;
 import dev.lanekeeper.worker.process.Outcome;
 import dev.lanekeeper.worker.process.ProcessListener;
 import dev.lanekeeper.worker.process.Processing;
@@ -50,6 +51,8 @@ public final class ProcessingFixture implements AutoCloseable {
   private final Database database;
   private final Engine engine;
   private final OnExhausted onExhausted;
+  private final List<String> reordered = new CopyOnWriteArrayList<>();
+  private OnReordered onReordered = OnReordered.APPLY;
   private volatile SequencePolicy sequences;
   private volatile KeyRules keyRules = KeyRules.DEFAULT;
   private final List<EffectOutcome> effectOutcomes = new CopyOnWriteArrayList<>();
@@ -125,6 +128,7 @@ public final class ProcessingFixture implements AutoCloseable {
             CONSUMER_GROUP,
             sequences,
             onExhausted,
+            onReordered,
             onUnknownEffect,
             new RetryPolicy(
                 MAX_ATTEMPTS, Duration.ofMillis(1), Duration.ofMillis(5), LONGEST_ASKED_FOR),
@@ -199,6 +203,17 @@ public final class ProcessingFixture implements AutoCloseable {
   public void keeps(InboxBody body) {
     inboxBody = body;
     processing = wire();
+  }
+
+  /** Uses this policy for overtaken messages from now on. */
+  public void uses(OnReordered policy) {
+    onReordered = policy;
+    processing = wire();
+  }
+
+  /** Returns the ids of the messages that were reported as overtaken. */
+  public List<String> reordered() {
+    return reordered;
   }
 
   /** Reads messages with these rules from now on. */
@@ -434,6 +449,11 @@ public final class ProcessingFixture implements AutoCloseable {
     public void failed(FailureClassifier.Kind kind, Throwable cause) {
       failures.add(kind);
       causes.add(cause);
+    }
+
+    @Override
+    public void reordered(Message message, String explanation) {
+      reordered.add(message.dedupKey().id());
     }
 
     @Override

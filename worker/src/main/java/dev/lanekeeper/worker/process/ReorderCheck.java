@@ -1,0 +1,102 @@
+package dev.lanekeeper.worker.process;
+
+import dev.lanekeeper.program.Listeners;
+import dev.lanekeeper.worker.store.GroupEvent;
+import dev.lanekeeper.worker.store.GroupHistory;
+import dev.lanekeeper.worker.store.GroupState;
+import dev.lanekeeper.worker.store.HeldMessages;
+import dev.lanekeeper.worker.store.HeldRow;
+import dev.lanekeeper.worker.store.IncomingMessage;
+import dev.lanekeeper.worker.store.MessageGroup;
+import dev.lanekeeper.worker.store.MessageGroups;
+import dev.lanekeeper.worker.store.Reason;
+import java.util.Optional;
+import org.jdbi.v3.core.Handle;
+
+/**
+ * Reports messages that were overtaken when their group moved to another queue. The fast path
+ * refuses them, so they always pass here. A group keeps the {@link Origin} of its newest message,
+ * so that every late message is reported, not only the first. Callers hold the group's lock.
+ * Thread-safe.
+ */
+final class ReorderCheck {
+  private final MessageGroups groups = new MessageGroups();
+  private final HeldMessages heldMessages = new HeldMessages();
+  private final GroupHistory history = new GroupHistory();
+  private final OnReordered policy;
+  private final Park park;
+  private final Listeners<ProcessListener> listeners;
+
+  ReorderCheck(OnReordered policy, Park park, Listeners<ProcessListener> listeners) {
+    this.policy = policy;
+    this.park = park;
+    this.listeners = listeners;
+  }
+
+  /** Parks the group if its next message was overtaken and the policy forbids applying it. */
+  Optional<Outcome> parkIfOvertaken(Handle handle, IncomingMessage message, MessageGroup group) {
+    if (policy != OnReordered.PARK || !isOvertaken(message, group)) {
+      return Optional.empty();
+    }
+    String explanation = report(handle, message, group);
+    Outcome parked = park.settle(handle, message, group, Reason.REORDERED, 0, explanation);
+    if (group.state() == GroupState.PARKED) { // A redrive ends here, and shows the new reason.
+      groups.change(
+          handle,
+          message.key(),
+          GroupState.PARKED,
+          group.heldCount(),
+          Optional.of(Reason.REORDERED.label()),
+          LockedGroups.WORKER);
+    }
+    return Optional.of(parked);
+  }
+
+  /** Reports a message that this transaction applies late, or else records its origin. */
+  void applied(Handle handle, IncomingMessage message, MessageGroup group) {
+    if (isOvertaken(message, group)) {
+      report(handle, message, group);
+    } else {
+      message.origin().ifPresent(origin -> groups.setOrigin(handle, message.key(), origin));
+    }
+  }
+
+  /**
+   * Like {@link #applied}, for a held message. If it had parked its group, it is already reported,
+   * and the operator's decision extends to the other late messages.
+   */
+  void appliedHeld(Handle handle, IncomingMessage message, MessageGroup group, HeldRow row) {
+    boolean hasParkedGroup =
+        row.message().reason() == Reason.REORDERED && row.message().lastError().isPresent();
+    if (hasParkedGroup) {
+      group
+          .origin()
+          .ifPresent(
+              newest -> heldMessages.markOvertaken(handle, message.key(), row.position(), newest));
+    } else {
+      applied(handle, message, group);
+    }
+  }
+
+  private static boolean isOvertaken(IncomingMessage message, MessageGroup group) {
+    return message
+        .origin()
+        .flatMap(origin -> group.origin().filter(origin::isOvertakenBy))
+        .isPresent();
+  }
+
+  private String report(Handle handle, IncomingMessage message, MessageGroup group) {
+    String explanation =
+        "it was sent to "
+            + message.origin().orElseThrow()
+            + ", but a message that was sent to "
+            + group.origin().orElseThrow()
+            + " is already applied";
+    history.record(handle, message, GroupEvent.REORDERED, "", 0, explanation);
+    handle.afterCommit(
+        () ->
+            listeners.notifyListeners(
+                listener -> listener.reordered(message.message(), explanation)));
+    return explanation;
+  }
+}

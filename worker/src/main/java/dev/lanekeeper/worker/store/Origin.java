@@ -1,0 +1,52 @@
+package dev.lanekeeper.worker.store;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.Optional;
+import org.jdbi.v3.core.statement.SqlStatement;
+
+/**
+ * The queue of a message and its time of sending. Without sequence numbers, only these show that a
+ * group has moved to another queue and lost its order. Immutable.
+ *
+ * @param millis the time of sending by the producer's clock, since the epoch
+ */
+public record Origin(String queue, long millis) {
+
+  /**
+   * Returns whether a later message from another queue was applied first. A queue keeps its own
+   * order, whatever the clocks say.
+   */
+  public boolean isOvertakenBy(Origin applied) {
+    return !queue.equals(applied.queue) && millis < applied.millis;
+  }
+
+  /**
+   * Returns the negation of {@link #isOvertakenBy} for a group's row. It holds for unknown origins.
+   */
+  static String notOvertakenSql(String tablePrefix) {
+    return String.format(
+        Locale.ROOT,
+        "(%1$sorigin_queue != :origin_queue and %1$sorigin_millis > :origin_millis) is not true",
+        tablePrefix);
+  }
+
+  static Optional<Origin> read(ResultSet row) throws SQLException {
+    long millis = row.getLong("origin_millis");
+    return Optional.ofNullable(row.getString("origin_queue"))
+        .map(queue -> new Origin(queue, millis));
+  }
+
+  static <S extends SqlStatement<S>> S bind(S statement, Optional<Origin> origin) {
+    return statement
+        .bind("origin_queue", origin.map(Origin::queue).orElse(null))
+        .bind("origin_millis", origin.map(Origin::millis).orElse(null));
+  }
+
+  @Override
+  public String toString() {
+    return "queue " + queue + " at " + Instant.ofEpochMilli(millis);
+  }
+}
