@@ -25,6 +25,7 @@ public final class BacklogWatch implements Runnable {
   private final BooleanSupplier isOutage;
   private final Consumer<List<QueueState>> record;
   private boolean failing;
+  private volatile boolean isCurrent;
   private volatile OptionalLong retryBacklog = OptionalLong.empty();
 
   /**
@@ -55,12 +56,26 @@ public final class BacklogWatch implements Runnable {
       queues.update(states);
       record.accept(states);
       updateRetryBacklog(reader.countRetries());
+      isCurrent = true;
       logSuccess();
     } catch (IOException | RuntimeException failure) {
+      isCurrent = false;
       if (!outage) {
         logFailure(failure);
       }
     }
+  }
+
+  /** Returns the number of unacknowledged messages; empty unless the last reading succeeded. */
+  public OptionalLong backlog() {
+    return isCurrent
+        ? OptionalLong.of(queues.backlog() + retryBacklog.orElse(0))
+        : OptionalLong.empty();
+  }
+
+  /** Returns the number of blocked queues; 0 unless the last reading succeeded. */
+  public int blockedQueues() {
+    return isCurrent ? queues.blocked() : 0;
   }
 
   /** Returns how many messages waited in the retry topic at the last reading, if there was one. */

@@ -18,6 +18,7 @@ import dev.lanekeeper.worker.consumer.BrokerWatch;
 import dev.lanekeeper.worker.consumer.ConsumerPauses;
 import dev.lanekeeper.worker.consumer.ConsumerRules;
 import dev.lanekeeper.worker.consumer.Rule;
+import dev.lanekeeper.worker.consumer.WorkerHealth;
 import dev.lanekeeper.worker.consumer.WorkerRow;
 import dev.lanekeeper.worker.database.Schema;
 import dev.lanekeeper.worker.fault.FaultPoints;
@@ -94,6 +95,7 @@ final class WorkerParts {
   final Recovery recovery;
   final Optional<BacklogWatch> backlog;
   final String description;
+  private final HealthReport healthReport;
 
   WorkerParts(
       Database database,
@@ -182,7 +184,7 @@ final class WorkerParts {
                 handlers),
             pause::isPaused,
             this::busy,
-            new HealthReport(outageLog, pause::isPaused),
+            this::currentHealth,
             System::nanoTime,
             restored,
             process.cautiousStart());
@@ -296,6 +298,8 @@ final class WorkerParts {
                         registry,
                         brokers,
                         () -> isOutage() || pause.isPaused()));
+    this.healthReport =
+        new HealthReport(outageLog, pause::isPaused, brokers, backlog, processing.watchdog());
     this.description = receive.description(broker.endpoints());
   }
 
@@ -304,6 +308,10 @@ final class WorkerParts {
     database.jdbi().useHandle(handle -> handle.execute("select 1"));
     new Schema(database).requireComplete();
     processing.pendingWrites().flush();
+  }
+
+  private WorkerHealth currentHealth() {
+    return healthReport.get();
   }
 
   private int busy() {

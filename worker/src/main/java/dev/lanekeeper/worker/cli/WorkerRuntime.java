@@ -74,7 +74,10 @@ final class WorkerRuntime {
 
   /** Returns the groups that have waited longest, in lanes or with held messages. */
   private HeadOfLine slowest() {
-    return HeadOfLine.of(parts.lanes.slowest(HeadOfLine.SHOWN), parts.tasks.slowestHeld());
+    return HeadOfLine.of(
+        parts.lanes.slowest(HeadOfLine.SHOWN),
+        parts.tasks.slowestHeld(),
+        parts.processing.deferrals().backlog().groups());
   }
 
   private void awaitEnd() throws InterruptedException {

@@ -2,13 +2,17 @@ package dev.lanekeeper.worker.observe;
 
 import dev.lanekeeper.worker.lane.LaneView;
 import dev.lanekeeper.worker.operate.SlowestHeld;
+import dev.lanekeeper.worker.store.DeferredGroup;
+import dev.lanekeeper.worker.store.GroupKey;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
@@ -22,6 +26,7 @@ import tools.jackson.databind.node.ObjectNode;
 public record HeadOfLine(List<Head> heads) {
   private static final String RUNNING = "running";
   private static final String RETRYING = "retrying";
+  private static final String DEFERRED = "deferred";
 
   /** The maximum number of groups in the list. */
   public static final int SHOWN = 50;
@@ -29,10 +34,12 @@ public record HeadOfLine(List<Head> heads) {
   /**
    * The first unsettled message of a group.
    *
-   * @param state {@code running}, {@code retrying}, or the state of a blocked group
+   * @param state {@code running}, {@code retrying}, {@code deferred}, or the state of a blocked
+   *     group
    * @param attempt the current or next attempt; for a held message, the attempts so far
    * @param nextTry the time until the next attempt, if one is scheduled
    * @param behind the number of messages that wait behind this one
+   * @param deferred the number of deferred messages of the group
    */
   public record Head(
       String topic,
@@ -41,11 +48,45 @@ public record HeadOfLine(List<Head> heads) {
       Duration waited,
       int attempt,
       Optional<Duration> nextTry,
-      long behind) {
+      long behind,
+      int deferred) {
 
     /** Returns true if a worker is processing the message, and false if it is held. */
     public boolean isInProgress() {
       return state.equals(RUNNING) || state.equals(RETRYING);
+    }
+
+    /** Returns whether the group has deferred messages, but no lane in the reporting worker. */
+    public boolean isOnlyDeferred() {
+      return state.equals(DEFERRED);
+    }
+
+    private static Head ofDeferred(DeferredGroup group) {
+      return new Head(
+          group.key().topic(),
+          group.key().name(),
+          DEFERRED,
+          group.oldest(),
+          0,
+          Optional.empty(),
+          group.messages() - 1L,
+          group.messages());
+    }
+
+    /**
+     * Adds deferred messages. A hot group's head changes often, so the age of the oldest one
+     * counts.
+     */
+    private Head withDeferred(Head stored) {
+      return new Head(
+          topic,
+          messageGroup,
+          state,
+          Collections.max(List.of(waited, stored.waited)),
+          attempt,
+          nextTry,
+          isInProgress() ? Math.max(behind, stored.behind) : behind + stored.deferred,
+          stored.deferred);
     }
 
     private static Head ofLane(LaneView lane) {
@@ -56,7 +97,8 @@ public record HeadOfLine(List<Head> heads) {
           lane.waited(),
           lane.attempt(),
           lane.nextTry(),
-          lane.behind());
+          lane.behind(),
+          0);
     }
 
     private static Head held(SlowestHeld group) {
@@ -67,7 +109,8 @@ public record HeadOfLine(List<Head> heads) {
           group.waited(),
           group.attempts(),
           Optional.empty(),
-          group.held() - 1);
+          group.held() - 1,
+          0);
     }
   }
 
@@ -75,10 +118,15 @@ public record HeadOfLine(List<Head> heads) {
     heads = List.copyOf(heads);
   }
 
-  /** Merges this worker's lanes with the groups that have held messages. */
-  public static HeadOfLine of(List<LaneView> lanes, List<SlowestHeld> held) {
+  /** Merges this worker's lanes with the groups that have held or deferred messages. */
+  public static HeadOfLine of(
+      List<LaneView> lanes, List<SlowestHeld> held, List<DeferredGroup> deferred) {
+    Map<GroupKey, Head> heads = new LinkedHashMap<>();
+    lanes.forEach(lane -> heads.put(lane.key(), Head.ofLane(lane)));
+    held.forEach(group -> heads.put(group.key(), Head.held(group)));
+    deferred.forEach(group -> heads.merge(group.key(), Head.ofDeferred(group), Head::withDeferred));
     return new HeadOfLine(
-        Stream.concat(lanes.stream().map(Head::ofLane), held.stream().map(Head::held))
+        heads.values().stream()
             .sorted(Comparator.comparing(Head::waited).reversed())
             .limit(SHOWN)
             .toList());
@@ -98,7 +146,8 @@ public record HeadOfLine(List<Head> heads) {
               group.has("next_try_seconds")
                   ? Optional.of(seconds(group.path("next_try_seconds")))
                   : Optional.empty(),
-              group.path("behind").asLong()));
+              group.path("behind").asLong(),
+              group.path("deferred").asInt(0)));
     }
     return new HeadOfLine(heads);
   }
@@ -120,6 +169,7 @@ public record HeadOfLine(List<Head> heads) {
       group.put("attempt", head.attempt());
       head.nextTry().ifPresent(next -> group.put("next_try_seconds", next.toMillis() / 1000.0));
       group.put("behind", head.behind());
+      group.put("deferred", head.deferred());
     }
     return answer + "\n";
   }

@@ -277,7 +277,8 @@ class HttpEndpointsTest {
                 GroupState.PARKED,
                 Duration.ofSeconds(90),
                 5,
-                8)));
+                8)),
+        List.of());
   }
 
   private JsonNode detail(String path) throws Exception {

@@ -91,7 +91,15 @@ public final class TopCommand implements Callable<Integer> {
   private Table table(WorkerPoller.Answers answers) {
     Table table =
         new Table(
-            "group", "topic", "state", "waited_s", "attempt", "next_try_s", "behind", "worker");
+            "group",
+            "topic",
+            "state",
+            "waited_s",
+            "attempt",
+            "next_try_s",
+            "behind",
+            "worker",
+            "deferred");
     answers.heads().stream()
         .limit(limit)
         .forEach(
@@ -105,7 +113,8 @@ public final class TopCommand implements Callable<Integer> {
                   head.attempt(),
                   head.nextTry().map(next -> String.valueOf(next.toSeconds())).orElse(""),
                   head.behind(),
-                  reported.worker());
+                  reported.worker(),
+                  head.deferred());
             });
     return table;
   }

@@ -15,13 +15,14 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Queries workers over HTTP for their longest-waiting groups. Thread-safe. */
 final class WorkerPoller {
   private static final String PATH = "/api/groups/slowest";
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  private final HttpClient client = HttpClient.newBuilder().connectTimeout(PATIENCE).build();
+  private final HttpClient client = HttpClient.newBuilder().connectTimeout(TIMEOUT).build();
   private final List<String> urls;
 
   /**
@@ -49,11 +50,11 @@ final class WorkerPoller {
   Answers ask() throws InterruptedException {
     List<ReportedHead> heads = new ArrayList<>();
     List<String> failures = new ArrayList<>();
-    Set<String> held = new HashSet<>();
+    Set<List<String>> held = new HashSet<>();
     for (String url : urls) {
       try {
         for (HeadOfLine.Head head : HeadOfLine.read(get(url)).heads()) {
-          if (head.isInProgress() || held.add(head.topic() + "\n" + head.messageGroup())) {
+          if (head.isInProgress() || held.add(groupOf(head))) {
             heads.add(new ReportedHead(url, head));
           }
         }
@@ -61,6 +62,14 @@ final class WorkerPoller {
         failures.add(url + " does not answer: " + reason(failure));
       }
     }
+    Set<List<String>> running =
+        heads.stream()
+            .map(ReportedHead::head)
+            .filter(HeadOfLine.Head::isInProgress)
+            .map(WorkerPoller::groupOf)
+            .collect(Collectors.toSet());
+    heads.removeIf(
+        reported -> reported.head().isOnlyDeferred() && running.contains(groupOf(reported.head())));
     heads.sort(
         Comparator.comparing((ReportedHead reported) -> reported.head().waited()).reversed());
     return new Answers(heads, failures);
@@ -79,11 +88,15 @@ final class WorkerPoller {
   }
 
   private String get(String url) throws IOException, InterruptedException {
-    HttpRequest request = HttpRequest.newBuilder(URI.create(url + PATH)).timeout(PATIENCE).build();
+    HttpRequest request = HttpRequest.newBuilder(URI.create(url + PATH)).timeout(TIMEOUT).build();
     HttpResponse<String> answer = client.send(request, HttpResponse.BodyHandlers.ofString());
     if (answer.statusCode() != 200) {
       throw new IOException("status " + answer.statusCode());
     }
     return answer.body();
+  }
+
+  private static List<String> groupOf(HeadOfLine.Head head) {
+    return List.of(head.topic(), head.messageGroup());
   }
 }
