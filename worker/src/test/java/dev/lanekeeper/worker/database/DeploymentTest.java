@@ -184,16 +184,19 @@ class DeploymentTest {
               "--file=" + script,
               name);
     } else {
-      Tool.at(MariaDbProcess.client())
-          .run(
-              folder,
-              "--no-defaults",
-              "--skip-ssl",
-              "--host=127.0.0.1",
-              port,
-              "--user=root",
-              "--execute=source " + script,
-              name);
+      Tool client =
+          System.getProperty("lanekeeper.mysql") == null
+              ? Tool.at(MariaDbProcess.client())
+              : Tool.onThePath("mysql", "mysql-client");
+      client.run(
+          folder,
+          "--no-defaults",
+          "--loose-skip-ssl",
+          "--host=127.0.0.1",
+          port,
+          "--user=root",
+          "--execute=" + Files.readString(script),
+          name);
     }
   }
 

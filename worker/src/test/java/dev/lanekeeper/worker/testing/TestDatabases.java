@@ -119,7 +119,7 @@ public final class TestDatabases {
         lockTimeout,
         Duration.ofSeconds(10),
         Duration.ofSeconds(20),
-        SessionTimeZone.of(ZoneId.of(System.getProperty("session.zone", "UTC"))),
+        SessionTimeZone.of(ZoneId.of("UTC")),
         Boolean.getBoolean("session.shared") ? SessionSharing.SHARED : SessionSharing.AUTO);
   }
 }
