@@ -75,7 +75,7 @@ class LayersTest {
           .that()
           .resideInAPackage("dev.lanekeeper.producer..")
           .and()
-          .resideOutsideOfPackages(PRODUCER + "relay..")
+          .resideOutsideOfPackages(PRODUCER + "relay..", PRODUCER + "cli..")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage("org.jdbi..", "java.sql..");

@@ -4,7 +4,6 @@ import dev.lanekeeper.producer.check.CheckResult;
 import dev.lanekeeper.producer.send.BatchSender;
 import dev.lanekeeper.producer.send.MessageSender;
 import dev.lanekeeper.producer.send.OutageLoggingSender;
-import dev.lanekeeper.producer.send.RocketMqSender;
 import dev.lanekeeper.producer.send.SendResult;
 import dev.lanekeeper.producer.send.SendResult.Failure;
 import dev.lanekeeper.program.CommonOptions;
@@ -80,7 +79,7 @@ final class BatchCommand implements Callable<Integer> {
     CheckResult check = files.check(spec.commandLine().getErr());
     ClientStart start = ClientStart.ofProducer(broker, topic);
     SendResult result;
-    try (RocketMqSender sender = RocketMqSender.start(broker, start)) {
+    try (MessageSender sender = TracedSender.start(broker, start)) {
       MessageSender logged = new OutageLoggingSender(sender, start, System::nanoTime);
       result = BatchSender.send(check, logged, ledger, records, sender.maxBodyBytes());
     }

@@ -1,11 +1,10 @@
 package dev.lanekeeper.producer.cli;
 
-import dev.lanekeeper.producer.relay.OutboxDatabase;
 import dev.lanekeeper.producer.relay.PageSender;
 import dev.lanekeeper.producer.relay.Relay;
 import dev.lanekeeper.producer.relay.RelayCounts;
 import dev.lanekeeper.producer.relay.RelaySettings;
-import dev.lanekeeper.producer.send.RocketMqSender;
+import dev.lanekeeper.producer.send.MessageSender;
 import dev.lanekeeper.producer.send.SendPolicy;
 import dev.lanekeeper.program.CommonOptions;
 import dev.lanekeeper.program.ExitCode;
@@ -70,10 +69,10 @@ final class RelayCommand implements Callable<Integer> {
     stop.install();
     ClientStart start = ClientStart.ofProducer(broker, options.topic());
     RelayCounts counts;
-    try (OutboxDatabase outbox =
-        new OutboxDatabase(database.settings(CONNECTIONS, System.getenv()))) {
+    try (ReconnectingOutbox outbox =
+        new ReconnectingOutbox(database.settings(CONNECTIONS, System.getenv()))) {
       outbox.requireOutbox();
-      try (RocketMqSender sender = RocketMqSender.start(broker, start)) {
+      try (MessageSender sender = TracedSender.start(broker, start)) {
         Relay relay =
             new Relay(
                 outbox,

@@ -8,7 +8,6 @@ import dev.lanekeeper.producer.message.RecordMessages;
 import dev.lanekeeper.producer.send.MessageSender;
 import dev.lanekeeper.producer.send.OutageLoggingSender;
 import dev.lanekeeper.producer.send.Progress;
-import dev.lanekeeper.producer.send.RocketMqSender;
 import dev.lanekeeper.producer.send.SendPolicy;
 import dev.lanekeeper.program.CommonOptions;
 import dev.lanekeeper.program.ExitCode;
@@ -154,7 +153,7 @@ final class ReplayCommand implements Callable<Integer>, Checked {
   }
 
   private ReplaySummary send(ReplayRun run, ClientStart start) {
-    try (RocketMqSender sender = RocketMqSender.start(broker, start);
+    try (MessageSender sender = TracedSender.start(broker, start);
         Progress progress = TerminalProgress.of(run.check().records())) {
       run.check().requireBodiesFit(sender.maxBodyBytes());
       run.stop().install();

@@ -1,7 +1,7 @@
 package dev.lanekeeper.producer.cli;
 
 import dev.lanekeeper.producer.send.Backoff;
-import dev.lanekeeper.producer.send.RocketMqSender;
+import dev.lanekeeper.producer.send.MessageSender;
 import dev.lanekeeper.producer.send.SendPolicy;
 import dev.lanekeeper.producer.send.SendResult.Failure;
 import dev.lanekeeper.producer.split.LedgerBatch;
@@ -78,7 +78,7 @@ final class SplitCommand implements Callable<Integer> {
     stop.install();
     ClientStart start = ClientStart.ofProducer(broker, options.topic());
     Optional<SplitLoop.Termination> end;
-    try (RocketMqSender sender = RocketMqSender.start(broker, start);
+    try (MessageSender sender = TracedSender.start(broker, start);
         LedgerConsumer consumer =
             LedgerConsumer.start(
                 broker,

@@ -4,7 +4,7 @@ import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.api.Fingerprint;
 import dev.lanekeeper.api.MessageAttributes;
 import dev.lanekeeper.api.Receipt;
-import dev.lanekeeper.program.record.EventTime;
+import dev.lanekeeper.program.output.Rfc3339Text;
 import io.cloudevents.CloudEvent;
 import java.time.OffsetDateTime;
 import java.util.HashMap;
@@ -73,7 +73,7 @@ public final class EventMessage {
     properties.put(MessageAttributes.CONTENT_TYPE, String.valueOf(event.getDataContentType()));
     OffsetDateTime time = event.getTime();
     if (time != null) {
-      properties.put(MessageAttributes.TIME, EventTime.format(time));
+      properties.put(MessageAttributes.TIME, Rfc3339Text.of(time));
     }
     event
         .getExtensionNames()

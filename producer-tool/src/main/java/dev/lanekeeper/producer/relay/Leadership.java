@@ -88,11 +88,7 @@ final class Leadership {
   void release() {
     if (epoch.isPresent()) {
       try {
-        database.<Void, RuntimeException>withHandle(
-            handle -> {
-              lease.release(handle, epoch.getAsLong());
-              return null;
-            });
+        database.open().jdbi().useHandle(handle -> lease.release(handle, epoch.getAsLong()));
       } catch (JdbiException | ProgramException failure) {
         log.debug("the lease could not be released; it ends by itself", failure);
       }

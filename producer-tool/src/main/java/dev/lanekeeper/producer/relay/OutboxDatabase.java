@@ -1,83 +1,31 @@
 package dev.lanekeeper.producer.relay;
 
-import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.program.database.Database;
-import dev.lanekeeper.program.database.DatabaseSettings;
-import dev.lanekeeper.program.output.ShellCommand;
-import dev.lanekeeper.program.settings.Passwords;
+import dev.lanekeeper.program.jdbc.SqlDatabase;
+import java.util.function.Function;
 import org.jdbi.v3.core.Handle;
-import org.jdbi.v3.core.HandleCallback;
 import org.jdbi.v3.core.JdbiException;
-import org.jspecify.annotations.Nullable;
 
-/**
- * The connection to the outbox database. It is reopened after a failure, because the port of an
- * embedded database changes when its worker restarts. Not thread-safe.
- */
-public final class OutboxDatabase implements AutoCloseable {
-  private static final String PROBE =
-      """
-      select count(*)
-        from outbox_relay
-      """;
-
-  private final DatabaseSettings settings;
-  private @Nullable Database openDatabase;
-
-  public OutboxDatabase(DatabaseSettings settings) {
-    this.settings = settings;
-  }
-
+/** Gives a relay access to the database that contains the outbox. */
+@FunctionalInterface
+public interface OutboxDatabase {
   /**
-   * Verifies that the outbox exists, without creating an embedded database.
-   *
-   * @throws ProgramException if there is no outbox
-   */
-  public void requireOutbox() {
-    if (Database.isYetToBeMade(settings.url())) {
-      throw noOutbox(null);
-    }
-    try {
-      withHandle(handle -> handle.createQuery(PROBE).mapTo(Long.class).one());
-    } catch (JdbiException failure) {
-      throw noOutbox(failure);
-    }
-  }
-
-  private ProgramException noOutbox(@Nullable Throwable cause) {
-    return new ProgramException(
-        ExitCode.CONFIGURATION,
-        "the database "
-            + settings
-            + " has no outbox; create it: "
-            + migrate()
-            + " ; or with sql/common/V5__outbox.sql",
-        cause);
-  }
-
-  private ShellCommand migrate() {
-    ShellCommand migrate =
-        ShellCommand.of("java -jar worker.jar migrate")
-            .option("--db", Passwords.masked(settings.url()));
-    return settings.user().map(user -> migrate.option("--db-user", user)).orElse(migrate);
-  }
-
-  /**
-   * Runs a callback with a handle, opening the database if necessary.
+   * Returns the database, and connects if necessary.
    *
    * @throws ProgramException if the database is unreachable
-   * @throws JdbiException if a statement fails
    */
-  public <T, X extends Exception> T withHandle(HandleCallback<T, X> callback) throws X {
-    Database database = openDatabase == null ? Database.openShared(settings) : openDatabase;
-    openDatabase = database;
-    return database.jdbi().withHandle(callback);
-  }
+  SqlDatabase open();
 
-  /** A database operation. */
-  interface Work<T> {
-    T run(Handle handle);
+  /** Discards possibly broken connections after a failure. */
+  default void reopen() {}
+
+  /** Throws a {@link JdbiException} if the database has no outbox. */
+  default void probe() {
+    open()
+        .jdbi()
+        .useHandle(
+            handle ->
+                handle.createQuery("select count(*) from outbox_relay").mapTo(Long.class).one());
   }
 
   /**
@@ -86,24 +34,11 @@ public final class OutboxDatabase implements AutoCloseable {
    * @throws UnreachableException if the database cannot be opened
    * @throws JdbiException if a statement fails
    */
-  <T> T execute(Work<T> work) throws UnreachableException {
+  default <T> T execute(Function<Handle, T> work) throws UnreachableException {
     try {
-      return withHandle(work::run);
+      return open().jdbi().withHandle(work::apply);
     } catch (ProgramException failure) {
       throw new UnreachableException(failure);
-    }
-  }
-
-  /** Discards a possibly broken connection. The next operation opens a new one. */
-  void reopen() {
-    close();
-  }
-
-  @Override
-  public void close() {
-    if (openDatabase != null) {
-      openDatabase.close();
-      openDatabase = null;
     }
   }
 }

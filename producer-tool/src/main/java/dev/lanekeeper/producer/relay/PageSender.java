@@ -1,14 +1,10 @@
 package dev.lanekeeper.producer.relay;
 
 import dev.lanekeeper.producer.message.EventMessage;
+import dev.lanekeeper.producer.send.Dispatchable;
 import dev.lanekeeper.producer.send.GroupDispatcher;
 import dev.lanekeeper.producer.send.MessageSender;
-import dev.lanekeeper.producer.send.PendingMessage;
-import dev.lanekeeper.producer.send.Progress;
 import dev.lanekeeper.producer.send.SendPolicy;
-import dev.lanekeeper.producer.send.SendResult.Failure;
-import dev.lanekeeper.program.record.Position;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -20,7 +16,6 @@ import java.util.function.BooleanSupplier;
  * database connection. Not thread-safe.
  */
 public final class PageSender {
-  private static final Path OUTBOX = Path.of("outbox");
 
   private final MessageSender sender;
   private final SendPolicy policy;
@@ -59,20 +54,16 @@ public final class PageSender {
     List<OutboxRow> confirmed = new ArrayList<>();
     List<UnsendableRow> unsendable = new ArrayList<>();
     Set<String> blocked = new HashSet<>();
-    GroupDispatcher dispatcher =
-        new GroupDispatcher(
-            sender,
-            policy,
-            (message, stored) -> confirmed.add(readyRows.get(Math.toIntExact(message.number()))),
-            Progress.NONE,
-            stopRequested);
+    GroupDispatcher<PendingRow> dispatcher =
+        new GroupDispatcher<>(
+            sender, policy, (pending, stored) -> confirmed.add(pending.row()), stopRequested);
     try {
       boolean proceed = true;
       for (int i = 0; proceed && i < readyRows.size(); i++) {
         OutboxRow row = readyRows.get(i);
         if (!blocked.contains(row.messageGroup())) {
           try {
-            proceed = dispatcher.add(pending(i, RowMessage.of(row, maxBodyBytes)));
+            proceed = dispatcher.add(new PendingRow(row, RowMessage.of(row, maxBodyBytes)));
           } catch (RowMessage.UnsendableException refused) {
             blocked.add(row.messageGroup());
             unsendable.add(new UnsendableRow(row, String.valueOf(refused.getMessage())));
@@ -82,20 +73,13 @@ public final class PageSender {
     } finally {
       dispatcher.finish();
     }
-    return new Result(confirmed, unsendable, failed(readyRows, dispatcher.failures()));
+    return new Result(
+        confirmed,
+        unsendable,
+        dispatcher.failures().stream()
+            .map(failed -> new FailedRow(failed.pending().row(), failed.cause()))
+            .toList());
   }
 
-  /** Wraps a message, using its index in the page as its number and line. */
-  private static PendingMessage pending(int index, EventMessage message) {
-    return new PendingMessage(index, Position.ofLine(OUTBOX, index), message);
-  }
-
-  private static List<FailedRow> failed(List<OutboxRow> readyRows, List<Failure> failures) {
-    return failures.stream()
-        .map(
-            failure ->
-                new FailedRow(
-                    readyRows.get(Math.toIntExact(failure.position().line())), failure.cause()))
-        .toList();
-  }
+  private record PendingRow(OutboxRow row, EventMessage message) implements Dispatchable {}
 }

@@ -3,7 +3,7 @@ package dev.lanekeeper.producer.relay;
 import dev.lanekeeper.program.ProgramException;
 
 /** Thrown if the outbox database is temporarily unreachable. */
-final class UnreachableException extends Exception {
+public final class UnreachableException extends Exception {
   private static final long serialVersionUID = 1L;
 
   private final ProgramException failure;

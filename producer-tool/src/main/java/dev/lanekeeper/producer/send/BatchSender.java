@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * time. Single-use and not thread-safe.
  */
 public final class BatchSender {
-  private final GroupDispatcher dispatcher;
+  private final GroupDispatcher<PendingMessage> dispatcher;
   private final String ledger;
   private final int maxRecords;
   private final int maxBodyBytes;
@@ -21,7 +21,8 @@ public final class BatchSender {
   private @Nullable Position firstPosition;
   private long number;
 
-  private BatchSender(GroupDispatcher dispatcher, String ledger, int maxRecords, int maxBodyBytes) {
+  private BatchSender(
+      GroupDispatcher<PendingMessage> dispatcher, String ledger, int maxRecords, int maxBodyBytes) {
     this.dispatcher = dispatcher;
     this.ledger = ledger;
     this.maxRecords = maxRecords;
@@ -40,13 +41,9 @@ public final class BatchSender {
       CheckResult check, MessageSender sender, String ledger, int maxRecords, int maxBodyBytes) {
     check.requireBodiesFit(maxBodyBytes - BatchMessage.OVERHEAD_BYTES);
     // No checkpoint is needed: the worker deduplicates the records by their own keys.
-    GroupDispatcher grouped =
-        new GroupDispatcher(
-            sender,
-            SendPolicy.of(1).awaitingFailover(),
-            Confirmations.NONE,
-            Progress.NONE,
-            () -> false);
+    GroupDispatcher<PendingMessage> grouped =
+        new GroupDispatcher<>(
+            sender, SendPolicy.of(1).awaitingFailover(), (pending, stored) -> {}, () -> false);
     BatchSender dispatcher = new BatchSender(grouped, ledger, maxRecords, maxBodyBytes);
     try {
       if (CheckedRecords.forEach(check.files(), dispatcher::accept)) {
@@ -55,7 +52,7 @@ public final class BatchSender {
     } finally {
       grouped.finish();
     }
-    return new SendResult(grouped.confirmed(), 0, grouped.failures());
+    return new SendResult(grouped.confirmed(), 0, SendResult.Failure.allOf(grouped));
   }
 
   private boolean accept(Position position, FileRecord fileRecord, long sequence) {

@@ -1,7 +1,6 @@
 package dev.lanekeeper.producer.send;
 
 import dev.lanekeeper.api.Receipt;
-import dev.lanekeeper.producer.send.SendResult.Failure;
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
 import java.time.Duration;
@@ -9,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.DelayQueue;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -17,42 +17,43 @@ import java.util.function.BooleanSupplier;
  * a permanent failure or a stop request, only the messages in flight are completed. Single-use and
  * not thread-safe.
  */
-public final class GroupDispatcher {
+public final class GroupDispatcher<T extends Dispatchable> {
   private static final long LOOK_AHEAD_BYTES = 32L * 1024 * 1024;
 
   private final MessageSender sender;
   private final SendPolicy policy;
-  private final Confirmations confirmations;
-  private final Progress progress;
+  private final BiConsumer<T, Receipt.Stored> onConfirmed;
   private final BooleanSupplier stopRequested;
-  private final GroupQueues queues = new GroupQueues();
-  private final DelayQueue<SendEvent> events = new DelayQueue<>();
-  private final List<Failure> failures = new ArrayList<>();
+  private final GroupQueues<T> queues = new GroupQueues<>();
+  private final DelayQueue<SendEvent<T>> events = new DelayQueue<>();
+  private final List<Unconfirmed<T>> failures = new ArrayList<>();
   private int inFlight;
   private long confirmed;
   private boolean stopped;
 
+  /** A message that failed permanently, with the client's error from the last attempt. */
+  public record Unconfirmed<T>(T pending, Throwable cause) {}
+
   /**
+   * @param onConfirmed called by the calling thread for each confirmed message
    * @param stopRequested checked by the calling thread before each message
    */
   public GroupDispatcher(
       MessageSender sender,
       SendPolicy policy,
-      Confirmations confirmations,
-      Progress progress,
+      BiConsumer<T, Receipt.Stored> onConfirmed,
       BooleanSupplier stopRequested) {
     this.sender = sender;
     this.policy = policy;
-    this.confirmations = confirmations;
-    this.progress = progress;
+    this.onConfirmed = onConfirmed;
     this.stopRequested = stopRequested;
   }
 
   /** Queues a message and blocks while the queue is full. Returns whether sending continues. */
-  public boolean add(PendingMessage pending) {
+  public boolean add(T pending) {
     queues.add(pending);
     sendReady();
-    for (SendEvent next = events.poll(); next != null; next = events.poll()) {
+    for (SendEvent<T> next = events.poll(); next != null; next = events.poll()) {
       handle(next);
     }
     while (!isStopping() && isFull()) {
@@ -72,7 +73,7 @@ public final class GroupDispatcher {
     }
   }
 
-  boolean hasMessagesInFlight() {
+  public boolean hasMessagesInFlight() {
     return inFlight > 0;
   }
 
@@ -81,7 +82,7 @@ public final class GroupDispatcher {
   }
 
   /** Returns the messages that failed permanently, in the order of failure. */
-  public List<Failure> failures() {
+  public List<Unconfirmed<T>> failures() {
     return failures;
   }
 
@@ -92,7 +93,7 @@ public final class GroupDispatcher {
 
   private void sendReady() {
     while (inFlight < policy.inFlight() && !isStopping()) {
-      Optional<PendingMessage> next = queues.next();
+      Optional<T> next = queues.next();
       if (next.isEmpty()) {
         return;
       }
@@ -101,7 +102,7 @@ public final class GroupDispatcher {
     }
   }
 
-  private void send(PendingMessage pending, int attempt) {
+  private void send(T pending, int attempt) {
     try {
       sender
           .send(pending.message())
@@ -123,7 +124,7 @@ public final class GroupDispatcher {
     }
   }
 
-  private void handle(SendEvent event) {
+  private void handle(SendEvent<T> event) {
     if (event.isRetry()) {
       send(event.pending(), event.attempt() + 1);
     } else if (event.stored() != null) {
@@ -134,20 +135,19 @@ public final class GroupDispatcher {
     sendReady();
   }
 
-  private void confirm(PendingMessage pending, Receipt.Stored stored) {
+  private void confirm(T pending, Receipt.Stored stored) {
     queues.remove(pending);
     inFlight--;
     confirmed++;
     try {
-      confirmations.add(pending, stored);
+      onConfirmed.accept(pending, stored);
     } catch (RuntimeException failure) {
       stopped = true; // Further confirmations could not be recorded either.
       throw failure;
     }
-    progress.step();
   }
 
-  private void fail(SendEvent response) {
+  private void fail(SendEvent<T> response) {
     Throwable cause = response.cause();
     Optional<Duration> delay = policy.delayAfter(response.attempt(), cause);
     if (delay.isPresent() && !isStopping()) {
@@ -161,8 +161,8 @@ public final class GroupDispatcher {
         .forEach(this::giveUp);
   }
 
-  private void giveUp(SendEvent last) {
+  private void giveUp(SendEvent<T> last) {
     inFlight--;
-    failures.add(Failure.of(last.pending(), last.cause()));
+    failures.add(new Unconfirmed<>(last.pending(), last.cause()));
   }
 }

@@ -10,14 +10,14 @@ import java.util.Optional;
  * Queues unconfirmed messages by message group. Only the head of each group can be sent, and groups
  * are served in the order in which they become ready. Empty groups take no memory. Not thread-safe.
  */
-final class GroupQueues {
-  private final Map<String, Deque<PendingMessage>> groups = new HashMap<>();
-  private final Deque<PendingMessage> ready = new ArrayDeque<>();
+final class GroupQueues<T extends Dispatchable> {
+  private final Map<String, Deque<T>> groups = new HashMap<>();
+  private final Deque<T> ready = new ArrayDeque<>();
   private int size;
   private long bytes;
 
-  void add(PendingMessage pending) {
-    Deque<PendingMessage> group =
+  void add(T pending) {
+    Deque<T> group =
         groups.computeIfAbsent(pending.message().messageGroup(), name -> new ArrayDeque<>(2));
     group.add(pending);
     if (group.size() == 1) {
@@ -28,16 +28,16 @@ final class GroupQueues {
   }
 
   /** Returns the head of the next group that has no message in flight. */
-  Optional<PendingMessage> next() {
+  Optional<T> next() {
     return Optional.ofNullable(ready.poll());
   }
 
   /** Removes a confirmed message, which makes its successor ready. */
-  void remove(PendingMessage pending) {
+  void remove(T pending) {
     String name = pending.message().messageGroup();
-    Deque<PendingMessage> group = groups.get(name);
+    Deque<T> group = groups.get(name);
     if (group == null || group.poll() != pending) {
-      throw new IllegalStateException("not the first of its group: " + pending.position());
+      throw new IllegalStateException("not the first of its group: " + pending);
     }
     if (group.isEmpty()) {
       groups.remove(name);

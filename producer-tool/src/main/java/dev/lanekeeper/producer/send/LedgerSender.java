@@ -16,13 +16,14 @@ import java.util.function.BooleanSupplier;
  * not thread-safe.
  */
 public final class LedgerSender {
-  private final GroupDispatcher dispatcher;
+  private final GroupDispatcher<PendingMessage> dispatcher;
   private final Confirmations confirmations;
   private final Progress progress;
   private long number;
   private long confirmedBefore;
 
-  private LedgerSender(GroupDispatcher dispatcher, Confirmations confirmations, Progress progress) {
+  private LedgerSender(
+      GroupDispatcher<PendingMessage> dispatcher, Confirmations confirmations, Progress progress) {
     this.dispatcher = dispatcher;
     this.confirmations = confirmations;
     this.progress = progress;
@@ -40,8 +41,15 @@ public final class LedgerSender {
       Confirmations confirmations,
       Progress progress,
       BooleanSupplier stopRequested) {
-    GroupDispatcher grouped =
-        new GroupDispatcher(sender, policy, confirmations, progress, stopRequested);
+    GroupDispatcher<PendingMessage> grouped =
+        new GroupDispatcher<>(
+            sender,
+            policy,
+            (pending, stored) -> {
+              confirmations.add(pending, stored);
+              progress.step();
+            },
+            stopRequested);
     LedgerSender dispatcher = new LedgerSender(grouped, confirmations, progress);
     Optional<ProgramException> abortCause = Optional.empty();
     try {
@@ -54,12 +62,15 @@ public final class LedgerSender {
     }
     abortCause = drain(grouped, abortCause);
     return new SendResult(
-        grouped.confirmed(), dispatcher.confirmedBefore, grouped.failures(), abortCause);
+        grouped.confirmed(),
+        dispatcher.confirmedBefore,
+        SendResult.Failure.allOf(grouped),
+        abortCause);
   }
 
   /** Waits for all messages in flight despite further errors, and returns the first error. */
   private static Optional<ProgramException> drain(
-      GroupDispatcher grouped, Optional<ProgramException> earlierCause) {
+      GroupDispatcher<PendingMessage> grouped, Optional<ProgramException> earlierCause) {
     Optional<ProgramException> abortCause = earlierCause;
     while (grouped.hasMessagesInFlight() && !Thread.currentThread().isInterrupted()) {
       try {

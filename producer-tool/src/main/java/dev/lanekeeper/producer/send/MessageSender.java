@@ -2,6 +2,7 @@ package dev.lanekeeper.producer.send;
 
 import dev.lanekeeper.api.Receipt;
 import dev.lanekeeper.producer.message.EventMessage;
+import dev.lanekeeper.producer.message.MessageLimits;
 import java.util.concurrent.CompletableFuture;
 
 /** Sends messages. Called by one thread. */
@@ -12,6 +13,11 @@ public interface MessageSender extends AutoCloseable {
    * the message. It fails if the message was refused or the outcome is unknown.
    */
   CompletableFuture<Receipt.Stored> send(EventMessage message);
+
+  /** Returns the maximum size of a body. */
+  default int maxBodyBytes() {
+    return MessageLimits.MAX_BODY_BYTES;
+  }
 
   @Override
   default void close() {}

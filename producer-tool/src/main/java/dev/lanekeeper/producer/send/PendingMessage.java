@@ -8,4 +8,5 @@ import dev.lanekeeper.program.record.Position;
  *
  * @param number the record's index across all files
  */
-public record PendingMessage(long number, Position position, EventMessage message) {}
+public record PendingMessage(long number, Position position, EventMessage message)
+    implements Dispatchable {}

@@ -4,9 +4,8 @@ import dev.lanekeeper.api.Receipt;
 import dev.lanekeeper.producer.message.EventMessage;
 import dev.lanekeeper.producer.message.MessageLimits;
 import dev.lanekeeper.program.broker.BoundedClose;
-import dev.lanekeeper.program.broker.BrokerOptions;
 import dev.lanekeeper.program.broker.ClientStart;
-import dev.lanekeeper.program.tracing.Tracing;
+import dev.lanekeeper.program.tracing.MessageSpans;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
@@ -22,41 +21,26 @@ import org.apache.rocketmq.client.java.impl.producer.SendReceiptImpl;
 public final class RocketMqSender implements MessageSender {
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
-  /** The time to export spans on close, when a short replay exports all of them. */
-  private static final Duration SPAN_EXPORT_TIMEOUT = Duration.ofSeconds(10);
-
   private final ClientServiceProvider client;
   private final Producer producer;
   private final String topic;
-  private final Tracing tracing;
   private final SendTracer tracer;
 
-  RocketMqSender(ClientServiceProvider client, Producer producer, String topic, Tracing tracing) {
+  RocketMqSender(
+      ClientServiceProvider client, Producer producer, String topic, MessageSpans spans) {
     this.client = client;
     this.producer = producer;
     this.topic = topic;
-    this.tracing = tracing;
-    this.tracer = new SendTracer(tracing.spans(), topic);
+    this.tracer = new SendTracer(spans, topic);
   }
 
   /**
-   * Connects to the proxy, and starts tracing if the environment configures it.
+   * Connects to the proxy.
    *
    * @throws dev.lanekeeper.program.ProgramException if the client cannot start
    */
-  public static RocketMqSender start(BrokerOptions broker, ClientStart start) {
-    Tracing tracing =
-        Tracing.open("lanekeeper-producer-tool", SPAN_EXPORT_TIMEOUT, System.getenv());
-    try {
-      return start(broker, start, tracing);
-    } catch (RuntimeException failure) {
-      tracing.close();
-      throw failure;
-    }
-  }
-
-  private static RocketMqSender start(BrokerOptions broker, ClientStart start, Tracing tracing) {
-    ClientConfiguration configuration = broker.clientConfiguration();
+  public static RocketMqSender start(
+      ClientConfiguration configuration, ClientStart start, MessageSpans spans) {
     ClientServiceProvider client = ClientServiceProvider.loadService();
     Producer producer =
         start.start(
@@ -68,10 +52,11 @@ public final class RocketMqSender implements MessageSender {
                     // A late retry by the client could overtake the next message.
                     .setMaxAttempts(1)
                     .build());
-    return new RocketMqSender(client, producer, start.topic(), tracing);
+    return new RocketMqSender(client, producer, start.topic(), spans);
   }
 
   /** Returns the maximum body size that the server announced on connection. */
+  @Override
   public int maxBodyBytes() {
     return producer instanceof ClientImpl implementation
             && implementation.getSettings() instanceof PublishingSettings settings
@@ -111,6 +96,5 @@ public final class RocketMqSender implements MessageSender {
   @Override
   public void close() {
     BoundedClose.close(producer, CLOSE_TIMEOUT);
-    tracing.close();
   }
 }

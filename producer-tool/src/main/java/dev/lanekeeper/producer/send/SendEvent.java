@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param stored the broker's confirmation, if any
  * @param failure the cause of the last failed attempt, if any
  */
-record SendEvent(
-    PendingMessage pending,
+record SendEvent<T>(
+    T pending,
     int attempt,
     Receipt.@Nullable Stored stored,
     @Nullable Throwable failure,
@@ -22,16 +22,13 @@ record SendEvent(
     long dueNanos)
     implements Delayed {
 
-  static SendEvent response(
-      PendingMessage pending,
-      int attempt,
-      Receipt.@Nullable Stored stored,
-      @Nullable Throwable failure) {
-    return new SendEvent(pending, attempt, stored, failure, false, System.nanoTime());
+  static <T> SendEvent<T> response(
+      T pending, int attempt, Receipt.@Nullable Stored stored, @Nullable Throwable failure) {
+    return new SendEvent<>(pending, attempt, stored, failure, false, System.nanoTime());
   }
 
-  static SendEvent retry(PendingMessage pending, int attempt, Throwable failure, Duration delay) {
-    return new SendEvent(
+  static <T> SendEvent<T> retry(T pending, int attempt, Throwable failure, Duration delay) {
+    return new SendEvent<>(
         pending, attempt, null, failure, true, System.nanoTime() + delay.toNanos());
   }
 
@@ -47,7 +44,7 @@ record SendEvent(
 
   @Override
   public int compareTo(Delayed other) {
-    return other instanceof SendEvent event
+    return other instanceof SendEvent<?> event
         ? Long.signum(dueNanos - event.dueNanos)
         : Long.compare(getDelay(TimeUnit.NANOSECONDS), other.getDelay(TimeUnit.NANOSECONDS));
   }

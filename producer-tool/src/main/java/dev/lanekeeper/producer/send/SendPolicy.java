@@ -49,7 +49,7 @@ public record SendPolicy(
   }
 
   /** Returns the default policy without retry delays. */
-  static SendPolicy withoutDelay(int inFlight) {
+  public static SendPolicy withoutDelay(int inFlight) {
     SendPolicy policy = of(inFlight);
     return new SendPolicy(
         inFlight,

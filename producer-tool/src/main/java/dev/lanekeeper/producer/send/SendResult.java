@@ -71,7 +71,13 @@ public record SendResult(
    */
   public record Failure(Position position, String orderId, long sequence, Throwable cause) {
 
-    static Failure of(PendingMessage pending, Throwable cause) {
+    static List<Failure> allOf(GroupDispatcher<PendingMessage> dispatcher) {
+      return dispatcher.failures().stream()
+          .map(failed -> of(failed.pending(), failed.cause()))
+          .toList();
+    }
+
+    private static Failure of(PendingMessage pending, Throwable cause) {
       return new Failure(
           pending.position(),
           pending.message().messageGroup(),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lanekeeper.producer.RecordingSender;
+import dev.lanekeeper.producer.cli.ReconnectingOutbox;
 import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.database.Engine;
 import java.time.Duration;
@@ -130,7 +131,7 @@ class OutboxTest {
   @Test
   void databaseWithoutAnOutboxIsNamed() {
     outbox.execute("drop table outbox_relay");
-    try (OutboxDatabase database = new OutboxDatabase(outbox.settings(1))) {
+    try (ReconnectingOutbox database = new ReconnectingOutbox(outbox.settings(1))) {
       assertThatThrownBy(database::requireOutbox)
           .isInstanceOf(ProgramException.class)
           .hasMessageContaining("has no outbox; create it: java -jar worker.jar migrate --db ");

@@ -3,6 +3,7 @@ package dev.lanekeeper.producer.relay;
 import static dev.lanekeeper.producer.relay.TestOutbox.TOPIC;
 
 import dev.lanekeeper.producer.RecordingSender;
+import dev.lanekeeper.producer.cli.ReconnectingOutbox;
 import dev.lanekeeper.producer.message.MessageLimits;
 import dev.lanekeeper.producer.send.SendPolicy;
 import dev.lanekeeper.program.StopSignal;
@@ -74,7 +75,7 @@ final class RelayFixture implements AutoCloseable {
             Optional.of(Duration.ofDays(7)),
             Optional.of(QUIET));
     return new Relay(
-        new OutboxDatabase(outbox.settings(1)),
+        new ReconnectingOutbox(outbox.settings(1)),
         new PageSender(
             sender,
             new SendPolicy(4, 1000, 5, 5, Duration.ZERO, Duration.ZERO),

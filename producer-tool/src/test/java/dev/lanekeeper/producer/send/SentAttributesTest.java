@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.producer.LedgerFiles;
 import dev.lanekeeper.producer.message.EventMessage;
-import dev.lanekeeper.program.tracing.Tracing;
+import dev.lanekeeper.program.tracing.MessageSpans;
 import io.cloudevents.CloudEvent;
 import io.cloudevents.SpecVersion;
 import io.cloudevents.core.data.BytesCloudEventData;
@@ -15,7 +15,6 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -38,7 +37,6 @@ class SentAttributesTest {
   void send() throws IOException {
     Path file = LedgerFiles.write(folder, "l.csv", LedgerFiles.HEADER + LAST);
     EventMessage message = LedgerFiles.messages(file).get(0);
-    Tracing off = Tracing.open("test", Duration.ZERO, Map.of());
     InvocationHandler keepingTheMessage =
         (producer, method, arguments) -> {
           sent.complete((Message) arguments[0]);
@@ -49,7 +47,8 @@ class SentAttributesTest {
             Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {Producer.class}, keepingTheMessage);
 
-    new RocketMqSender(ClientServiceProvider.loadService(), producer, "ledger", off).send(message);
+    new RocketMqSender(ClientServiceProvider.loadService(), producer, "ledger", MessageSpans.OFF)
+        .send(message);
   }
 
   @Test

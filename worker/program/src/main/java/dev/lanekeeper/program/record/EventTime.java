@@ -1,5 +1,6 @@
 package dev.lanekeeper.program.record;
 
+import dev.lanekeeper.program.output.Rfc3339Text;
 import java.time.DateTimeException;
 import java.time.OffsetDateTime;
 
@@ -24,7 +25,7 @@ public final class EventTime {
 
   /** Returns the canonical spelling that messages use. */
   public static String format(OffsetDateTime time) {
-    return Rfc3339.write(time);
+    return Rfc3339Text.of(time);
   }
 
   static FieldException problem(String text, String problem) {

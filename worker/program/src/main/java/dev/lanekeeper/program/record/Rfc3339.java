@@ -5,8 +5,8 @@ import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 
 /**
- * Parses and formats RFC 3339 times. It replaces {@code DateTimeFormatter.ISO_OFFSET_DATE_TIME},
- * which took a third of the time of checking a ledger. Stateless.
+ * Parses RFC 3339 times. It replaces {@code DateTimeFormatter.ISO_OFFSET_DATE_TIME}, which took a
+ * third of the time of checking a ledger. Stateless.
  */
 final class Rfc3339 {
   private static final String DATE_TIME_TEMPLATE = "0000-00-00T00:00:00";
@@ -99,26 +99,5 @@ final class Rfc3339 {
 
   private static int number(String text, int start, int end) {
     return Integer.parseInt(text, start, end, 10);
-  }
-
-  /** Formats a time with seconds, a fraction without trailing zeros, and Z for UTC. */
-  static String write(OffsetDateTime time) {
-    StringBuilder text = new StringBuilder(32).append(time.toLocalDate());
-    append(text, 'T', time.getHour());
-    append(text, ':', time.getMinute());
-    append(text, ':', time.getSecond());
-    int rest = time.getNano();
-    if (rest > 0) {
-      text.append('.');
-    }
-    for (int unit = NANOS_PER_TENTH; rest > 0; unit /= 10) {
-      text.append((char) ('0' + rest / unit));
-      rest %= unit;
-    }
-    return text.append(time.getOffset().getId()).toString();
-  }
-
-  private static void append(StringBuilder text, char before, int number) {
-    text.append(before).append((char) ('0' + number / 10)).append((char) ('0' + number % 10));
   }
 }

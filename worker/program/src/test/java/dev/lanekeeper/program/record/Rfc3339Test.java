@@ -2,6 +2,7 @@ package dev.lanekeeper.program.record;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lanekeeper.program.output.Rfc3339Text;
 import java.time.DateTimeException;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
@@ -53,7 +54,7 @@ class Rfc3339Test {
                   random.nextBoolean()
                       ? 900 * (random.nextInt(145) - 72)
                       : random.nextInt(64_801)));
-      assertThat(Rfc3339.write(time))
+      assertThat(Rfc3339Text.of(time))
           .isEqualTo(DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(time));
     }
   }

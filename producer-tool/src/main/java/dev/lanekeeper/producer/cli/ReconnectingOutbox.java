@@ -1,0 +1,81 @@
+package dev.lanekeeper.producer.cli;
+
+import dev.lanekeeper.producer.relay.OutboxDatabase;
+import dev.lanekeeper.program.ExitCode;
+import dev.lanekeeper.program.ProgramException;
+import dev.lanekeeper.program.database.Database;
+import dev.lanekeeper.program.database.DatabaseSettings;
+import dev.lanekeeper.program.jdbc.SqlDatabase;
+import dev.lanekeeper.program.output.ShellCommand;
+import dev.lanekeeper.program.settings.Passwords;
+import org.jdbi.v3.core.JdbiException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The connection to the outbox database. It is reopened after a failure, because the port of an
+ * embedded database changes when its worker restarts. Not thread-safe.
+ */
+public final class ReconnectingOutbox implements OutboxDatabase, AutoCloseable {
+
+  private final DatabaseSettings settings;
+  private @Nullable Database openDatabase;
+
+  public ReconnectingOutbox(DatabaseSettings settings) {
+    this.settings = settings;
+  }
+
+  /**
+   * Verifies that the outbox exists, without creating an embedded database.
+   *
+   * @throws ProgramException if there is no outbox
+   */
+  public void requireOutbox() {
+    if (Database.isYetToBeMade(settings.url())) {
+      throw noOutbox(null);
+    }
+    try {
+      probe();
+    } catch (JdbiException failure) {
+      throw noOutbox(failure);
+    }
+  }
+
+  private ProgramException noOutbox(@Nullable Throwable cause) {
+    return new ProgramException(
+        ExitCode.CONFIGURATION,
+        "the database "
+            + settings
+            + " has no outbox; create it: "
+            + migrate()
+            + " ; or with sql/common/V5__outbox.sql",
+        cause);
+  }
+
+  private ShellCommand migrate() {
+    ShellCommand migrate =
+        ShellCommand.of("java -jar worker.jar migrate")
+            .option("--db", Passwords.masked(settings.url()));
+    return settings.user().map(user -> migrate.option("--db-user", user)).orElse(migrate);
+  }
+
+  @Override
+  public SqlDatabase open() {
+    if (openDatabase == null) {
+      openDatabase = Database.openShared(settings);
+    }
+    return openDatabase;
+  }
+
+  @Override
+  public void reopen() {
+    close();
+  }
+
+  @Override
+  public void close() {
+    if (openDatabase != null) {
+      openDatabase.close();
+      openDatabase = null;
+    }
+  }
+}

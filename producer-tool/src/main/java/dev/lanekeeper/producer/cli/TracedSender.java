@@ -1,0 +1,59 @@
+package dev.lanekeeper.producer.cli;
+
+import dev.lanekeeper.api.Receipt;
+import dev.lanekeeper.producer.message.EventMessage;
+import dev.lanekeeper.producer.send.MessageSender;
+import dev.lanekeeper.producer.send.RocketMqSender;
+import dev.lanekeeper.program.ProgramException;
+import dev.lanekeeper.program.broker.BrokerOptions;
+import dev.lanekeeper.program.broker.ClientStart;
+import dev.lanekeeper.program.tracing.Tracing;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+
+/** The sender of a command, with the tracing that the environment configures. Not thread-safe. */
+final class TracedSender implements MessageSender {
+  /** The time to export spans on close, when a short replay exports all of them. */
+  private static final Duration SPAN_EXPORT_TIMEOUT = Duration.ofSeconds(10);
+
+  private final MessageSender sender;
+  private final Tracing tracing;
+
+  private TracedSender(MessageSender sender, Tracing tracing) {
+    this.sender = sender;
+    this.tracing = tracing;
+  }
+
+  /**
+   * Connects to the proxy.
+   *
+   * @throws ProgramException if the client cannot start
+   */
+  static MessageSender start(BrokerOptions broker, ClientStart start) {
+    Tracing tracing =
+        Tracing.open("lanekeeper-producer-tool", SPAN_EXPORT_TIMEOUT, System.getenv());
+    try {
+      return new TracedSender(
+          RocketMqSender.start(broker.clientConfiguration(), start, tracing.spans()), tracing);
+    } catch (RuntimeException failure) {
+      tracing.close();
+      throw failure;
+    }
+  }
+
+  @Override
+  public CompletableFuture<Receipt.Stored> send(EventMessage message) {
+    return sender.send(message);
+  }
+
+  @Override
+  public int maxBodyBytes() {
+    return sender.maxBodyBytes();
+  }
+
+  @Override
+  public void close() {
+    sender.close();
+    tracing.close();
+  }
+}
