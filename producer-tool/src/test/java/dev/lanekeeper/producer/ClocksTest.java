@@ -18,14 +18,17 @@ import java.util.Map;
  * the commands hand down, so that a test can set it.
  */
 @AnalyzeClasses(
-    packages = "dev.lanekeeper.producer",
+    packages = {
+      "dev.lanekeeper.producer",
+      "dev.lanekeeper.program.send",
+      "dev.lanekeeper.program.relay"
+    },
     importOptions = ImportOption.DoNotIncludeTests.class)
 class ClocksTest {
   /** The classes that may read the monotonic clock directly, with their reasons. */
   private static final Map<String, String> EXCEPTIONS =
       Map.of(
-          "dev.lanekeeper.producer.send.SendEvent",
-          "a DelayQueue waits by this clock and no other");
+          "dev.lanekeeper.program.send.SendEvent", "a DelayQueue waits by this clock and no other");
 
   @ArchTest
   static final ArchRule wallClockIsNotRead =

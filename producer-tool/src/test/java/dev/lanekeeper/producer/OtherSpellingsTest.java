@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.producer.cli.ToolRun;
-import dev.lanekeeper.producer.message.EventMessage;
+import dev.lanekeeper.program.send.EventMessage;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;

@@ -1,7 +1,6 @@
 package dev.lanekeeper.producer.check;
 
 import dev.lanekeeper.api.ledger.LedgerOperation;
-import dev.lanekeeper.producer.message.MessageLimits;
 import dev.lanekeeper.producer.message.RecordMessages;
 import dev.lanekeeper.producer.read.LedgerFile;
 import dev.lanekeeper.producer.read.ReadingRules;
@@ -13,6 +12,7 @@ import dev.lanekeeper.program.record.Notes;
 import dev.lanekeeper.program.record.ParsedRecord;
 import dev.lanekeeper.program.record.Position;
 import dev.lanekeeper.program.record.RecordIdentity;
+import dev.lanekeeper.program.send.MessageLimits;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

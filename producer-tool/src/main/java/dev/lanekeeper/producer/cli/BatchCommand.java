@@ -2,7 +2,6 @@ package dev.lanekeeper.producer.cli;
 
 import dev.lanekeeper.producer.check.CheckResult;
 import dev.lanekeeper.producer.send.BatchSender;
-import dev.lanekeeper.producer.send.MessageSender;
 import dev.lanekeeper.producer.send.OutageLoggingSender;
 import dev.lanekeeper.producer.send.SendResult;
 import dev.lanekeeper.producer.send.SendResult.Failure;
@@ -13,6 +12,7 @@ import dev.lanekeeper.program.broker.BrokerOptions;
 import dev.lanekeeper.program.broker.ClientStart;
 import dev.lanekeeper.program.broker.Names;
 import dev.lanekeeper.program.output.OutputOptions;
+import dev.lanekeeper.program.send.MessageSender;
 import dev.lanekeeper.program.settings.Problems;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;

@@ -1,12 +1,12 @@
 package dev.lanekeeper.producer.cli;
 
-import dev.lanekeeper.producer.relay.OutboxDatabase;
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.DatabaseSettings;
 import dev.lanekeeper.program.jdbc.SqlDatabase;
 import dev.lanekeeper.program.output.ShellCommand;
+import dev.lanekeeper.program.relay.OutboxDatabase;
 import dev.lanekeeper.program.settings.Passwords;
 import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;

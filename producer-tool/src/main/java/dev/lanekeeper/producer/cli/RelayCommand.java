@@ -1,11 +1,5 @@
 package dev.lanekeeper.producer.cli;
 
-import dev.lanekeeper.producer.relay.PageSender;
-import dev.lanekeeper.producer.relay.Relay;
-import dev.lanekeeper.producer.relay.RelayCounts;
-import dev.lanekeeper.producer.relay.RelaySettings;
-import dev.lanekeeper.producer.send.MessageSender;
-import dev.lanekeeper.producer.send.SendPolicy;
 import dev.lanekeeper.program.CommonOptions;
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
@@ -16,6 +10,12 @@ import dev.lanekeeper.program.database.DatabaseOptions;
 import dev.lanekeeper.program.output.CountText;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
+import dev.lanekeeper.program.relay.PageSender;
+import dev.lanekeeper.program.relay.Relay;
+import dev.lanekeeper.program.relay.RelayCounts;
+import dev.lanekeeper.program.relay.RelaySettings;
+import dev.lanekeeper.program.send.MessageSender;
+import dev.lanekeeper.program.send.SendPolicy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

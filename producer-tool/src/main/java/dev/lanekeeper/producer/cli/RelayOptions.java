@@ -1,10 +1,10 @@
 package dev.lanekeeper.producer.cli;
 
-import dev.lanekeeper.producer.relay.RelaySettings;
-import dev.lanekeeper.producer.send.SendPolicy;
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.broker.Names;
+import dev.lanekeeper.program.relay.RelaySettings;
+import dev.lanekeeper.program.send.SendPolicy;
 import dev.lanekeeper.program.settings.Problems;
 import java.time.Duration;
 import java.util.Optional;

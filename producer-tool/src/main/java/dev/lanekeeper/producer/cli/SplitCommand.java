@@ -1,8 +1,5 @@
 package dev.lanekeeper.producer.cli;
 
-import dev.lanekeeper.producer.send.Backoff;
-import dev.lanekeeper.producer.send.MessageSender;
-import dev.lanekeeper.producer.send.SendPolicy;
 import dev.lanekeeper.producer.send.SendResult.Failure;
 import dev.lanekeeper.producer.split.LedgerBatch;
 import dev.lanekeeper.producer.split.LedgerConsumer;
@@ -21,6 +18,9 @@ import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.ShellCommand;
 import dev.lanekeeper.program.output.ShellWord;
 import dev.lanekeeper.program.output.Table;
+import dev.lanekeeper.program.send.Backoff;
+import dev.lanekeeper.program.send.MessageSender;
+import dev.lanekeeper.program.send.SendPolicy;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.lanekeeper.producer.cli;
 
-import dev.lanekeeper.producer.send.SendPolicy;
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.broker.Names;
+import dev.lanekeeper.program.send.SendPolicy;
 import dev.lanekeeper.program.settings.Problems;
 import java.nio.file.Path;
 import java.time.Duration;

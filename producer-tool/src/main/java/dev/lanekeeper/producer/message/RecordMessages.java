@@ -5,6 +5,7 @@ import dev.lanekeeper.api.ledger.OrderSource;
 import dev.lanekeeper.program.record.FileRecord;
 import dev.lanekeeper.program.record.GenericRecord;
 import dev.lanekeeper.program.record.LedgerRecord;
+import dev.lanekeeper.program.send.EventMessage;
 import io.cloudevents.core.builder.CloudEventBuilder;
 import java.net.URI;
 import java.net.URLEncoder;

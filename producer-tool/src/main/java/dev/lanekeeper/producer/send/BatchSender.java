@@ -6,6 +6,9 @@ import dev.lanekeeper.producer.message.BatchMessage;
 import dev.lanekeeper.program.record.FileRecord;
 import dev.lanekeeper.program.record.LedgerRecord;
 import dev.lanekeeper.program.record.Position;
+import dev.lanekeeper.program.send.GroupDispatcher;
+import dev.lanekeeper.program.send.MessageSender;
+import dev.lanekeeper.program.send.SendPolicy;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,7 +1,8 @@
 package dev.lanekeeper.producer.send;
 
-import dev.lanekeeper.producer.message.EventMessage;
 import dev.lanekeeper.program.record.Position;
+import dev.lanekeeper.program.send.Dispatchable;
+import dev.lanekeeper.program.send.EventMessage;
 
 /**
  * A message that awaits confirmation. Immutable.

@@ -3,6 +3,7 @@ package dev.lanekeeper.producer.send;
 import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.broker.ClientFailure;
 import dev.lanekeeper.program.record.Position;
+import dev.lanekeeper.program.send.GroupDispatcher;
 import java.util.List;
 import java.util.Optional;
 

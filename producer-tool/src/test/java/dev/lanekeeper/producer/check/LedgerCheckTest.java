@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.groups.Tuple.tuple;
 
 import dev.lanekeeper.producer.LedgerFiles;
-import dev.lanekeeper.producer.message.EventMessage;
 import dev.lanekeeper.program.ProgramException;
+import dev.lanekeeper.program.send.EventMessage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

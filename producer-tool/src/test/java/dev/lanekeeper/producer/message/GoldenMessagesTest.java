@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.api.Fingerprint;
 import dev.lanekeeper.producer.LedgerFiles;
+import dev.lanekeeper.program.send.EventMessage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

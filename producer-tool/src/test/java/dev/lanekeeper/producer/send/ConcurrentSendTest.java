@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.api.Receipt;
 import dev.lanekeeper.producer.LedgerFiles;
-import dev.lanekeeper.producer.message.EventMessage;
+import dev.lanekeeper.program.send.EventMessage;
+import dev.lanekeeper.program.send.MessageSender;
+import dev.lanekeeper.program.send.SendPolicy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

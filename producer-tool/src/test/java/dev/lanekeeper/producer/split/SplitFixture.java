@@ -3,10 +3,10 @@ package dev.lanekeeper.producer.split;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.lanekeeper.producer.RecordingSender;
-import dev.lanekeeper.producer.message.MessageLimits;
-import dev.lanekeeper.producer.send.Backoff;
-import dev.lanekeeper.producer.send.SendPolicy;
 import dev.lanekeeper.program.StopSignal;
+import dev.lanekeeper.program.send.Backoff;
+import dev.lanekeeper.program.send.MessageLimits;
+import dev.lanekeeper.program.send.SendPolicy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

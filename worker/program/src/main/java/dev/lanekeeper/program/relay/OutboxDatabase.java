@@ -1,0 +1,44 @@
+package dev.lanekeeper.program.relay;
+
+import dev.lanekeeper.program.ProgramException;
+import dev.lanekeeper.program.jdbc.SqlDatabase;
+import java.util.function.Function;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.JdbiException;
+
+/** Gives a relay access to the database that contains the outbox. */
+@FunctionalInterface
+public interface OutboxDatabase {
+  /**
+   * Returns the database, and connects if necessary.
+   *
+   * @throws ProgramException if the database is unreachable
+   */
+  SqlDatabase open();
+
+  /** Discards possibly broken connections after a failure. */
+  default void reopen() {}
+
+  /** Throws a {@link JdbiException} if the database has no outbox. */
+  default void probe() {
+    open()
+        .jdbi()
+        .useHandle(
+            handle ->
+                handle.createQuery("select count(*) from outbox_relay").mapTo(Long.class).one());
+  }
+
+  /**
+   * Runs an operation for a caller that retries during an outage.
+   *
+   * @throws UnreachableException if the database cannot be opened
+   * @throws JdbiException if a statement fails
+   */
+  default <T> T execute(Function<Handle, T> work) throws UnreachableException {
+    try {
+      return open().jdbi().withHandle(work::apply);
+    } catch (ProgramException failure) {
+      throw new UnreachableException(failure);
+    }
+  }
+}

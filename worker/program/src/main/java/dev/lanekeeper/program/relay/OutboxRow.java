@@ -1,0 +1,37 @@
+package dev.lanekeeper.program.relay;
+
+import java.time.OffsetDateTime;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * A committed outbox row that is not marked as sent. Immutable; callers must not modify the body
+ * array.
+ *
+ * @param number the position among all rows, in insertion order
+ * @param sequence the position in the message group, from 1, in commit order
+ * @param lastSent the group's last confirmed sequence, or 0
+ */
+record OutboxRow(
+    long number,
+    String messageGroup,
+    long sequence,
+    long lastSent,
+    String source,
+    String eventId,
+    String type,
+    Optional<String> subject,
+    Optional<OffsetDateTime> eventTime,
+    String contentType,
+    Optional<String> tag,
+    boolean lastInSequence,
+    Optional<String> traceParent,
+    byte[] body) {
+
+  /** Returns the row's name in errors and log lines. */
+  @Override
+  public String toString() {
+    return String.format(
+        Locale.ROOT, "outbox row of message group '%s' with sequence %d", messageGroup, sequence);
+  }
+}

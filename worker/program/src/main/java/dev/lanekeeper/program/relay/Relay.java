@@ -1,0 +1,195 @@
+package dev.lanekeeper.program.relay;
+
+import dev.lanekeeper.program.ProgramException;
+import dev.lanekeeper.program.StopSignal;
+import dev.lanekeeper.program.broker.ClientFailure;
+import dev.lanekeeper.program.broker.ClientStart;
+import dev.lanekeeper.program.send.Backoff;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.jdbi.v3.core.JdbiException;
+
+/**
+ * The relay loop: reads a page of the outbox, sends the ready rows, and marks the confirmed ones.
+ * It works only while it holds the lease. After a crash, at most one page is sent again, with the
+ * same dedup keys. No transaction is open while it sends or waits. Not thread-safe.
+ */
+public final class Relay {
+
+  private final OutboxDatabase database;
+  private final PageSender pageSender;
+  private final ClientStart start;
+  private final RelaySettings settings;
+  private final StopSignal stop;
+  private final Backoff brokerBackoff;
+  private final Backoff databaseBackoff;
+  private final IdleTimer idleTimer;
+  private final Leadership leadership;
+  private final OutboxRows rows;
+  private final SentMarks marks;
+  private final BlockedGroups blocked;
+  private final OutboxMaintenance maintenance;
+  private long sent;
+
+  /**
+   * @param start translates broker failures into errors for the user
+   * @param holder the unique id of this process
+   * @param nanoTime a monotonic clock
+   */
+  public Relay(
+      OutboxDatabase database,
+      PageSender pageSender,
+      ClientStart start,
+      RelaySettings settings,
+      String holder,
+      StopSignal stop,
+      LongSupplier nanoTime) {
+    this(
+        database, pageSender, start, settings, holder, stop, new BlockedGroups(nanoTime), nanoTime);
+  }
+
+  Relay(
+      OutboxDatabase database,
+      PageSender pageSender,
+      ClientStart start,
+      RelaySettings settings,
+      String holder,
+      StopSignal stop,
+      BlockedGroups blocked,
+      LongSupplier nanoTime) {
+    this.database = database;
+    this.pageSender = pageSender;
+    this.start = start;
+    this.settings = settings;
+    this.stop = stop;
+    this.brokerBackoff = new Backoff("sending to topic " + settings.topic(), stop, nanoTime);
+    this.databaseBackoff = new Backoff("reading and marking the outbox", stop, nanoTime);
+    this.idleTimer = new IdleTimer(settings.untilIdle(), nanoTime);
+    this.leadership = new Leadership(database, settings, holder, idleTimer);
+    this.rows = new OutboxRows(settings.topic());
+    this.marks = new SentMarks(settings.topic());
+    this.blocked = blocked;
+    this.maintenance = new OutboxMaintenance(database, rows, blocked, settings, nanoTime);
+  }
+
+  public RelayCounts counts() {
+    SequenceGaps.GapCount waiting = maintenance.waiting();
+    return new RelayCounts(
+        sent, leadership.takeovers(), blocked.count(), waiting.groups(), waiting.first());
+  }
+
+  /**
+   * Relays until a stop is requested or the idle limit is reached.
+   *
+   * @throws ProgramException if the broker refuses all messages
+   */
+  public void run() throws InterruptedException {
+    try {
+      while (!stop.isRequested() && !isIdle()) {
+        relayPageOrWait();
+      }
+      maintenance.finish();
+    } finally {
+      leadership.release();
+    }
+  }
+
+  private void relayPageOrWait() throws InterruptedException {
+    try {
+      boolean busy = relayPage();
+      databaseBackoff.reset();
+      if (!busy) {
+        stop.await(settings.pollInterval().toMillis(), TimeUnit.MILLISECONDS);
+      }
+    } catch (JdbiException failure) {
+      database.reopen();
+      waitAfter(failure);
+    } catch (UnreachableException unreachable) {
+      waitAfter(unreachable.cause());
+    }
+  }
+
+  private void waitAfter(Throwable cause) throws InterruptedException {
+    databaseBackoff.awaitRetry(cause);
+    idleTimer.restart(); // A database outage does not count as idle time.
+  }
+
+  private boolean isIdle() {
+    return leadership.isActive() && idleTimer.hasExpired();
+  }
+
+  /** Relays one page, and returns whether to continue without a pause. */
+  private boolean relayPage() throws InterruptedException, UnreachableException {
+    if (!leadership.acquire()) {
+      return false;
+    }
+    List<OutboxRow> readyRows = nextReadyRows();
+    if (readyRows.isEmpty()) {
+      maintenance.run();
+      return false;
+    }
+    PageSender.Result result = pageSender.send(readyRows);
+    database.execute(
+        handle -> {
+          marks.mark(handle, result.confirmed());
+          return true;
+        });
+    record(result); // A lost lease is detected at the next renewal.
+    Optional<Throwable> cause = transientFailure(result);
+    // Renew the lease first, because the backoff adds to the time that the attempts took.
+    if (cause.isPresent() && leadership.acquire()) {
+      brokerBackoff.awaitRetry(cause.get());
+      idleTimer.restart(); // The backoff is not idle time, because rows remain.
+    }
+    return true;
+  }
+
+  /** Reads pages until one has rows that can be sent, or the outbox is exhausted. */
+  private List<OutboxRow> nextReadyRows() throws UnreachableException {
+    long after = 0;
+    while (true) {
+      long from = after;
+      List<OutboxRow> page =
+          database.execute(
+              handle -> rows.unsent(handle, from, settings.pageSize(), blocked.excluded()));
+      List<OutboxRow> readyRows = OutboxRows.readyRows(page);
+      if (!readyRows.isEmpty() || page.isEmpty() || stop.isRequested()) {
+        return readyRows;
+      }
+      after = page.get(page.size() - 1).number();
+    }
+  }
+
+  private void record(PageSender.Result result) {
+    int blockedBefore = blocked.count();
+    result.confirmed().forEach(blocked::unblock);
+    sent += result.confirmed().size();
+    if (!result.confirmed().isEmpty() || transientFailure(result).isPresent()) {
+      idleTimer.restart(); // Retries of blocked rows do not count as activity.
+    }
+    result.unsendable().forEach(row -> blocked.block(row.row(), row.problem()));
+    if (!result.confirmed().isEmpty()) {
+      brokerBackoff.reset();
+    }
+    for (PageSender.FailedRow failed : result.failures()) {
+      ClientFailure kind = ClientFailure.of(failed.cause());
+      if (kind == ClientFailure.REFUSED) {
+        blocked.block(failed.row(), start.explain(failed.cause()).getMessage());
+      } else if (!kind.isPassing()) {
+        throw start.explain(failed.cause());
+      }
+    }
+    if (blocked.count() > blockedBefore) {
+      idleTimer.restart(); // Other groups may have rows after the newly blocked one.
+    }
+  }
+
+  private static Optional<Throwable> transientFailure(PageSender.Result result) {
+    return result.failures().stream()
+        .map(PageSender.FailedRow::cause)
+        .filter(cause -> ClientFailure.of(cause).isPassing())
+        .findFirst();
+  }
+}

@@ -1,0 +1,13 @@
+package dev.lanekeeper.program.relay;
+
+/**
+ * The counters of a relay. Immutable.
+ *
+ * @param sent the number of rows confirmed and marked
+ * @param takeovers how often this process became the active relay
+ * @param blockedGroups the number of groups blocked by a row that cannot be sent
+ * @param waitingGroups the number of groups whose next sequence is missing
+ * @param firstMissing the lowest missing sequence, or 0
+ */
+public record RelayCounts(
+    long sent, long takeovers, int blockedGroups, long waitingGroups, long firstMissing) {}

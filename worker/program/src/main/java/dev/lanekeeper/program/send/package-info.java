@@ -1,0 +1,5 @@
+/** Sends messages to a FIFO topic, with one unconfirmed message per group. */
+@NullMarked
+package dev.lanekeeper.program.send;
+
+import org.jspecify.annotations.NullMarked;
