@@ -83,6 +83,10 @@ final class TestOutbox implements AutoCloseable {
     }
   }
 
+  Database database() {
+    return database;
+  }
+
   Jdbi jdbi() {
     return database.jdbi();
   }

@@ -2,6 +2,7 @@ package dev.lanekeeper.program.broker;
 
 import dev.lanekeeper.program.settings.Problems;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /**
  * Validates names of topics and consumer groups before a server rejects them. The character % is
@@ -19,7 +20,14 @@ public final class Names {
    */
   private static final int MAX_BOTH_BEFORE_5_4 = MAX_TOPIC - "%RETRY%_".length();
 
+  private static final Pattern TOPIC = Pattern.compile(String.format(Locale.ROOT, NAME, MAX_TOPIC));
+
   private Names() {}
+
+  /** Returns whether a name is valid for a topic. */
+  public static boolean isTopic(String name) {
+    return TOPIC.matcher(name).matches();
+  }
 
   /**
    * Validates a topic name.

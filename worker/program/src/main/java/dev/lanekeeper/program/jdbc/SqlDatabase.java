@@ -112,6 +112,11 @@ public class SqlDatabase {
         new BorrowedConnections(dataSource, engine, settings.withoutTimeLimits(), () -> true));
   }
 
+  /** Adapts one of Lanekeeper's statements for use with plain JDBC. The result is not cached. */
+  public final String translate(String sql) {
+    return new StatementTranslator(engine, settings.schema()).translate(sql);
+  }
+
   /** Returns the configured schema, or empty for the session's current schema. */
   public final Optional<SchemaName> schema() {
     return settings.schema();

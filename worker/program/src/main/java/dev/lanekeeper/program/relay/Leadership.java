@@ -67,7 +67,7 @@ final class Leadership {
   private void onLeaseLost() {
     log.warn(
         "another relay of topic {} has taken over, because this one did not renew its lease for"
-            + " longer than --lease ({}). Both may have sent the same messages",
+            + " longer than {}. Both may have sent the same messages",
         settings.topic(),
         DurationText.of(settings.lease()));
     epoch = OptionalLong.empty();

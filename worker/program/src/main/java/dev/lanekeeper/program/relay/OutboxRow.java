@@ -1,5 +1,6 @@
 package dev.lanekeeper.program.relay;
 
+import dev.lanekeeper.api.OutboxMessage;
 import java.time.OffsetDateTime;
 import java.util.Locale;
 import java.util.Optional;
@@ -27,6 +28,25 @@ record OutboxRow(
     boolean lastInSequence,
     Optional<String> traceParent,
     byte[] body) {
+
+  /** Returns the row that a message would have in an empty outbox, without its time. */
+  static OutboxRow firstOfGroup(OutboxMessage message) {
+    return new OutboxRow(
+        1,
+        message.messageGroup(),
+        1,
+        0,
+        message.source(),
+        message.id(),
+        message.type(),
+        message.subject(),
+        Optional.empty(),
+        message.contentType(),
+        Optional.of(message.tag()),
+        message.lastInSequence(),
+        message.traceParent(),
+        message.body());
+  }
 
   /** Returns the row's name in errors and log lines. */
   @Override

@@ -86,9 +86,18 @@ public final class Relay {
    * @throws ProgramException if the broker refuses all messages
    */
   public void run() throws InterruptedException {
+    run(stop::await);
+  }
+
+  /** The pause of an active relay that has nothing to send. A stop request must end it. */
+  interface IdlePause {
+    void await(long time, TimeUnit unit) throws InterruptedException;
+  }
+
+  void run(IdlePause idlePause) throws InterruptedException {
     try {
       while (!stop.isRequested() && !isIdle()) {
-        relayPageOrWait();
+        relayPageOrWait(idlePause);
       }
       maintenance.finish();
     } finally {
@@ -96,12 +105,13 @@ public final class Relay {
     }
   }
 
-  private void relayPageOrWait() throws InterruptedException {
+  private void relayPageOrWait(IdlePause idlePause) throws InterruptedException {
     try {
       boolean busy = relayPage();
       databaseBackoff.reset();
       if (!busy) {
-        stop.await(settings.pollInterval().toMillis(), TimeUnit.MILLISECONDS);
+        IdlePause pause = leadership.isActive() ? idlePause : stop::await;
+        pause.await(settings.pollInterval().toMillis(), TimeUnit.MILLISECONDS);
       }
     } catch (JdbiException failure) {
       database.reopen();

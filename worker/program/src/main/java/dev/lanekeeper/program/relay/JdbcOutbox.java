@@ -1,0 +1,159 @@
+package dev.lanekeeper.program.relay;
+
+import dev.lanekeeper.api.MessageAttributes;
+import dev.lanekeeper.api.Outbox;
+import dev.lanekeeper.api.OutboxMessage;
+import dev.lanekeeper.program.broker.Names;
+import dev.lanekeeper.program.jdbc.SqlDatabase;
+import dev.lanekeeper.program.send.MessageLimits;
+import dev.lanekeeper.program.tracing.TraceContext;
+import io.opentelemetry.context.Context;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Writes outbox rows on the caller's connection, whose settings it does not change. Thread-safe.
+ */
+public final class JdbcOutbox implements Outbox {
+  private static final String BEGIN_GROUP =
+      """
+      insert into outbox_group
+        (topic, message_group, last_sequence)
+      values
+        (?, ?, 0)
+      on conflict do nothing
+      """;
+
+  private static final String LOCK_GROUP =
+      """
+      select last_sequence
+        from outbox_group
+       where topic = ?
+         and message_group = ?
+         for update
+      """;
+
+  private static final String INSERT =
+      """
+      insert into outbox
+        (topic, message_group, sequence, source, event_id, type, subject, event_time,
+         content_type, tag, last_in_sequence, trace_parent, body)
+      values
+        (?, ?, ?, ?, ?, ?, ?, current_timestamp, ?, ?, ?, ?, ?)
+      """;
+
+  private static final String ADVANCE_GROUP =
+      """
+      update outbox_group
+         set last_sequence = last_sequence + 1
+       where topic = ?
+         and message_group = ?
+      """;
+
+  private final String beginGroup;
+  private final String lockGroup;
+  private final String insert;
+  private final String advanceGroup;
+  private final Consumer<String> wakeRelay;
+
+  /**
+   * Creates an outbox for the syntax and the schema of a database.
+   *
+   * @param wakeRelay receives the topic of a committed message
+   */
+  public JdbcOutbox(SqlDatabase database, Consumer<String> wakeRelay) {
+    this.beginGroup = database.translate(BEGIN_GROUP);
+    this.lockGroup = database.translate(LOCK_GROUP);
+    this.insert = database.translate(INSERT);
+    this.advanceGroup = database.translate(ADVANCE_GROUP);
+    this.wakeRelay = wakeRelay;
+  }
+
+  @Override
+  public long send(Connection transaction, OutboxMessage message) throws SQLException {
+    requireSendable(message);
+    if (transaction.getAutoCommit()) {
+      throw new IllegalStateException(
+          "cannot send "
+              + message
+              + " without a transaction; send it in the transaction that changes your data");
+    }
+    updateGroup(transaction, beginGroup, message);
+    long sequence = lockGroup(transaction, message) + 1;
+    insert(transaction, message, sequence);
+    // The counter changes last, so a caller that ignores a failed insert leaves no gap.
+    updateGroup(transaction, advanceGroup, message);
+    return sequence;
+  }
+
+  @Override
+  public void wakeRelay(String topic) {
+    wakeRelay.accept(topic);
+  }
+
+  /** Applies the relay's checks, because a committed row that fails them blocks its group. */
+  private static void requireSendable(OutboxMessage message) {
+    if (!Names.isTopic(message.topic())) {
+      throw new IllegalArgumentException(
+          "cannot send " + message + ": a topic has 1 to 127 letters, digits, - and _");
+    }
+    try {
+      RowMessage.of(OutboxRow.firstOfGroup(message), MessageLimits.MAX_BODY_BYTES);
+    } catch (RowMessage.UnsendableException refusal) {
+      throw new IllegalArgumentException(
+          "cannot send " + message + ": " + refusal.getMessage(), refusal);
+    }
+  }
+
+  private static void updateGroup(Connection transaction, String sql, OutboxMessage message)
+      throws SQLException {
+    try (PreparedStatement statement = transaction.prepareStatement(sql)) {
+      bindGroup(statement, message);
+      statement.executeUpdate();
+    }
+  }
+
+  private long lockGroup(Connection transaction, OutboxMessage message) throws SQLException {
+    try (PreparedStatement statement = transaction.prepareStatement(lockGroup)) {
+      bindGroup(statement, message);
+      try (ResultSet row = statement.executeQuery()) {
+        row.next();
+        return row.getLong("last_sequence");
+      }
+    }
+  }
+
+  private void insert(Connection transaction, OutboxMessage message, long sequence)
+      throws SQLException {
+    try (PreparedStatement statement = transaction.prepareStatement(insert)) {
+      bindGroup(statement, message);
+      statement.setLong(3, sequence);
+      statement.setString(4, message.source());
+      statement.setString(5, message.id());
+      statement.setString(6, message.type());
+      statement.setString(7, message.subject().orElse(null));
+      statement.setString(8, message.contentType());
+      statement.setString(9, message.tag());
+      statement.setBoolean(10, message.lastInSequence());
+      statement.setString(
+          11, message.traceParent().or(JdbcOutbox::currentTraceParent).orElse(null));
+      statement.setBytes(12, message.body());
+      statement.executeUpdate();
+    }
+  }
+
+  private static Optional<String> currentTraceParent() {
+    return Optional.ofNullable(
+        TraceContext.properties(Context.current()).get(MessageAttributes.TRACE_PARENT));
+  }
+
+  private static void bindGroup(PreparedStatement statement, OutboxMessage message)
+      throws SQLException {
+    statement.setString(1, message.topic());
+    statement.setString(2, message.messageGroup());
+  }
+}
