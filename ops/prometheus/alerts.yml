@@ -30,9 +30,10 @@ groups:
 
       - alert: LanekeeperDatabaseRestored
         expr: max by (job) (lanekeeper_database_restored) == 1
+        for: 3m  # --on-lost-commits rewind repairs the loss before that
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.job }}: the database was restored from a backup, and messages are missing in it"
+          summary: "{{ $labels.job }}: the database has lost commits, and the consumer group waits for a rewind"
           runbook: ops/README.md#the-database-was-restored
 
       - alert: LanekeeperNotReceiving

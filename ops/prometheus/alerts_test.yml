@@ -56,15 +56,18 @@ tests:
     interval: 1m
     input_series:
       - series: 'lanekeeper_database_restored{job="lanekeeper", instance="one"}'
-        values: '0 1 1'
+        values: '0 1 1 0 1x5'
     alert_rule_test:
-      - eval_time: 1m
+      - eval_time: 7m
         alertname: LanekeeperDatabaseRestored
         exp_alerts:
           - exp_labels: {severity: page, job: lanekeeper}
             exp_annotations:
-              summary: "lanekeeper: the database was restored from a backup, and messages are missing in it"
+              summary: "lanekeeper: the database has lost commits, and the consumer group waits for a rewind"
               runbook: ops/README.md#the-database-was-restored
+      - eval_time: 2m
+        alertname: LanekeeperDatabaseRestored
+        exp_alerts: []
 
   - name: LanekeeperNotReceiving
     interval: 1m

@@ -34,6 +34,8 @@ class ClocksTest {
           "a signature and the date of a Retry-After are compared with clocks of others",
           "dev.lanekeeper.worker.cli.WorkerParts",
           "gives the metrics their clock",
+          "dev.lanekeeper.worker.cli.BacklogParts",
+          "the time for a manual offset reset is advice, and workers check the result",
           "dev.lanekeeper.worker.cli.consumer.PauseConsumer",
           "a person's time of day is that of this machine",
           "dev.lanekeeper.worker.cli.consumer.RewindConsumer",

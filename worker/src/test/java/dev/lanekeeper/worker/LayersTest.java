@@ -28,6 +28,7 @@ class LayersTest {
           "operate",
           "receive",
           "order",
+          "loss",
           "lane",
           "process",
           "effect",

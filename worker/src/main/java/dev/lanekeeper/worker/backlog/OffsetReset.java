@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Resets a consumer group's offsets, so that it receives acknowledged messages again. Not
@@ -34,6 +36,15 @@ public final class OffsetReset {
     public String name() {
       return broker + "/" + queue;
     }
+  }
+
+  /**
+   * Returns the names of the topic's brokers that have a master.
+   *
+   * @throws IOException if one of them is unreachable
+   */
+  public Set<String> brokers() throws IOException {
+    return Set.copyOf(brokers.request((broker, queues, connection) -> List.of(broker)));
   }
 
   /**
@@ -69,15 +80,20 @@ public final class OffsetReset {
    *     be reset
    */
   public void reset(Map<String, Long> next) throws IOException {
+    Set<String> remaining = new TreeSet<>(next.keySet());
     brokers.request(
         (broker, queues, connection) -> {
           for (int queue = 0; queue < queues; queue++) {
             Long offset = next.get(broker + "/" + queue);
             if (offset != null) {
               offsets.reset(connection, queue, offset);
+              remaining.remove(broker + "/" + queue);
             }
           }
           return List.of();
         });
+    if (!remaining.isEmpty()) {
+      throw new IOException("no broker serves the queues " + String.join(", ", remaining));
+    }
   }
 }

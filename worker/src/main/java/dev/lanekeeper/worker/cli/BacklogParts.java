@@ -1,16 +1,18 @@
 package dev.lanekeeper.worker.cli;
 
 import dev.lanekeeper.program.broker.NameServers;
-import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.worker.backlog.BacklogReader;
 import dev.lanekeeper.worker.backlog.BacklogWatch;
 import dev.lanekeeper.worker.backlog.BlockedQueues;
 import dev.lanekeeper.worker.consumer.BrokerWatch;
-import dev.lanekeeper.worker.consumer.QueueProgress;
+import dev.lanekeeper.worker.loss.LossGuard;
+import dev.lanekeeper.worker.message.QueueOffset;
 import dev.lanekeeper.worker.observe.BacklogLog;
 import dev.lanekeeper.worker.observe.BacklogMetrics;
 import dev.lanekeeper.worker.receive.ReceiveSettings;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Clock;
+import java.time.Instant;
 import java.util.function.BooleanSupplier;
 
 /** Creates the components that monitor the broker's backlog. */
@@ -18,14 +20,14 @@ final class BacklogParts {
   private BacklogParts() {}
 
   /**
-   * Creates the task that reads the backlog and records the offsets for a rewind.
+   * Creates the task that reads the backlog and reports the offsets to the guard.
    *
    * @param isOutage whether messages cannot move, or the database is not to be used
    */
   static BacklogWatch create(
       NameServers nameServers,
       ReceiveSettings settings,
-      Database database,
+      LossGuard guard,
       MeterRegistry registry,
       BrokerWatch brokers,
       BooleanSupplier isOutage) {
@@ -34,7 +36,6 @@ final class BacklogParts {
     BlockedQueues queues =
         new BlockedQueues(settings.invisibleTime(), System::nanoTime, new BacklogLog(topic));
 
-    QueueProgress progress = new QueueProgress();
     BacklogWatch watch =
         new BacklogWatch(
             new BacklogReader(nameServers, topic, group),
@@ -42,9 +43,12 @@ final class BacklogParts {
             isOutage,
             states -> {
               if (!isOutage.getAsBoolean()) {
-                database
-                    .jdbi()
-                    .useTransaction(handle -> progress.record(handle, group, topic, states));
+                Instant now = Clock.systemUTC().instant();
+                states.forEach(
+                    state ->
+                        guard.acknowledgedBelow(
+                            new QueueOffset(state.name(), state.acknowledged()),
+                            state.oldest().orElse(now)));
               }
             });
     BacklogMetrics.show(

@@ -7,12 +7,9 @@ import dev.lanekeeper.worker.consumer.WorkerRow;
 import dev.lanekeeper.worker.consumer.WorkerRows;
 import dev.lanekeeper.worker.consumer.WorkerState;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -21,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Updates this worker's row in the database, and checks the rows of other workers for crashes. A
- * missing heartbeat shows that the database was restored from a backup. Run by one thread.
+ * Updates this worker's row in the database, and checks the rows of other workers for crashes. Run
+ * by one thread.
  */
 final class Heartbeat implements Runnable {
   private static final Logger log = LoggerFactory.getLogger(Heartbeat.class);
@@ -34,24 +31,23 @@ final class Heartbeat implements Runnable {
   private final IntSupplier running;
   private final Supplier<WorkerHealth> health;
   private final LongSupplier nanoTime;
-  private final Consumer<Optional<Instant>> onRestored;
+
   private final Duration cautiousStart;
   private final WorkerRows rows = new WorkerRows();
   private final WorkerCrashes crashes = new WorkerCrashes();
   private boolean hasUnknownPast;
   private volatile boolean mayHaveCrashed;
-  private String id = UUID.randomUUID().toString();
+  private final String id = UUID.randomUUID().toString();
   private boolean hasRow;
   private WorkerState reportedState = WorkerState.RECEIVING;
   private int reportedRunning;
   private List<Condition> reportedConditions = List.of();
-  private long confirmed;
+
   private long lastAt;
 
   /**
    * @param running how many messages are processed at the moment
    * @param nanoTime a monotonic clock, in nanoseconds
-   * @param onRestored is given the time of the last heartbeat that the restored database has
    * @param cautiousStart how long after a crash its messages may come again; zero to ignore crashes
    */
   Heartbeat(
@@ -61,7 +57,6 @@ final class Heartbeat implements Runnable {
       IntSupplier running,
       Supplier<WorkerHealth> health,
       LongSupplier nanoTime,
-      Consumer<Optional<Instant>> onRestored,
       Duration cautiousStart) {
     this.jdbi = jdbi;
     this.worker = worker;
@@ -69,7 +64,7 @@ final class Heartbeat implements Runnable {
     this.running = running;
     this.health = health;
     this.nanoTime = nanoTime;
-    this.onRestored = onRestored;
+
     this.cautiousStart = cautiousStart;
     this.mayHaveCrashed = !cautiousStart.isZero();
   }
@@ -111,15 +106,13 @@ final class Heartbeat implements Runnable {
           jdbi.inTransaction(
               handle -> {
                 rows.reportHealth(handle, group, id, current);
-                return rows.beat(handle, group, id, state, runs, confirmed);
+                return rows.beat(handle, group, id, state, runs);
               });
       if (isKnown) {
-        confirmed++;
+
         return;
       }
-      onRestored.accept(jdbi.inTransaction(handle -> rows.lastHeartbeat(handle, group)));
-      id = UUID.randomUUID().toString();
-      hasRow = false;
+      hasRow = false; // The database was restored from a backup.
     }
     jdbi.useTransaction(
         handle -> {
@@ -128,7 +121,6 @@ final class Heartbeat implements Runnable {
           rows.reportHealth(handle, group, id, current);
         });
     hasRow = true;
-    confirmed = 0;
   }
 
   private void checkForCrashes() {

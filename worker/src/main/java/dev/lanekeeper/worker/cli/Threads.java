@@ -68,6 +68,11 @@ final class Threads {
     return new ScheduledThreadPoolExecutor(1, named("order"));
   }
 
+  /** Checks for lost commits, and may wait for the database or the broker. */
+  static ScheduledExecutorService checkpoints() {
+    return new ScheduledThreadPoolExecutor(1, named("checkpoints"));
+  }
+
   private static ThreadFactory named(String name) {
     AtomicInteger number = new AtomicInteger();
     return task -> {

@@ -23,6 +23,7 @@ final class WorkerNeeds {
     return new Needs(
         receive.topic(),
         receive.group(),
+        !receive.tags().isEmpty(),
         receive.mode() == Mode.SIMPLE,
         receive.concurrency(),
         pool.size(receive.concurrency()),

@@ -23,6 +23,7 @@ import dev.lanekeeper.worker.consumer.WorkerRow;
 import dev.lanekeeper.worker.database.Schema;
 import dev.lanekeeper.worker.fault.FaultPoints;
 import dev.lanekeeper.worker.lane.LaneScheduler;
+import dev.lanekeeper.worker.loss.LossSettings;
 import dev.lanekeeper.worker.message.Decoder;
 import dev.lanekeeper.worker.observe.BrokerMonitor;
 import dev.lanekeeper.worker.observe.EventLog;
@@ -36,7 +37,6 @@ import dev.lanekeeper.worker.observe.PurgeMetrics;
 import dev.lanekeeper.worker.observe.ReceiveLog;
 import dev.lanekeeper.worker.observe.ReceiveOutage;
 import dev.lanekeeper.worker.observe.Registry;
-import dev.lanekeeper.worker.observe.RestoredDatabase;
 import dev.lanekeeper.worker.observe.WorkerMetrics;
 import dev.lanekeeper.worker.operate.WorkerSettings;
 import dev.lanekeeper.worker.operate.request.RequestActions;
@@ -48,6 +48,7 @@ import dev.lanekeeper.worker.receive.CircuitBreaker;
 import dev.lanekeeper.worker.receive.IdleTimer;
 import dev.lanekeeper.worker.receive.OrderFilter;
 import dev.lanekeeper.worker.receive.PauseWatch;
+import dev.lanekeeper.worker.receive.PositionReporter;
 import dev.lanekeeper.worker.receive.PushReceiver;
 import dev.lanekeeper.worker.receive.ReceiveFaultPoints;
 import dev.lanekeeper.worker.receive.ReceiveListener;
@@ -56,6 +57,7 @@ import dev.lanekeeper.worker.receive.Receiver;
 import dev.lanekeeper.worker.receive.Recovery;
 import dev.lanekeeper.worker.receive.SimpleReceiver;
 import dev.lanekeeper.worker.retention.Purge;
+import dev.lanekeeper.worker.retention.Retention;
 import dev.lanekeeper.worker.store.Dialect;
 import dev.lanekeeper.worker.trace.MessageTraces;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -87,6 +89,7 @@ final class WorkerParts {
   final HandlerWatchdog.Limits handlerLimits;
   final Receiver receiver;
   final OrderTask order;
+  final LossTask loss;
   final IdleTimer idleTimer;
   final PauseWatch pause;
   final Heartbeat heartbeat;
@@ -129,14 +132,14 @@ final class WorkerParts {
     this.receiving =
         new CircuitBreaker(
             CircuitBreaker.Side.RECEIVING, life.outageThreshold(), System::nanoTime, outageLog);
-    RestoredDatabase restored = new RestoredDatabase(registry);
+
     this.pause =
         new PauseWatch(
             () ->
                 database
                     .reading()
                     .withHandle(handle -> new ConsumerPauses().current(handle, receive.group())),
-            new PauseLog(restored));
+            new PauseLog());
     this.health =
         new Health(
             pause::isPaused, () -> isOutage(settling), () -> isOutage(receiving), System::nanoTime);
@@ -186,7 +189,6 @@ final class WorkerParts {
             this::busy,
             this::currentHealth,
             System::nanoTime,
-            restored,
             process.cautiousStart());
     this.lanes =
         new LaneScheduler(
@@ -239,6 +241,19 @@ final class WorkerParts {
             requests,
             settling,
             stopSignal::fail);
+    this.loss =
+        new LossTask(
+            database.jdbi(),
+            new LossSettings(
+                receive.group(),
+                receive.topic(),
+                !receive.tags().isEmpty(),
+                retention.retention().map(Retention::inbox)),
+            receive.onLostCommits(),
+            receive.adminEndpoint(),
+            lanes,
+            pause::isPaused,
+            registry);
     this.order =
         new OrderTask(
             database, settings, new OffsetExemption(decoder, rules.sequences()), lanes, registry);
@@ -260,13 +275,15 @@ final class WorkerParts {
             client,
             ClientStart.ofConsumer(broker, receive.topic(), receive.group()),
             settings,
-            new OrderFilter(
-                order.queueOrder(),
-                lanes::isHalted,
-                invisibleTime,
-                timer,
-                System::nanoTime,
-                receiveListeners),
+            new PositionReporter(
+                new OrderFilter(
+                    order.queueOrder(),
+                    lanes::isHalted,
+                    invisibleTime,
+                    timer,
+                    System::nanoTime,
+                    receiveListeners),
+                loss.guard()),
             lanes,
             System::nanoTime,
             receiveListeners,
@@ -282,7 +299,7 @@ final class WorkerParts {
             settling,
             receiver,
             lanes,
-            pause::isPaused,
+            () -> pause.isPaused() || loss.guard().isBlocked(),
             this::probe,
             System::nanoTime,
             stopSignal::fail);
@@ -294,7 +311,7 @@ final class WorkerParts {
                     BacklogParts.create(
                         endpoint,
                         settings,
-                        database,
+                        loss.guard(),
                         registry,
                         brokers,
                         () -> isOutage() || pause.isPaused()));

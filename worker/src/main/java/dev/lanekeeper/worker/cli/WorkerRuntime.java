@@ -50,6 +50,7 @@ final class WorkerRuntime {
             parts.registry::scrape,
             parts.health,
             this::slowest)) {
+      parts.loss.start(parts.stopSignal::fail);
       parts.pause.run();
       parts.processing.heldMessages().regroupParkedQueues();
       parts.heartbeat.run();
@@ -115,6 +116,7 @@ final class WorkerRuntime {
         parts.lanes.awaitIdle(drained ? deadline.remainingMinus(half) : Duration.ZERO) && drained;
     log.info("disconnected from the broker; closing the database");
     drained = parts.order.stop(deadline.remainingMinus(half.dividedBy(2)).dividedBy(2)) && drained;
+    parts.loss.stop(deadline.remainingMinus(half.dividedBy(2)).dividedBy(2));
     parts.tasks.stop(deadline.remainingMinus(half.dividedBy(2)));
     parts.timer.shutdownNow();
     new DatabaseShutdown(parts.database).close(drained, deadline.remainingMinus(Duration.ZERO));

@@ -8,6 +8,7 @@ import dev.lanekeeper.program.broker.Names;
 import dev.lanekeeper.program.help.InSection;
 import dev.lanekeeper.program.help.Section;
 import dev.lanekeeper.program.settings.Problems;
+import dev.lanekeeper.worker.loss.OnLostCommits;
 import dev.lanekeeper.worker.receive.PushReceiver;
 import dev.lanekeeper.worker.receive.ReceiveSettings;
 import dev.lanekeeper.worker.receive.SimpleReceiver;
@@ -88,6 +89,14 @@ public final class ReceiveOptions {
   private @Nullable Endpoints adminEndpoint;
 
   @Option(
+      names = "--on-lost-commits",
+      paramLabel = "ACTION",
+      defaultValue = "pause",
+      description =
+          "What to do if the database has lost commits in a restore or a failover: pause or rewind. With pause, the consumer group waits for an operator. With rewind, the workers receive the lost messages again and continue; this needs --admin-endpoint. Default: ${DEFAULT-VALUE}.")
+  private OnLostCommits onLostCommits = OnLostCommits.PAUSE;
+
+  @Option(
       names = "--tags",
       paramLabel = "TAGS",
       description =
@@ -143,6 +152,10 @@ public final class ReceiveOptions {
     return lanes;
   }
 
+  public OnLostCommits onLostCommits() {
+    return onLostCommits;
+  }
+
   public Mode mode() {
     return mode;
   }
@@ -171,11 +184,18 @@ public final class ReceiveOptions {
    * @throws ProgramException when one is out of its bounds
    */
   public ReceiveSettings settings() {
+
     int receiveLoops = loops == null ? Math.min(concurrency, MAX_DEFAULT_LOOPS) : loops;
+
     int leastWatchdog = mode == Mode.PUSH ? 25 : 10;
     Problems problems = new Problems();
     Names.requireTopicAndGroup(problems, "--topic", topic, "--group", group);
     require(problems, concurrency >= 1 && concurrency <= 1024, "--concurrency", "from 1 to 1024");
+    require(
+        problems,
+        onLostCommits == OnLostCommits.PAUSE || adminEndpoint != null,
+        "--on-lost-commits",
+        "pause, unless --admin-endpoint is set");
     if (loops != null) {
       require(problems, loops >= 1 && loops <= 1024, "--receive-loops", "from 1 to 1024");
     }

@@ -29,7 +29,7 @@ public final class RetentionOptions {
       defaultValue = "7d",
       description =
           "How long to keep the record of an applied message. After that, the worker recognizes a repeated message only by its sequence number. A repeated message without a sequence number is applied again. Default: ${DEFAULT-VALUE}.")
-  private Duration inboxRetention = Duration.ofDays(7);
+  private Duration inboxRetention = Retention.DEFAULT_INBOX;
 
   @Option(
       names = "--group-retention",

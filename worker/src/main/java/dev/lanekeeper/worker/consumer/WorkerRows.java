@@ -2,7 +2,6 @@ package dev.lanekeeper.worker.consumer;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;
@@ -24,29 +23,20 @@ public final class WorkerRows {
          current_timestamp, 0, current_timestamp, :handlers, true)
       """;
 
-  /** A row that is missing or older than the last heartbeat comes from a backup. */
   private static final String HEARTBEAT =
       """
       update worker
          set state = :state,
              running = :running,
-             heartbeats = :heartbeats,
+             heartbeats = heartbeats + 1,
              heartbeat_at = current_timestamp
        where consumer_group = :consumer_group
          and id = :id
-         and heartbeats >= :confirmed
       """;
 
   private static final String REPORT_HEALTH =
       """
       update worker set health = :health where consumer_group = :consumer_group and id = :id
-      """;
-
-  private static final String LAST_HEARTBEAT =
-      """
-      select max(heartbeat_at)
-        from worker
-       where consumer_group = :consumer_group
       """;
 
   private static final String LAST_HANDLERS =
@@ -126,24 +116,16 @@ public final class WorkerRows {
   /**
    * Records a heartbeat.
    *
-   * @param confirmed the number of its last heartbeat that was certainly committed
-   * @return false if the database does not know that heartbeat: it was restored from a backup
+   * @return false if the worker has no row
    */
   public boolean beat(
-      Handle handle,
-      String consumerGroup,
-      String id,
-      WorkerState state,
-      int running,
-      long confirmed) {
+      Handle handle, String consumerGroup, String id, WorkerState state, int running) {
     return handle
             .createUpdate(HEARTBEAT)
             .bind("consumer_group", consumerGroup)
             .bind("id", id)
             .bind("state", state.label())
             .bind("running", running)
-            .bind("heartbeats", confirmed + 1)
-            .bind("confirmed", confirmed)
             .execute()
         == 1;
   }
@@ -156,15 +138,6 @@ public final class WorkerRows {
         .bind("id", id)
         .bind("health", health.toJson())
         .execute();
-  }
-
-  /** Returns the time of the consumer group's latest heartbeat. */
-  public Optional<Instant> lastHeartbeat(Handle handle, String consumerGroup) {
-    return handle
-        .createQuery(LAST_HEARTBEAT)
-        .bind("consumer_group", consumerGroup)
-        .mapTo(Instant.class)
-        .findOne();
   }
 
   /** Records a clean stop. The row is kept, so that the next worker does not suspect a crash. */

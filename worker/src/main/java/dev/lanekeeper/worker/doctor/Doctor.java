@@ -27,16 +27,21 @@ public final class Doctor {
    * @param database open, and left open
    */
   public static Diagnosis examine(BrokerOptions broker, Database database, Needs context) {
-    return examine(ask(broker, context), broker, database, context);
+    return examine(ask(broker, context), broker, database, context, false);
   }
 
   /** Runs the checks for a starting worker, which waits briefly for a missing consumer group. */
   public static Diagnosis examineForStart(BrokerOptions broker, Database database, Needs context) {
-    return examine(GroupWait.await(() -> ask(broker, context), context), broker, database, context);
+    return examine(
+        GroupWait.await(() -> ask(broker, context), context), broker, database, context, true);
   }
 
   private static Diagnosis examine(
-      BrokerAnswers answers, BrokerOptions broker, Database database, Needs context) {
+      BrokerAnswers answers,
+      BrokerOptions broker,
+      Database database,
+      Needs context,
+      boolean starting) {
     BooleanSupplier receivedBefore = new ReceiveHistory(database, context);
     List<Check> checks =
         brokerChecks(
@@ -46,6 +51,7 @@ public final class Doctor {
             receivedBefore,
             () -> BrokersCheck.recordedIn(database, context));
     checks.addAll(databaseChecks(database, context, receivedBefore));
+    checks.add(new LostCommitsCheck(database, context, starting));
     checks.addAll(settingChecks(context));
     return new Doctor(checks).examine();
   }

@@ -9,6 +9,7 @@ import java.util.Optional;
  *
  * @param topic the topic to receive from
  * @param consumerGroup the consumer group
+ * @param filtersTags whether the worker receives only some tags
  * @param simple whether the worker runs in simple mode and extends its own leases
  * @param concurrency the maximum number of concurrent handlers
  * @param poolSize the maximum number of database connections
@@ -24,6 +25,7 @@ import java.util.Optional;
 public record Needs(
     String topic,
     String consumerGroup,
+    boolean filtersTags,
     boolean simple,
     int concurrency,
     int poolSize,

@@ -64,7 +64,10 @@ public enum LogEvent {
   CONSUMER_PAUSED(Level.INFO, "an operator paused the consumer group"),
   CONSUMER_RESUMED(Level.INFO, "the pause of the consumer group is over"),
   DATABASE_RESTORED(
-      Level.ERROR, "the database is older than what this worker processed: it was restored"),
+      Level.ERROR,
+      "the database has lost commits, so the consumer group is paused; offsets must return to `reset_to`"),
+  REWOUND(Level.WARN, "the worker has rewound `count` messages after lost commits"),
+  REWIND_FAILED(Level.ERROR, "the automatic rewind failed, and is tried again"),
   CLIENT_REBUILT(
       Level.WARN, "not written any more: the RocketMQ client repairs its connections itself"),
   RECEIVE_FAILED(Level.WARN, "`count` receive calls failed; at most once a minute"),

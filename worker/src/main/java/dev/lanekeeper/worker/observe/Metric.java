@@ -86,7 +86,9 @@ public enum Metric {
   DATABASE_RESTORED(
       Type.GAUGE,
       "database.restored",
-      "1 after the database was restored from a backup, until the next pause is over"),
+      "1 while the database has lost commits that are neither rewound nor accepted"),
+  COMMIT_LOSSES(
+      Type.COUNTER, "commit.losses", "restores and failovers in which the database lost commits"),
   BACKLOG(
       Type.GAUGE,
       "backlog",

@@ -5,12 +5,6 @@ import dev.lanekeeper.worker.receive.PauseWatch;
 
 /** Writes one line when an operator pauses the consumer group, and one when it continues. */
 public final class PauseLog implements PauseWatch.Listener {
-  private final RestoredDatabase restored;
-
-  /** Creates a log that also clears the restore alert when the pause for its repair ends. */
-  public PauseLog(RestoredDatabase restored) {
-    this.restored = restored;
-  }
 
   @Override
   public void paused(ConsumerPause pause) {
@@ -25,7 +19,7 @@ public final class PauseLog implements PauseWatch.Listener {
 
   @Override
   public void resumed() {
-    restored.repaired();
+
     LogEvent.CONSUMER_RESUMED.line().log("the pause is over: receiving continues");
   }
 }

@@ -18,6 +18,7 @@ public enum Action {
   RETIRE_BROKER,
   PAUSE_CONSUMER,
   RESUME_CONSUMER,
+  ACCEPT_LOSS,
   REWIND;
 
   private final String label = name().toLowerCase(Locale.ROOT).replace('_', '-');

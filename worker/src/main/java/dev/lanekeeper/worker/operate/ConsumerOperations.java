@@ -1,8 +1,10 @@
 package dev.lanekeeper.worker.operate;
 
+import dev.lanekeeper.worker.consumer.CommitLoss;
 import dev.lanekeeper.worker.consumer.CommitLosses;
 import dev.lanekeeper.worker.consumer.ConsumerPauses;
 import dev.lanekeeper.worker.consumer.WorkerRows;
+import dev.lanekeeper.worker.loss.Checkpoints;
 import dev.lanekeeper.worker.store.ConsumerGroups;
 import dev.lanekeeper.worker.store.Dialect;
 import dev.lanekeeper.worker.store.GroupKey;
@@ -38,14 +40,42 @@ public final class ConsumerOperations {
   /**
    * Lets all workers continue.
    *
-   * @throws NotPossibleException when the consumer group is not paused
+   * @throws NotPossibleException if the consumer group is not paused, or has lost commits
    */
   public void resume(String consumerGroup, Operator operator) {
+    resume(consumerGroup, operator, LossDecision.NONE);
+  }
+
+  /**
+   * Ends the recorded losses as the operator has decided, and lets all workers continue.
+   *
+   * @throws NotPossibleException if the consumer group is not paused, or a decision is missing
+   */
+  public void resume(String consumerGroup, Operator operator, LossDecision decision) {
     jdbi.useTransaction(
         handle -> {
           NotPossibleException.unless(
               pauses.current(handle, consumerGroup).isPresent(),
               "consumer group " + consumerGroup + " is not paused");
+          for (CommitLoss loss : new CommitLosses(consumerGroup).list(handle)) {
+            NotPossibleException.unless(
+                decision != LossDecision.NONE,
+                "consumer group "
+                    + consumerGroup
+                    + " stays paused, because "
+                    + loss.description()
+                    + "; "
+                    + loss.remedy());
+            Checkpoints checkpoints = new Checkpoints(consumerGroup, loss.topic());
+            GroupKey topic = new GroupKey(consumerGroup, loss.topic(), "");
+            if (decision == LossDecision.ACCEPT) {
+              checkpoints.acceptLoss(handle);
+              actions.record(handle, topic, Action.ACCEPT_LOSS, operator, 0);
+            } else {
+              checkpoints.resolveLoss(handle);
+              actions.record(handle, topic, Action.REWIND, operator, 0);
+            }
+          }
           pauses.end(handle, consumerGroup);
           actions.record(handle, all(consumerGroup), Action.RESUME_CONSUMER, operator, 0);
         });

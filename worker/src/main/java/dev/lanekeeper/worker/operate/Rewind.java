@@ -2,35 +2,44 @@ package dev.lanekeeper.worker.operate;
 
 import dev.lanekeeper.program.broker.NameServers;
 import dev.lanekeeper.worker.backlog.OffsetReset;
-import dev.lanekeeper.worker.consumer.QueueProgress;
+import dev.lanekeeper.worker.consumer.CommitLosses;
+import dev.lanekeeper.worker.consumer.KnownBroker;
+import dev.lanekeeper.worker.consumer.KnownBrokers;
+import dev.lanekeeper.worker.loss.Checkpoints;
+import dev.lanekeeper.worker.retention.Retention;
+import dev.lanekeeper.worker.store.Dialect;
 import dev.lanekeeper.worker.store.GroupKey;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.HashMap;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * Resets broker offsets, so that a restored database receives its missing messages again. The inbox
- * skips duplicates. Not thread-safe.
+ * Resets broker offsets, so that a database that has lost commits receives their messages again.
+ * The inbox skips duplicates. Not thread-safe.
  */
 public final class Rewind {
+
   private final Jdbi jdbi;
   private final OffsetReset broker;
   private final String topic;
   private final String consumerGroup;
-  private final ConsumerOperations consumer;
-  private final QueueProgress progress = new QueueProgress();
-  private final OperatorActions actions = new OperatorActions();
+  private final Checkpoints checkpoints;
 
   public Rewind(Jdbi jdbi, NameServers nameServers, String topic, String consumerGroup) {
     this.jdbi = jdbi;
     this.broker = new OffsetReset(nameServers, topic, consumerGroup);
     this.topic = topic;
     this.consumerGroup = consumerGroup;
-    this.consumer = new ConsumerOperations(jdbi);
+    this.checkpoints = new Checkpoints(consumerGroup, topic);
   }
 
   /**
@@ -38,7 +47,7 @@ public final class Rewind {
    *
    * @param next the current offset
    * @param target the offset after the reset
-   * @param deleted the number of required messages that the broker has already deleted
+   * @param deleted the number of messages after the checkpoint that the broker no longer has
    */
   public record Step(String queue, long next, long target, long deleted) {
 
@@ -49,72 +58,154 @@ public final class Rewind {
   }
 
   /**
-   * Plans the redelivery of all messages that the broker has stored since a time.
+   * The planned reset of all queues. Immutable.
    *
-   * @throws IOException if a broker is unavailable or refuses the call
+   * @param retentionWarning present if the inbox may have forgotten messages that are redelivered
    */
-  public List<Step> toTime(Instant time) throws IOException {
-    return broker.positions(time).stream()
-        .map(position -> step(position, Math.min(position.atTime(), position.next())))
-        .toList();
+  public record Plan(List<Step> steps, Optional<String> retentionWarning) {
+
+    public long again() {
+      return steps.stream().mapToLong(Step::again).sum();
+    }
+
+    public long deleted() {
+      return steps.stream().mapToLong(Step::deleted).sum();
+    }
   }
 
   /**
-   * Plans a reset to the queue offsets that the restored database has recorded.
+   * Plans the redelivery of all messages that the broker has stored since a time.
    *
-   * @throws NotPossibleException if no offsets are recorded
-   * @throws IOException if a broker is unavailable or refuses the call
+   * @throws IOException if a broker is missing, is unavailable or refuses the call
    */
-  public List<Step> toRestore() throws IOException {
-    Map<String, Long> known =
-        jdbi.inTransaction(handle -> progress.read(handle, consumerGroup, topic)).stream()
-            .collect(
-                Collectors.toMap(
-                    position -> position.broker() + "/" + position.queue(),
-                    QueueProgress.Position::next));
-    NotPossibleException.unless(
-        !known.isEmpty(),
-        "the database does not know how far the queues were: the workers ran without"
-            + " --admin-endpoint. Use --to TIME, with the time at which the oldest waiting message was"
-            + " sent when the backup was made");
-    // A queue without a recorded offset had not been consumed when the backup was made.
-    return broker.positions(Instant.EPOCH).stream()
-        .map(
-            position -> {
-              long recorded = known.getOrDefault(position.name(), position.first());
-              return step(position, Math.min(recorded, position.next()));
-            })
-        .toList();
+  public Plan toTime(Instant time) throws IOException {
+    List<Step> steps =
+        positions(time).stream().map(position -> step(position, position.atTime())).toList();
+    return new Plan(steps, retentionStart().filter(time::isBefore).map(Rewind::retentionWarning));
   }
 
-  private static Step step(OffsetReset.Position position, long wanted) {
-    long target = Math.max(wanted, position.first());
+  /**
+   * Plans a reset to the checkpoints. A queue without a checkpoint returns to its first message.
+   *
+   * @throws NotPossibleException if the database has no checkpoint
+   * @throws IOException if a broker is missing, is unavailable or refuses the call
+   */
+  public Plan toRestore() throws IOException {
+    Map<String, Long> known = jdbi.inTransaction(checkpoints::recoveryPoint);
+    NotPossibleException.unless(
+        !known.isEmpty(),
+        "the database has no checkpoint of consumer group "
+            + consumerGroup
+            + " in topic "
+            + topic
+            + ". Check --group and --topic, or use --to with the time at which the oldest message"
+            + " that is missing was sent");
+    Optional<Instant> retentionStart = retentionStart();
+    List<OffsetReset.Position> positions = positions(retentionStart.orElse(Instant.EPOCH));
+    boolean exceedsRetention =
+        positions.stream()
+            .filter(position -> !known.containsKey(position.name()))
+            .anyMatch(position -> position.first() < Math.min(position.atTime(), position.next()));
+    return new Plan(
+        positions.stream()
+            .map(position -> step(position, known.getOrDefault(position.name(), position.first())))
+            .toList(),
+        retentionStart.filter(start -> exceedsRetention).map(Rewind::retentionWarning));
+  }
+
+  private static Step step(OffsetReset.Position position, long offset) {
+    long wanted = Math.min(offset, position.next());
+    long target = Math.min(Math.max(wanted, position.first()), position.next());
     return new Step(position.name(), position.next(), target, target - wanted);
   }
 
+  private List<OffsetReset.Position> positions(Instant time) throws IOException {
+    List<OffsetReset.Position> positions = broker.positions(time);
+    Set<String> missing = new TreeSet<>(jdbi.inTransaction(this::knownBrokers));
+    missing.removeAll(broker.brokers());
+    if (!missing.isEmpty()) {
+      throw new IOException(
+          "broker "
+              + String.join(" and broker ", missing)
+              + " is missing; start it, or run 'worker.jar brokers retire' if it is gone for good");
+    }
+    return positions;
+  }
+
+  /** A backup of an earlier version names its brokers only in the names of its queues. */
+  private List<String> knownBrokers(Handle handle) {
+    List<KnownBroker> known = new KnownBrokers().list(handle, consumerGroup, topic);
+    return known.isEmpty()
+        ? checkpoints.recoveryPoint(handle).keySet().stream()
+            .map(queue -> queue.substring(0, queue.lastIndexOf('/')))
+            .toList()
+        : known.stream().map(KnownBroker::name).toList();
+  }
+
+  /** Returns the time before which workers delete inbox rows; empty if they delete none. */
+  private Optional<Instant> retentionStart() {
+    return jdbi.inTransaction(
+        handle ->
+            checkpoints
+                .state(handle)
+                .map(Checkpoints.TopicState::inboxRetention)
+                .orElse(Optional.of(Retention.DEFAULT_INBOX))
+                .map(Dialect.of(handle).now(handle)::minus));
+  }
+
+  private static String retentionWarning(Instant start) {
+    return "the inbox keeps only messages since "
+        + start.truncatedTo(ChronoUnit.SECONDS)
+        + " (--inbox-retention), so earlier ones without a sequence number are applied twice";
+  }
+
   /**
-   * Resets the consumer group.
+   * Resets the consumer group. If every queue returns to its checkpoint, a recorded loss ends.
    *
-   * @throws NotPossibleException when a worker is still processing messages
-   * @throws IOException when a broker cannot be reached, or refuses; repeating it is safe
+   * @param force whether the plan may go back further than the inbox retention
+   * @throws NotPossibleException if a worker is still processing messages, or force is needed
+   * @throws IOException if a broker is unavailable or refuses the call; repeating it is safe
    */
-  public void run(List<Step> steps, Operator operator) throws IOException {
+  public void run(Plan plan, Operator operator, boolean force) throws IOException {
+    run(plan, operator, force, handle -> {});
+  }
+
+  /** Resets the consumer group, and runs further statements in the transaction that records it. */
+  void run(Plan plan, Operator operator, boolean force, Consumer<Handle> finish)
+      throws IOException {
     NotPossibleException.unless(
-        consumer.status(consumerGroup).stillBusy().isEmpty(),
+        new ConsumerOperations(jdbi).status(consumerGroup).stillBusy().isEmpty(),
         "workers of consumer group "
             + consumerGroup
             + " are running; pause them first with 'worker.jar pause'");
-    Map<String, Long> targets = new HashMap<>();
-    steps.forEach(step -> targets.put(step.queue(), step.target()));
-    broker.reset(targets);
-    long again = steps.stream().mapToLong(Step::again).sum();
+    plan.retentionWarning()
+        .ifPresent(
+            warning ->
+                NotPossibleException.unless(
+                    force, warning + "; use --to with a later time, or add --force"));
+    broker.reset(plan.steps().stream().collect(Collectors.toMap(Step::queue, Step::target)));
     jdbi.useTransaction(
-        handle ->
-            actions.record(
-                handle,
-                new GroupKey(consumerGroup, topic, ""),
-                Action.REWIND,
-                operator,
-                (int) Math.min(again, Integer.MAX_VALUE)));
+        handle -> {
+          Map<String, Long> known = checkpoints.recoveryPoint(handle);
+          if (plan.steps().stream()
+              .allMatch(
+                  step -> step.target() <= known.getOrDefault(step.queue(), Long.MAX_VALUE))) {
+            checkpoints.resolveLoss(handle);
+          }
+          new OperatorActions()
+              .record(
+                  handle,
+                  new GroupKey(consumerGroup, topic, ""),
+                  Action.REWIND,
+                  operator,
+                  (int) Math.min(plan.again(), Integer.MAX_VALUE));
+          finish.accept(handle);
+        });
+  }
+
+  /** Returns whether the database has lost commits that are neither rewound nor accepted. */
+  public boolean hasOpenLoss() {
+    return jdbi.inTransaction(handle -> new CommitLosses(consumerGroup).find(handle, topic))
+        .isPresent();
   }
 }

@@ -13,6 +13,9 @@ import dev.lanekeeper.worker.store.DeferredCopy;
 import dev.lanekeeper.worker.store.DeferredMessage;
 import dev.lanekeeper.worker.store.DeferredMessages;
 import dev.lanekeeper.worker.store.GroupKey;
+import dev.lanekeeper.worker.store.HeldMessages;
+import dev.lanekeeper.worker.store.Inbox;
+import dev.lanekeeper.worker.store.KnownMessage;
 import dev.lanekeeper.worker.transaction.MessageTransaction;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.slf4j.Logger;
@@ -171,7 +175,7 @@ public final class Deferrals {
     }
     List<DeferredMessages.Row> page = new ArrayList<>();
     for (DeferredMessages.Row row : messages.first(handle, key, PAGE_MESSAGES, PAGE_BYTES)) {
-      if (settled.contains(row.copy())) {
+      if (settled.contains(row.copy()) && hasResult(handle, key, row.message())) {
         messages.remove(handle, key, row.copy());
       } else {
         page.add(row);
@@ -181,6 +185,15 @@ public final class Deferrals {
       claims.release(handle, List.of(key));
     }
     return Optional.of(page);
+  }
+
+  /** Asks the database, because a failover may have lost the commit that this process remembers. */
+  private static boolean hasResult(Handle handle, GroupKey key, DeferredMessage message) {
+    return Stream.concat(
+            new Inbox().find(handle, key.consumerGroup(), message.dedupKey()).stream(),
+            new HeldMessages()
+                .find(handle, key, message.dedupKey()).stream().map(KnownMessage::held))
+        .anyMatch(known -> known.messageId().equals(message.raw().messageId()));
   }
 
   /** Records the time of a retry, for the case that another worker makes it. */

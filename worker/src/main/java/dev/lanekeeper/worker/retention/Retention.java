@@ -8,4 +8,8 @@ import java.time.Duration;
  * @param inbox how long the inbox row of an applied message stays
  * @param groups how long the row of an ended message group stays; others stay forever
  */
-public record Retention(Duration inbox, Duration groups) {}
+public record Retention(Duration inbox, Duration groups) {
+
+  /** The default of {@code --inbox-retention}. */
+  public static final Duration DEFAULT_INBOX = Duration.ofDays(7);
+}

@@ -128,7 +128,7 @@ public final class HeldMessages {
 
   /** Inserts the removed row of a held message again, at its old position. */
   public void restore(Handle handle, IncomingMessage incoming) {
-    SettledOffsets.record(handle, incoming.message().consumerGroup(), incoming.raw());
+
     HeldMessage message = incoming.hold(Reason.BEHIND, 0, Optional.empty());
     insert(
         handle, incoming.key(), incoming.heldPosition(), HeldStatus.HELD, message, Duration.ZERO);
@@ -164,6 +164,7 @@ public final class HeldMessages {
       change(handle, incoming.key(), position, status, reason, attempts, error);
       return;
     }
+    SettledOffsets.record(handle, incoming.message().consumerGroup(), incoming.raw());
     HeldMessage message = incoming.hold(reason, attempts, error);
     add(handle, incoming.key(), status, message, incoming.sinceDelivery());
   }

@@ -42,7 +42,6 @@ class FinalMaintenanceTest {
               () -> 0,
               () -> WorkerHealth.GOOD,
               System::nanoTime,
-              restored -> {},
               Duration.ZERO));
   private final CountDownLatch running = new CountDownLatch(1);
   private final CountDownLatch goOn = new CountDownLatch(1);

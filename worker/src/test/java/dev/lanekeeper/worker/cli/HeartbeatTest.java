@@ -11,10 +11,7 @@ import dev.lanekeeper.worker.operate.ConsumerOperations;
 import dev.lanekeeper.worker.testing.EachDatabase;
 import dev.lanekeeper.worker.testing.TestDatabases;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -26,7 +23,7 @@ class HeartbeatTest {
   private static final Duration WINDOW = Duration.ofMinutes(5);
 
   private final Database database;
-  private final List<Optional<Instant>> restored = new ArrayList<>();
+
   private final Heartbeat heartbeat;
   private long now;
   private boolean paused;
@@ -43,7 +40,6 @@ class HeartbeatTest {
             () -> running,
             () -> health,
             () -> now,
-            restored::add,
             WINDOW);
   }
 
@@ -99,26 +95,16 @@ class HeartbeatTest {
     assertThat(rows()).as("a pause is reported at once").containsExactly("paused 0 3");
     heartbeat.end();
     assertThat(rows()).containsExactly("stopped 0 3");
-    assertThat(restored).isEmpty();
   }
 
   @Test
-  void databaseThatForgotAHeartbeatWasRestored() {
+  void workerRegistersAgainInADatabaseThatLostItsRow() {
     heartbeat.run();
-    beat();
-    beat();
-    execute("update worker set heartbeats = 1");
-    beat();
-    assertThat(restored).hasSize(1);
-    assertThat(restored.get(0)).isPresent();
-    assertThat(rows()).as("the old row stays").containsExactly("receiving 0 0", "receiving 3 1");
-
     execute("delete from worker");
+
     beat();
-    assertThat(restored).hasSize(2);
-    assertThat(restored.get(1)).isEmpty();
-    beat();
-    assertThat(restored).hasSize(2);
+
+    assertThat(rows()).containsExactly("receiving 0 0");
   }
 
   @Test

@@ -212,6 +212,7 @@ class DatabaseChecksTest {
     return new Needs(
         usual.topic(),
         usual.consumerGroup(),
+        false,
         usual.simple(),
         16,
         poolSize,

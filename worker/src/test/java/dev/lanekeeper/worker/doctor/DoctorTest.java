@@ -25,6 +25,7 @@ class DoctorTest {
       new Needs(
           "topic",
           "group",
+          false,
           true,
           16,
           19,
@@ -217,6 +218,7 @@ class DoctorTest {
         new Needs(
             "topic",
             "group",
+            false,
             true,
             16,
             19,

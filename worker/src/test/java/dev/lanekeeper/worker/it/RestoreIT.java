@@ -4,16 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
+import com.example.steps.ArrivalsHandler;
 import dev.lanekeeper.worker.testing.BrokerExtension;
+import dev.lanekeeper.worker.testing.CommandsHere;
 import dev.lanekeeper.worker.testing.HealthWatch;
 import dev.lanekeeper.worker.testing.Incident;
+import dev.lanekeeper.worker.testing.Jars;
 import dev.lanekeeper.worker.testing.JavaProcess;
 import dev.lanekeeper.worker.testing.LedgerDatabase;
 import dev.lanekeeper.worker.testing.LocalTestBroker;
 import dev.lanekeeper.worker.testing.Programs;
 import dev.lanekeeper.worker.testing.RestartablePostgres;
+import dev.lanekeeper.worker.testing.Sender;
+import dev.lanekeeper.worker.testing.StepsJar;
 import dev.lanekeeper.worker.testing.TestBroker;
-import dev.lanekeeper.worker.testing.TestLedger;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,25 +25,65 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.LongStream;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * A database is replaced by a backup that was made under load, with PostgreSQL's own tools and the
- * steps of the runbook "The database was restored".
- */
+/** A database is replaced by its backup, with PostgreSQL's own tools. */
 @ExtendWith(BrokerExtension.class)
+@EnabledIf(value = "hasTools", disabledReason = "no PostgreSQL server with tools is installed")
 class RestoreIT {
-  private static final Duration SOON = Duration.ofSeconds(90);
-  private static final int ORDERS = 300;
-  private static final int OPERATIONS = 4;
 
-  @TempDir Path folder = Path.of("");
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+  /** The workers in a backup count as running until their heartbeats are 30 seconds old. */
+  private static final String AGE_BACKUP =
+      "update worker set heartbeat_at = heartbeat_at - interval '1' hour";
+
+  private static final Pattern WORD = Pattern.compile("\"([^\"]*)\"|\\S+");
+
+  private final Path folder;
+  private final LocalTestBroker broker;
+  private final RestartablePostgres server;
+  private final LedgerDatabase database;
+  private final String databaseName;
+  private final String name;
+  private final String adminEndpoint;
+  private final String handlerPath;
+  private final Programs programs;
+  private final Sender sender;
+  private final List<String> sent = new ArrayList<>();
+
+  RestoreIT(@TempDir Path folder, TestBroker anyBroker) throws Exception {
+    assumeThat(anyBroker).isInstanceOf(LocalTestBroker.class); // Its NameServer can be reached.
+    this.folder = folder;
+    broker = (LocalTestBroker) anyBroker;
+    server = RestartablePostgres.start(tools().orElseThrow());
+    database = new LedgerDatabase(server);
+    databaseName = database.url().replaceAll(".*/|\\?.*", "");
+    name = "restore-" + databaseName;
+    broker.createTopic(name, 2);
+    broker.createGroup(name, true);
+    adminEndpoint = "--admin-endpoint=" + broker.nameServer();
+    handlerPath = "--handlers-path=" + StepsJar.build(folder, ArrivalsHandler.class);
+    programs = new Programs(folder, broker, name, name);
+    sender = new Sender(broker.endpoints(), name);
+    database.migrate();
+    database.tamper(ArrivalsHandler.CREATE_TABLE);
+  }
+
+  @AfterEach
+  void close() throws IOException {
+    sender.close();
+    server.close();
+  }
 
   /** Debian keeps each version's programs in a folder of its own. */
   private static Optional<Path> tools() {
@@ -64,125 +108,196 @@ class RestoreIT {
 
   @Incident("the-database-was-restored")
   @Test
-  @EnabledIf(value = "hasTools", disabledReason = "no PostgreSQL server with tools is installed")
-  void restoredDatabaseGetsAgainWhatItMisses(TestBroker anyBroker) throws Exception {
-    assumeThat(anyBroker).isInstanceOf(LocalTestBroker.class); // Its NameServer can be reached.
-    LocalTestBroker broker = (LocalTestBroker) anyBroker;
-    String name = "restore";
-    broker.createTopic(name, 4);
-    broker.createGroup(name, true);
-    Programs programs = new Programs(folder, broker, name, name);
-    TestLedger ledger = TestLedger.interleaved(ORDERS, OPERATIONS, 8);
-    Path tools = tools().orElseThrow();
-    String at = broker.nameServer();
-    Instant begin = Instant.now();
+  void runbookWorksWithAConsoleAndASecondConsumerGroup() throws Exception {
+    String other = name + "-other";
+    broker.createGroup(other, true);
+    database.tamper("create role lanekeeper");
+    List<String> consoleArguments =
+        List.of(
+            "-jar", Jars.worker().toString(), "console", "--db", database.url(), "--http-port=0");
+    try (JavaProcess first = startWorker(programs);
+        JavaProcess second = startWorker(new Programs(folder, broker, name, other));
+        JavaProcess console = JavaProcess.start(folder, Map.of(), consoleArguments)) {
+      send(10);
+      awaitArrivals(20);
+      await()
+          .atMost(TIMEOUT)
+          .until(() -> database.query("select topic from queue_checkpoint").size() == 2);
+      runTool("pg_dump", "-Fc", "-f", "backup.dump", databaseName);
+      send(30);
+      awaitArrivals(80);
+      await()
+          .atMost(TIMEOUT)
+          .until(() -> (console.stdout() + console.stderr()).contains("http://"));
+      assertThat(rewind(65, "--to-restore").stderr()).contains("pause them first");
 
-    try (RestartablePostgres server = RestartablePostgres.start(tools)) {
-      LedgerDatabase database = new LedgerDatabase(server);
-      LedgerDatabase backup = new LedgerDatabase(server);
-      String lost = nameOf(database);
-      String restored = nameOf(backup);
-      database.migrate();
-      try (JavaProcess worker = programs.worker(database, "--admin-endpoint", at);
-          HealthWatch health = HealthWatch.of(worker);
-          JavaProcess replay = programs.startReplay(ledger)) {
-        await().atMost(SOON).until(() -> database.applied() > 100);
-        Path dump = folder.resolve("backup.dump");
-        run(server, tools, "pg_dump", "-Fc", "-f", dump.toString(), lost);
-        assertThat(replay.await(SOON).exitCode()).isZero();
-        await().atMost(SOON).until(() -> database.applied() == ledger.size());
-
-        String reason = "disk failure";
-        JavaProcess.Result tooEarly =
-            programs.operate(
-                database, "rewind", "--to", "00:00", "--reason", reason, "--admin-endpoint=" + at);
-        assertThat(tooEarly.exitCode()).isEqualTo(65);
-        assertThat(tooEarly.stderr()).contains("pause them first");
-        run(server, tools, "pg_restore", "-d", restored, dump.toString());
-        assertThat(backup.applied()).isBetween(100, ledger.size() - 1);
-        operate(programs, database, "pause", "--reason", reason);
-        operate(programs, backup, "pause", "--reason", reason);
-        sql(server, tools, "alter database " + lost + " rename to lost");
-        sql(server, tools, "alter database " + restored + " rename to " + lost);
-        await().atMost(SOON).until(() -> health.metric("lanekeeper_database_restored") == 1);
-
-        String[] rewind = {"rewind", "--to-restore", "--admin-endpoint", at, "--reason", reason};
-        List<String> dryRun = new ArrayList<>(List.of(rewind));
-        dryRun.add("--dry-run");
-        String plan = operate(programs, database, dryRun.toArray(String[]::new));
-        assertThat(operate(programs, database, rewind)).isEqualTo(plan);
-        operate(programs, database, "resume");
-        await().atMost(SOON).until(() -> database.applied() >= ledger.size());
-        await().atMost(SOON).until(() -> broker.lag(name, name) == 0);
-
-        operate(programs, database, "pause", "--reason", "all of it again");
-        String all =
-            operate(
-                programs,
-                database,
-                "rewind",
-                "--to=" + begin,
-                "--reason=test",
-                rewind[2],
-                rewind[3]);
-        assertThat(messagesAgain(all)).isEqualTo(ledger.size());
-        operate(programs, database, "resume");
-        await()
-            .atMost(SOON)
-            .until(
-                () ->
-                    broker.lag(name, name) == 0
-                        && health.metric("lanekeeper_messages_total{fate=\"duplicate\"")
-                            >= ledger.size());
-
-        assertThat(health.metric("lanekeeper_database_restored")).isZero();
-        assertThat(worker.stderr()).contains("the database was restored from a backup");
-        worker.terminate();
-        assertThat(worker.await(SOON).exitCode()).isZero();
+      for (String command : runbookCommands()) {
+        for (String group : command.contains("GROUP") ? List.of(name, other) : List.of("")) {
+          runFromRunbook(command.replace("GROUP", group));
+        }
       }
-      assertThat(database.balances()).isEqualTo(ledger.balances());
-      assertThat(database.commits())
-          .hasSize(ORDERS)
-          .allSatisfy(
-              (order, sequences) ->
-                  assertThat(sequences)
-                      .isEqualTo(LongStream.rangeClosed(1, OPERATIONS).boxed().toList()));
+      send(10);
+
+      awaitArrivals(100);
+      assertThat(arrivals().stream().distinct()).isEqualTo(sent);
+      assertThat(arrivals())
+          .containsExactlyInAnyOrderElementsOf(
+              Stream.concat(sent.stream(), sent.stream()).toList());
+      assertThat(List.of(first, second, console)).allMatch(JavaProcess::isAlive);
     }
   }
 
-  private static int messagesAgain(String table) {
-    return table
-        .lines()
-        .skip(1)
-        .mapToInt(line -> Integer.parseInt(line.strip().split(" +")[3]))
-        .sum();
+  @Test
+  void workerThatStartsOnABackupWaitsForARewind() throws Exception {
+    send(10);
+    try (JavaProcess worker = startWorker(programs)) {
+      await()
+          .atMost(TIMEOUT)
+          .until(() -> database.query("select next_offset from queue_checkpoint").contains("10"));
+      runTool("pg_dump", "-Fc", "-f", "backup.dump", databaseName);
+      send(90);
+      awaitArrivals(100);
+      worker.terminate();
+      assertThat(worker.await(TIMEOUT).exitCode()).isZero();
+    }
+    runTool("pg_restore", "--clean", "--create", "-d", "postgres", "backup.dump");
+    database.tamper(AGE_BACKUP);
+    send(5);
+
+    try (JavaProcess worker = startWorker(programs);
+        HealthWatch health = HealthWatch.of(worker)) {
+      await().atMost(TIMEOUT).until(() -> health.metric("lanekeeper_database_restored") == 1);
+      assertThat(worker.stderr())
+          .contains("offset 10 is not recorded")
+          .containsPattern("offsets to \\d{4}-");
+      assertThat(programs.operate(database, "status").stdout())
+          .contains("The database has lost commits");
+      assertThat(operate(78, "doctor", "--endpoints", broker.endpoints()).stdout())
+          .contains("has lost commits");
+      assertThat(operate(65, "resume").stderr()).contains("--accept-loss");
+      assertThat(operate(64, "resume", "--accept-loss").stderr()).contains("--reason");
+      operate(0, "pause", "--reason=repair");
+      assertUnsafeRewindsAreRefused();
+      assertThat(arrivals()).hasSize(10);
+
+      JavaProcess.Result dryRun = rewind(0, "--to-restore", "--dry-run");
+      assertThat(dryRun.stdout()).containsPattern("100 +10 +90 +0");
+      assertThat(dryRun.stderr())
+          .contains("has deleted", "decisions of operators", "other services");
+      rewind(0, "--to=2020-01-01T00:00Z", "--force");
+      operate(0, "resume");
+
+      awaitArrivals(105);
+      assertThat(arrivals()).isEqualTo(sent);
+      assertThat(health.metric("lanekeeper_database_restored")).isZero();
+      assertThat(health.metric("lanekeeper_commit_losses_total")).isOne();
+    }
   }
 
-  private static String operate(Programs programs, LedgerDatabase database, String... arguments) {
+  private void assertUnsafeRewindsAreRefused() {
+    assertThat(rewind(65, "--to=2020-01-01T00:00Z").stderr()).contains("applied twice", "--force");
+    assertThat(rewind(65, "--to=" + Instant.now()).stderr()).contains("do not come again");
+    database.tamper(
+        "insert into known_broker (consumer_group, topic, broker) values ('"
+            + name
+            + "', '"
+            + name
+            + "', 'down')");
+    assertThat(rewind(69, "--to-restore").stderr()).contains("broker down is missing");
+    database.tamper("delete from known_broker where broker = 'down'");
+  }
+
+  private static List<String> runbookCommands() throws IOException {
+    List<String> commands =
+        Files.readAllLines(Path.of("..", "ops", "README.md")).stream()
+            .dropWhile(line -> !line.equals("### Restore a backup"))
+            .skip(1)
+            .takeWhile(line -> !line.startsWith("#"))
+            .filter(line -> line.startsWith("    "))
+            .toList();
+    assertThat(commands).isNotEmpty();
+    return commands;
+  }
+
+  private void runFromRunbook(String command) throws Exception {
+    String filled =
+        command
+            .replace("jdbc:postgresql://db.example/orders_new", server.url("orders_new"))
+            .replace("orders", databaseName)
+            .replace("TOPIC", name)
+            .replace("NAMESERVER:9876", broker.nameServer());
+    List<String> words =
+        WORD.matcher(filled)
+            .results()
+            .map(word -> Objects.requireNonNullElse(word.group(1), word.group()))
+            .toList();
+    if (!words.get(0).equals("java")) {
+      runTool(words.toArray(String[]::new));
+      if (words.get(0).equals("pg_restore")) {
+        runTool("psql", "-c", AGE_BACKUP, databaseName + "_new");
+      }
+      return;
+    }
+    List<String> arguments = new ArrayList<>(words.subList(3, words.size()));
+    if (!arguments.contains("--db")) {
+      arguments.addAll(List.of("--db", database.url()));
+    }
+    JavaProcess.Result result = CommandsHere.worker(arguments);
+    assertThat(result.exitCode()).as(command + ": " + result.stderr()).isZero();
+  }
+
+  private JavaProcess startWorker(Programs consumerGroup) {
+    return consumerGroup.worker(database, handlerPath, "--handler=arrivals", "--dedup-key=key");
+  }
+
+  private void send(int count) {
+    for (int i = 0; i < count; i++) {
+      String id = "m" + sent.size();
+      sender.sendPlain("A", id, "{}");
+      sent.add(id);
+    }
+  }
+
+  private List<String> arrivals() {
+    return database.query("select id from arrival order by number");
+  }
+
+  private void awaitArrivals(int count) {
+    await().atMost(TIMEOUT).until(() -> arrivals().size() >= count);
+  }
+
+  private JavaProcess.Result rewind(int exitCode, String... options) {
+    return operate(
+        exitCode,
+        Stream.concat(Stream.of("rewind", adminEndpoint, "--reason=test"), Stream.of(options))
+            .toArray(String[]::new));
+  }
+
+  private JavaProcess.Result operate(int exitCode, String... arguments) {
     JavaProcess.Result result = programs.operate(database, arguments);
-    assertThat(result.exitCode()).as(result.stdout() + result.stderr()).isZero();
-    return result.stdout();
+    assertThat(result.exitCode()).as(result.stdout() + result.stderr()).isEqualTo(exitCode);
+    return result;
   }
 
-  private static String nameOf(LedgerDatabase database) {
-    return database.url().replaceAll(".*/|\\?.*", "");
-  }
-
-  private void sql(RestartablePostgres server, Path tools, String statement) throws Exception {
-    run(server, tools, "psql", "-c", statement, "postgres");
-  }
-
-  private void run(RestartablePostgres server, Path tools, String program, String... arguments)
-      throws Exception {
-    List<String> command = new ArrayList<>(List.of(tools.resolve(program).toString()));
-    command.addAll(List.of("-h", "127.0.0.1", "-p", "" + server.port(), "-U", "postgres"));
-    command.addAll(List.of(arguments));
-    Path output = folder.resolve(program + ".txt");
-    Process process =
+  private void runTool(String... words) throws Exception {
+    List<String> command = new ArrayList<>(List.of(words));
+    command.set(0, tools().orElseThrow().resolve(words[0]).toString());
+    Path output = folder.resolve("tool.txt");
+    ProcessBuilder process =
         new ProcessBuilder(command)
+            .directory(folder.toFile())
             .redirectErrorStream(true)
-            .redirectOutput(output.toFile())
-            .start();
-    assertThat(process.waitFor()).as(program + ": " + Files.readString(output)).isZero();
+            .redirectOutput(output.toFile());
+    process
+        .environment()
+        .putAll(
+            Map.of(
+                "PGHOST",
+                "127.0.0.1",
+                "PGPORT",
+                Integer.toString(server.port()),
+                "PGUSER",
+                "postgres"));
+    assertThat(process.start().waitFor()).as(command + ": " + Files.readString(output)).isZero();
   }
 }

@@ -8,6 +8,7 @@ import dev.lanekeeper.program.database.Engine;
 import dev.lanekeeper.worker.backlog.BlockedQueues;
 import dev.lanekeeper.worker.backlog.QueueState;
 import dev.lanekeeper.worker.failure.FailureClassifier;
+import dev.lanekeeper.worker.loss.OnLostCommits;
 import dev.lanekeeper.worker.order.QueueOrder;
 import dev.lanekeeper.worker.process.Outcome;
 import dev.lanekeeper.worker.receive.CircuitBreaker;
@@ -54,7 +55,7 @@ class MetricsTest {
     metrics.showOutage(registry, settling.side(), settling::isOpen);
     metrics.showOutage(registry, CircuitBreaker.Side.RECEIVING, () -> false);
     metrics.showPause(registry, () -> false);
-    new RestoredDatabase(registry);
+    new LossMonitor(registry, OnLostCommits.PAUSE);
     metrics.showLanes(registry, () -> 1, () -> 1);
     BacklogMetrics.show(registry, queues, () -> OptionalLong.of(0), () -> false, "group", "topic");
     new BrokerMonitor(registry, "topic");

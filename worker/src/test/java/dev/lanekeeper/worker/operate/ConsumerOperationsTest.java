@@ -97,7 +97,7 @@ class ConsumerOperationsTest {
         .jdbi()
         .useTransaction(
             handle ->
-                assertThat(workers.beat(handle, GROUP, "runs", WorkerState.PAUSED, 0, 0)).isTrue());
+                assertThat(workers.beat(handle, GROUP, "runs", WorkerState.PAUSED, 0)).isTrue());
     assertThat(operations.status(GROUP).stillBusy()).isEmpty();
   }
 

@@ -38,7 +38,7 @@ public final class FaultProxy implements AutoCloseable {
     }
   }
 
-  private final InetSocketAddress target;
+  private volatile InetSocketAddress target;
   private final int port;
   private final Set<Closeable> open = ConcurrentHashMap.newKeySet();
   private final Set<Closeable> mute = ConcurrentHashMap.newKeySet();
@@ -61,6 +61,11 @@ public final class FaultProxy implements AutoCloseable {
 
   public int port() {
     return port;
+  }
+
+  /** Forwards new connections to another port of the same host. */
+  public void redirect(int targetPort) {
+    target = new InetSocketAddress(target.getAddress(), targetPort);
   }
 
   public String endpoints() {

@@ -15,7 +15,16 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class RestartableMariaDb implements RestartableServer {
   private static final AtomicInteger NUMBER = new AtomicInteger();
 
-  private final MariaDbProcess process = MariaDbProcess.launch();
+  private final MariaDbProcess process;
+
+  RestartableMariaDb(String... arguments) {
+    process = MariaDbProcess.launch(arguments);
+  }
+
+  @Override
+  public String url(String database) {
+    return process.url(database);
+  }
 
   @Override
   public Engine engine() {

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.commons.io.FileUtils;
 
 /** A {@link RestartableServer} with PostgreSQL. */
 public final class RestartablePostgres implements RestartableServer {
@@ -78,6 +79,22 @@ public final class RestartablePostgres implements RestartableServer {
     Runtime.getRuntime().addShutdownHook(new Thread(server::close));
     server.awaitReady();
     return server;
+  }
+
+  /** Starts a streaming replica from a copy of this server's files. This server restarts. */
+  RestartablePostgres startReplica() throws IOException, InterruptedException {
+    Path copy = Files.createTempDirectory("lanekeeper-postgres");
+    stopWhenNobodyIsConnected();
+    FileUtils.copyDirectory(data.toFile(), copy.toFile());
+    startAgain();
+    Files.createFile(copy.resolve("standby.signal"));
+    Files.writeString(
+        copy.resolve("postgresql.auto.conf"),
+        "primary_conninfo = 'host=127.0.0.1 user=postgres port=" + port + "'\n");
+    RestartablePostgres replica = new RestartablePostgres(copy, program, Tool.freePort());
+    Runtime.getRuntime().addShutdownHook(new Thread(replica::close));
+    replica.awaitReady();
+    return replica;
   }
 
   @Override
@@ -164,7 +181,8 @@ public final class RestartablePostgres implements RestartableServer {
     return DriverManager.getConnection(url("postgres"));
   }
 
-  private String url(String database) {
+  @Override
+  public String url(String database) {
     return "jdbc:postgresql://127.0.0.1:" + port + "/" + database + "?user=postgres";
   }
 

@@ -23,6 +23,9 @@ public interface RestartableServer extends AutoCloseable {
   /** A JDBC URL of a new and empty database. */
   String newUrl();
 
+  /** Returns the JDBC URL of a database on this server. */
+  String url(String database);
+
   /** SIGKILL to all its processes, as when the machine dies; returns when they are gone. */
   void kill() throws IOException, InterruptedException;
 

@@ -18,11 +18,11 @@ public final class StepsJar {
   /** A statement that violates a primary key. */
   public static final String DUPLICATE = "insert into seen (id) values (1)";
 
+  public static final String CREATE_DONE =
+      "create table done (number serial, message_group varchar(99), id varchar(99), part int)";
+
   private static final List<String> TABLES =
-      List.of(
-          "create table done (number serial, message_group varchar(99), id varchar(99), part int)",
-          "create table seen (id int primary key)",
-          DUPLICATE);
+      List.of(CREATE_DONE, "create table seen (id int primary key)", DUPLICATE);
 
   private static final List<String> PROCEDURES =
       List.of(

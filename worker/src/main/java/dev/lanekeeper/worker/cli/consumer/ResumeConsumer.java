@@ -2,14 +2,18 @@ package dev.lanekeeper.worker.cli.consumer;
 
 import dev.lanekeeper.program.CommonOptions;
 import dev.lanekeeper.program.ExitCode;
+import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.worker.cli.groups.OperatorOptions;
 import dev.lanekeeper.worker.operate.ConsumerOperations;
 import dev.lanekeeper.worker.operate.ConsumerStatus;
+import dev.lanekeeper.worker.operate.LossDecision;
+import dev.lanekeeper.worker.operate.Operator;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** Ends the pause of a consumer group. */
 @Command(
@@ -26,19 +30,45 @@ public final class ResumeConsumer implements Callable<Integer> {
   @Mixin private OperatorOptions operator = new OperatorOptions();
   @Mixin private OutputOptions output = new OutputOptions();
 
+  @Option(
+      names = "--offsets-reset",
+      fallbackValue = "true",
+      description =
+          "Continue after lost commits, because you have reset the offsets with another tool. The workers pause again if messages are still missing.")
+  private boolean offsetsReset;
+
+  @Option(
+      names = "--accept-loss",
+      fallbackValue = "true",
+      description =
+          "Continue after lost commits without their messages. This gives up the recovery point, and needs --reason.")
+  private boolean acceptLoss;
+
   @Override
   public Integer call() throws Exception {
+    LossDecision decision = decision();
+    Operator author = acceptLoss ? operator.operatorWithReason() : operator.operator();
     return selection.run(
         database -> {
           ConsumerOperations consumers = new ConsumerOperations(database.jdbi());
           List<String> names = selection.names(consumers);
           for (ConsumerStatus status : consumers.statuses(names)) {
             if (!selection.isAll() || status.pause().isPresent()) {
-              consumers.resume(status.consumerGroup(), operator.operator());
+              consumers.resume(status.consumerGroup(), author, decision);
             }
           }
           selection.print(database, consumers.statuses(names), output.format());
           return ExitCode.OK.code();
         });
+  }
+
+  private LossDecision decision() {
+    if (acceptLoss && offsetsReset) {
+      throw new ProgramException(ExitCode.USAGE, "use either --offsets-reset or --accept-loss");
+    }
+    if (acceptLoss) {
+      return LossDecision.ACCEPT;
+    }
+    return offsetsReset ? LossDecision.OFFSETS_RESET : LossDecision.NONE;
   }
 }

@@ -16,7 +16,6 @@ import dev.lanekeeper.worker.operate.Rewind;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.ZonedDateTime;
-import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
@@ -36,13 +35,22 @@ import picocli.CommandLine.Spec;
     },
     exitCodeList = {
       "0:All messages come again.",
-      "65:The broker has already deleted some of the messages, or the workers are not paused."
+      "65:The workers are not paused, --force is needed, or some lost messages do not come again.",
+      "69:A broker is missing or unavailable."
     },
     footer = {
       "  java -jar worker.jar rewind --to-restore --dry-run --admin-endpoint ns:9876",
       "  java -jar worker.jar rewind --to 14:30 --admin-endpoint ns:9876 --reason fire"
     })
 public final class RewindConsumer implements Callable<Integer> {
+  private static final String CONSEQUENCES =
+      """
+      A rewind repeats messages, but it cannot repair everything that a database has lost:
+      - Messages that the broker has deleted do not come again.
+      - Lost decisions of operators, such as skipped or replaced messages, must be made again.
+      - Calls to other services are repeated for lost messages.
+      """;
+
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private CommonOptions common = new CommonOptions();
   @Mixin private Session session = new Session();
@@ -66,6 +74,13 @@ public final class RewindConsumer implements Callable<Integer> {
       description = "Show what would happen to each queue, and change nothing.")
   private boolean dryRun;
 
+  @Option(
+      names = "--force",
+      fallbackValue = "true",
+      description =
+          "Rewind to a time before the workers' --inbox-retention. Messages without a sequence number are then applied twice.")
+  private boolean force;
+
   /** The options that choose the position to rewind to. */
   static final class Target {
     @Option(
@@ -80,31 +95,16 @@ public final class RewindConsumer implements Callable<Integer> {
         names = "--to-restore",
         fallbackValue = "true",
         description =
-            "Receive all messages again that were processed after the backup was made. This needs workers that ran with --admin-endpoint.")
+            "Receive all messages again that were processed after the backup was made, or that the replica did not get.")
     private boolean restore;
   }
 
   @Override
   public Integer call() throws Exception {
-    List<Rewind.Step> steps = session.run(this::rewind);
-    PrintWriter out = spec.commandLine().getOut();
-    Table table = new Table("queue", "next", "target", "again", "deleted");
-    steps.forEach(
-        step -> table.row(step.queue(), step.next(), step.target(), step.again(), step.deleted()));
-    table.print(out, output.format());
-    long deleted = steps.stream().mapToLong(Rewind.Step::deleted).sum();
-    if (deleted > 0) {
-      spec.commandLine()
-          .getErr()
-          .println(
-              "The broker has already deleted "
-                  + deleted
-                  + " of these messages. Send them again from their source.");
-    }
-    return (deleted > 0 ? ExitCode.DATA : ExitCode.OK).code();
+    return session.run(this::rewind).code();
   }
 
-  private List<Rewind.Step> rewind(Database database) {
+  private ExitCode rewind(Database database) {
     if (nameServers == null) {
       throw new IllegalStateException("picocli requires --admin-endpoint");
     }
@@ -115,19 +115,49 @@ public final class RewindConsumer implements Callable<Integer> {
             session.topic(),
             session.consumerGroup());
     try {
-      List<Rewind.Step> steps =
+      Rewind.Plan plan =
           target.time == null
               ? rewind.toRestore()
               : rewind.toTime(target.time.before(ZonedDateTime.now()));
       if (!dryRun) {
-        rewind.run(steps, operator.operatorWithReason());
+        rewind.run(plan, operator.operatorWithReason(), force);
       }
-      return steps;
+      boolean lossRemains = !dryRun && rewind.hasOpenLoss();
+      print(plan, lossRemains);
+      return plan.deleted() > 0 || lossRemains ? ExitCode.DATA : ExitCode.OK;
     } catch (IOException unavailable) {
       throw new ProgramException(
           ExitCode.UNAVAILABLE,
           "the consumer group could not be reset (" + unavailable.getMessage() + "); run it again",
           unavailable);
+    }
+  }
+
+  private void print(Rewind.Plan plan, boolean lossRemains) {
+    Table table = new Table("queue", "next", "target", "again", "deleted");
+    plan.steps()
+        .forEach(
+            step ->
+                table.row(step.queue(), step.next(), step.target(), step.again(), step.deleted()));
+    table.print(spec.commandLine().getOut(), output.format());
+    PrintWriter err = spec.commandLine().getErr();
+    if (dryRun) {
+      CONSEQUENCES.lines().forEach(err::println);
+    }
+    plan.retentionWarning()
+        .ifPresent(
+            warning -> err.println("warning: " + warning + (force ? "" : "; this needs --force")));
+    if (plan.deleted() > 0) {
+      err.println(
+          "The broker has already deleted "
+              + plan.deleted()
+              + " of these messages. Send them again from their source.");
+    }
+    if (lossRemains) {
+      err.println(
+          "Some lost messages do not come again. "
+              + (target.restore ? "To continue without them, run" : "Use --to-restore, or run")
+              + " 'worker.jar resume --accept-loss'.");
     }
   }
 }

@@ -1,0 +1,61 @@
+package dev.lanekeeper.worker.doctor;
+
+import dev.lanekeeper.program.database.Database;
+import dev.lanekeeper.worker.consumer.CommitLoss;
+import dev.lanekeeper.worker.consumer.CommitLosses;
+import dev.lanekeeper.worker.database.Schema;
+import dev.lanekeeper.worker.loss.Checkpoints;
+import java.util.List;
+import org.jdbi.v3.core.Handle;
+
+/**
+ * Reports lost commits, and set-ups in which workers can miss them. A loss does not prevent a
+ * start: the worker starts paused, and may be the one that rewinds.
+ */
+record LostCommitsCheck(Database database, Needs context, boolean starting) implements Check {
+
+  @Override
+  public String name() {
+    return "lost commits";
+  }
+
+  @Override
+  public List<Finding> examine() {
+    return new Schema(database).pending() > 0
+        ? List.of(coverage(false))
+        : database.reading().withHandle(this::examine);
+  }
+
+  private List<Finding> examine(Handle handle) {
+    List<CommitLoss> losses = new CommitLosses(context.consumerGroup()).list(handle);
+    if (!losses.isEmpty()) {
+      Severity severity = starting ? Severity.WARNING : Severity.ERROR;
+      return losses.stream()
+          .map(
+              loss ->
+                  new Finding(
+                      name(),
+                      severity,
+                      loss.description(),
+                      "the consumer group is paused",
+                      loss.remedy()))
+          .toList();
+    }
+    Checkpoints checkpoints = new Checkpoints(context.consumerGroup(), context.topic());
+    return List.of(
+        coverage(checkpoints.state(handle).filter(Checkpoints.TopicState::hasGaps).isPresent()));
+  }
+
+  private Finding coverage(boolean hasGaps) {
+    if (hasGaps || context.filtersTags()) {
+      return Finding.note(
+          name(),
+          "with --tags, an older worker or unordered deliveries, only a running worker notices the loss of its own commits",
+          "offsets have gaps, so a restore while the workers are stopped is not detected",
+          "run 'worker.jar rewind --to-restore' after a restore, before workers start; or replace --tags with --ignore-types");
+    }
+    return Finding.ok(
+        name(),
+        "none recorded; workers check after each reconnect, or within 3 s if a pooler hides it");
+  }
+}

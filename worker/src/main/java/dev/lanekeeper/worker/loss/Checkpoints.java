@@ -1,0 +1,239 @@
+package dev.lanekeeper.worker.loss;
+
+import dev.lanekeeper.worker.consumer.CommitLosses;
+import dev.lanekeeper.worker.message.QueueOffset;
+import dev.lanekeeper.worker.retention.Retention;
+import java.sql.Timestamp;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.statement.PreparedBatch;
+import org.jdbi.v3.core.statement.SqlStatement;
+
+/** The checkpoints of one consumer group and topic. Thread-safe. */
+public record Checkpoints(String consumerGroup, String topic) {
+
+  /** A source of gaps reports every few seconds, and counts for 30 seconds after that. */
+  private static final String SELECT_TOPIC =
+      """
+      select scanned_at, resolved_at, retention_seconds,
+             coalesce(t.gaps_at >= t.scanned_at - interval '30' second, false)
+             or exists (select 1
+                          from worker w
+                         where w.consumer_group = t.consumer_group and w.topic = t.topic
+                           and w.records_offsets is null
+                           and w.heartbeat_at >= t.scanned_at - interval '30' second
+                           and (w.state <> 'stopped' or w.heartbeat_at >= t.scanned_at))
+             or exists (select 1
+                          from queue_position p
+                         where p.consumer_group = t.consumer_group and p.topic = t.topic
+                           and p.unordered_at >= t.scanned_at - interval '30' second) as has_gaps
+        from topic_checkpoint t
+       where consumer_group = :consumer_group and topic = :topic
+      """;
+
+  private static final String INSERT_TOPIC =
+      """
+      insert into topic_checkpoint (consumer_group, topic, scanned_at, retention_seconds)
+      values (:consumer_group, :topic, current_timestamp, :retention_seconds)
+      on conflict do nothing
+      """;
+
+  private static final String LOCK_TOPIC =
+      """
+      select topic
+        from topic_checkpoint
+       where consumer_group = :consumer_group and topic = :topic
+         for update
+      """;
+
+  private static final String MARK_SCANNED =
+      """
+      update topic_checkpoint
+         set scanned_at = :scanned_at, retention_seconds = :retention_seconds
+       where consumer_group = :consumer_group and topic = :topic
+      """;
+
+  private static final String MARK_GAPS =
+      """
+      update topic_checkpoint
+         set gaps_at = current_timestamp
+       where consumer_group = :consumer_group and topic = :topic
+      """;
+
+  private static final String MARK_RESOLVED =
+      """
+      update topic_checkpoint
+         set resolved_at = current_timestamp
+       where consumer_group = :consumer_group and topic = :topic
+      """;
+
+  private static final String SELECT_QUEUES =
+      """
+      select queue_name, next_offset, exact, sent_at, advanced_at
+        from queue_checkpoint
+       where consumer_group = :consumer_group and topic = :topic
+      """;
+
+  private static final String INSERT_QUEUE =
+      """
+      insert into queue_checkpoint
+        (consumer_group, topic, queue_name, next_offset, exact, sent_at, advanced_at)
+      values
+        (:consumer_group, :topic, :queue_name, :next_offset, :exact, :sent_at, :advanced_at)
+      """;
+
+  private static final String UPDATE_QUEUE =
+      """
+      update queue_checkpoint
+         set next_offset = :next_offset, exact = :exact, sent_at = :sent_at,
+             advanced_at = :advanced_at
+       where consumer_group = :consumer_group and topic = :topic and queue_name = :queue_name
+      """;
+
+  private static final String MARK_INEXACT =
+      """
+      update queue_checkpoint
+         set exact = false
+       where consumer_group = :consumer_group and topic = :topic
+      """;
+
+  /** Only earlier versions write this table. */
+  private static final String SELECT_PROGRESS =
+      """
+      select broker, queue, next_offset
+        from queue_progress
+       where consumer_group = :consumer_group and topic = :topic
+      """;
+
+  /**
+   * The checkpoint of one queue.
+   *
+   * @param nextOffset the database has the results of all lower offsets
+   * @param exact whether every later offset is recorded before it is acknowledged
+   * @param sentAt a time before the broker stored the message at {@code nextOffset}
+   */
+  record Checkpoint(long nextOffset, boolean exact, Instant sentAt, Instant advancedAt) {}
+
+  /**
+   * What the checkpoints of a topic share.
+   *
+   * @param scannedAt when the checkpoints were last compared with the inbox
+   * @param resolvedAt when lost commits were last rewound or accepted; the epoch for never
+   * @param hasGaps whether a tag filter, an older worker or an unordered delivery may have passed
+   *     offsets without a record since that comparison
+   * @param inboxRetention the setting of the workers; empty if they delete nothing
+   */
+  public record TopicState(
+      Instant scannedAt, Instant resolvedAt, boolean hasGaps, Optional<Duration> inboxRetention) {}
+
+  /** Returns the shared state; empty if only earlier versions have used the database. */
+  public Optional<TopicState> state(Handle handle) {
+    return bind(handle.createQuery(SELECT_TOPIC))
+        .map(
+            (row, context) ->
+                new TopicState(
+                    row.getTimestamp("scanned_at").toInstant(),
+                    Optional.ofNullable(row.getTimestamp("resolved_at"))
+                        .map(Timestamp::toInstant)
+                        .orElse(Instant.EPOCH),
+                    row.getBoolean("has_gaps"),
+                    Optional.ofNullable(row.getObject("retention_seconds", Long.class))
+                        .map(Duration::ofSeconds)))
+        .findOne();
+  }
+
+  /** Returns the offset from which each queue must be delivered again after a loss. */
+  public Map<String, Long> recoveryPoint(Handle handle) {
+    Map<String, Long> offsets = new TreeMap<>();
+    bind(handle.createQuery(SELECT_PROGRESS))
+        .map(
+            (row, context) ->
+                new QueueOffset(
+                    row.getString("broker") + "/" + row.getInt("queue"),
+                    row.getLong("next_offset")))
+        .forEach(progress -> offsets.put(progress.queue(), progress.offset()));
+    read(handle).forEach((queue, checkpoint) -> offsets.put(queue, checkpoint.nextOffset()));
+    return offsets;
+  }
+
+  /**
+   * Ends a loss after the broker's offsets were reset. Workers then forget what they expected. They
+   * report a new loss if a queue continues beyond its checkpoint.
+   */
+  public void resolveLoss(Handle handle) {
+    create(handle, Optional.of(Retention.DEFAULT_INBOX));
+    bind(handle.createUpdate(MARK_RESOLVED)).execute();
+    new CommitLosses(consumerGroup).remove(handle, topic);
+  }
+
+  /** Ends a loss without repairing it. Each checkpoint restarts at its queue's next delivery. */
+  public void acceptLoss(Handle handle) {
+    resolveLoss(handle);
+    bind(handle.createUpdate(MARK_INEXACT)).execute();
+  }
+
+  void create(Handle handle, Optional<Duration> inboxRetention) {
+    bind(handle.createUpdate(INSERT_TOPIC))
+        .bind("retention_seconds", inboxRetention.map(Duration::toSeconds).orElse(null))
+        .execute();
+  }
+
+  /** Locks the checkpoints against other writers. Returns false if the topic has no row. */
+  boolean lock(Handle handle) {
+    return bind(handle.createQuery(LOCK_TOPIC)).mapTo(String.class).findOne().isPresent();
+  }
+
+  void markScanned(Handle handle, Instant time, Optional<Duration> inboxRetention) {
+    bind(handle.createUpdate(MARK_SCANNED))
+        .bind("scanned_at", Timestamp.from(time))
+        .bind("retention_seconds", inboxRetention.map(Duration::toSeconds).orElse(null))
+        .execute();
+  }
+
+  void markGaps(Handle handle) {
+    bind(handle.createUpdate(MARK_GAPS)).execute();
+  }
+
+  Map<String, Checkpoint> read(Handle handle) {
+    return bind(handle.createQuery(SELECT_QUEUES))
+        .map(
+            (row, context) ->
+                Map.entry(
+                    row.getString("queue_name"),
+                    new Checkpoint(
+                        row.getLong("next_offset"),
+                        row.getBoolean("exact"),
+                        row.getTimestamp("sent_at").toInstant(),
+                        row.getTimestamp("advanced_at").toInstant())))
+        .collectToMap(Map.Entry::getKey, Map.Entry::getValue);
+  }
+
+  /** Writes the checkpoints that differ from the stored ones. The caller holds the lock. */
+  void write(Handle handle, Map<String, Checkpoint> stored, Map<String, Checkpoint> current) {
+    try (PreparedBatch inserts = handle.prepareBatch(INSERT_QUEUE);
+        PreparedBatch updates = handle.prepareBatch(UPDATE_QUEUE)) {
+      current.forEach(
+          (queue, checkpoint) -> {
+            if (!checkpoint.equals(stored.get(queue))) {
+              bind(stored.containsKey(queue) ? updates : inserts)
+                  .bind("queue_name", queue)
+                  .bind("next_offset", checkpoint.nextOffset())
+                  .bind("exact", checkpoint.exact())
+                  .bind("sent_at", Timestamp.from(checkpoint.sentAt()))
+                  .bind("advanced_at", Timestamp.from(checkpoint.advancedAt()))
+                  .add();
+            }
+          });
+      inserts.execute();
+      updates.execute();
+    }
+  }
+
+  private <S extends SqlStatement<S>> S bind(S statement) {
+    return statement.bind("consumer_group", consumerGroup).bind("topic", topic);
+  }
+}

@@ -1,0 +1,125 @@
+package dev.lanekeeper.worker.loss;
+
+import dev.lanekeeper.worker.message.QueueOffset;
+import dev.lanekeeper.worker.store.IncomingMessage;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongSupplier;
+
+/**
+ * What this worker knows to be committed, from the broker and from its own transactions. A replica
+ * or backup has the commits up to some moment, so the latest commits stand for all earlier ones.
+ * Thread-safe.
+ */
+final class Expectations {
+
+  private final Map<String, BrokerPosition> positions = new HashMap<>();
+  private final Map<String, BrokerPosition> startingPoints = new HashMap<>();
+  private final Map<String, Long> checkpoints = new HashMap<>();
+  private final Set<QueueOffset> settled = new HashSet<>();
+  private final Deque<Commit> commits = new ArrayDeque<>();
+  private final Optional<Duration> inboxRetention;
+  private final LongSupplier nanoTime;
+  private long commitCount;
+  private Instant resolvedAt = Instant.EPOCH;
+
+  private record Commit(long number, IncomingMessage message, long nanoTime) {}
+
+  /**
+   * The expectations at one moment. It must be taken before the database is read.
+   *
+   * @param positions the latest position of each queue; all lower offsets are acknowledged
+   * @param startingPoints the first position of each queue since the last update of the checkpoints
+   * @param checkpoints the offsets of the checkpoints after that update
+   * @param settled offsets beyond the checkpoints that this worker has stored or skipped
+   * @param applied the messages that this worker applied last
+   * @param resolvedAt the last resolution of a loss that this worker knows
+   */
+  record Snapshot(
+      Map<String, BrokerPosition> positions,
+      Map<String, BrokerPosition> startingPoints,
+      Map<String, Long> checkpoints,
+      Set<QueueOffset> settled,
+      List<IncomingMessage> applied,
+      Instant resolvedAt) {}
+
+  Expectations(Optional<Duration> inboxRetention, LongSupplier nanoTime) {
+    this.inboxRetention = inboxRetention;
+    this.nanoTime = nanoTime;
+  }
+
+  synchronized void position(String queue, BrokerPosition position) {
+    // Reports arrive on several threads, so a late one must not replace a higher offset.
+    positions.merge(
+        queue, position, (known, next) -> next.offset() >= known.offset() ? next : known);
+    startingPoints.putIfAbsent(queue, position);
+  }
+
+  synchronized void settled(QueueOffset offset) {
+    settled.add(offset);
+  }
+
+  synchronized long commitCount() {
+    return commitCount;
+  }
+
+  /**
+   * Records a commit, and drops those that certainly came before it.
+   *
+   * @param earlierCommits the value of {@link #commitCount} while the transaction was open
+   */
+  synchronized void applied(IncomingMessage message, long earlierCommits) {
+    while (!commits.isEmpty() && commits.getFirst().number() <= earlierCommits) {
+      commits.removeFirst();
+    }
+    commits.addLast(new Commit(++commitCount, message, nanoTime.getAsLong()));
+  }
+
+  /** Returns whether a queue has had a delivery, but has no checkpoint yet. */
+  synchronized boolean hasNewQueue() {
+    return !checkpoints.keySet().containsAll(startingPoints.keySet());
+  }
+
+  /** Records the committed checkpoints that were computed from a snapshot. */
+  synchronized void checkpointed(Snapshot used, Map<String, Checkpoints.Checkpoint> committed) {
+    used.startingPoints().forEach(startingPoints::remove);
+    committed.forEach((queue, checkpoint) -> checkpoints.put(queue, checkpoint.nextOffset()));
+    settled.removeIf(offset -> offset.offset() < checkpoints.getOrDefault(offset.queue(), 0L));
+  }
+
+  synchronized Snapshot snapshot() {
+    // An inbox row that retention may have deleted proves nothing.
+    inboxRetention.ifPresent(
+        retention ->
+            commits.removeIf(
+                commit ->
+                    Duration.ofNanos(nanoTime.getAsLong() - commit.nanoTime())
+                            .compareTo(retention.dividedBy(2))
+                        > 0));
+    return new Snapshot(
+        Map.copyOf(positions),
+        Map.copyOf(startingPoints),
+        Map.copyOf(checkpoints),
+        Set.copyOf(settled),
+        commits.stream().map(Commit::message).toList(),
+        resolvedAt);
+  }
+
+  /** Forgets everything from before a rewind or an accepted loss. */
+  synchronized void clear(Instant resolution) {
+    positions.clear();
+    startingPoints.clear();
+    checkpoints.clear();
+    settled.clear();
+    commits.clear();
+    resolvedAt = resolution;
+  }
+}

@@ -1,0 +1,200 @@
+package dev.lanekeeper.worker.loss;
+
+import dev.lanekeeper.api.EnvironmentException;
+import dev.lanekeeper.worker.consumer.CommitLoss;
+import dev.lanekeeper.worker.message.QueueOffset;
+import dev.lanekeeper.worker.store.CommitGuard;
+import dev.lanekeeper.worker.store.IncomingMessage;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
+import org.jdbi.v3.core.ConnectionException;
+import org.jdbi.v3.core.Handle;
+
+/**
+ * Keeps a worker from processing messages on top of lost commits. Thread-safe.
+ *
+ * <p>A restored or promoted database is reached through a new connection. The first transaction on
+ * each connection therefore runs an {@link Audit}, which protects the messages in memory. So does
+ * the first transaction after the next batch of each queue, whose offset shows what other workers
+ * have acknowledged. All other transactions need no statement. After a finding, every transaction
+ * fails until {@link LossWatch} releases the guard.
+ */
+public final class LossGuard implements CommitGuard {
+
+  private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+
+  /**
+   * An audit can hang on a dead connection, so other transactions wait only briefly for its result.
+   */
+  private static final Duration AUDIT_WAIT = Duration.ofMillis(500);
+
+  private final LossSettings settings;
+  private final Expectations expectations;
+  private final Set<Connection> auditedConnections =
+      Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+  private final ReentrantLock auditLock = new ReentrantLock();
+
+  /**
+   * The queues that have delivered a batch since the last new connection. Guarded by {@code this}.
+   */
+  private final Set<String> deliveredQueues = new HashSet<>();
+
+  private final AtomicLong newConnections = new AtomicLong();
+  private final AtomicLong requestedAudits = new AtomicLong();
+  private final AtomicLong passedAudits = new AtomicLong();
+  private volatile Optional<CommitLoss> loss = Optional.empty();
+  private volatile boolean blocked;
+
+  /**
+   * Creates a guard, which {@link LossWatch#start} installs.
+   *
+   * @param nanoTime a monotonic clock, in nanoseconds
+   */
+  public LossGuard(LossSettings settings, LongSupplier nanoTime) {
+    this.settings = settings;
+    this.expectations = new Expectations(settings.inboxRetention(), nanoTime);
+  }
+
+  /** Records the first message that a batch has of a queue, before the batch is processed. */
+  public synchronized void delivered(QueueOffset first, Instant bornAt) {
+    acknowledgedBelow(first, bornAt);
+    if (deliveredQueues.add(first.queue())) {
+      requestedAudits.incrementAndGet();
+    }
+  }
+
+  /**
+   * Records the consumer group's offset at the broker.
+   *
+   * @param sentAt a time before the broker stored the message at this offset
+   */
+  public void acknowledgedBelow(QueueOffset next, Instant sentAt) {
+    expectations.position(
+        next.queue(), new BrokerPosition(next.offset(), sentAt.truncatedTo(ChronoUnit.MILLIS)));
+  }
+
+  /** Returns whether the worker must pause, and give up the messages that it has in memory. */
+  public boolean isBlocked() {
+    return blocked;
+  }
+
+  @Override
+  public void requireNoLoss(Handle handle) {
+    Connection connection = physicalConnection(handle);
+    if (!blocked && !auditedConnections.contains(connection)) {
+      reconnected();
+      audit(handle);
+      auditedConnections.add(connection);
+    } else if (isAuditDue()) {
+      auditOnce(handle);
+    }
+    if (blocked) {
+      throw new EnvironmentException("the database has lost commits", RETRY_DELAY, null);
+    }
+  }
+
+  private static Connection physicalConnection(Handle handle) {
+    try {
+      return handle.getConnection().unwrap(Connection.class);
+    } catch (SQLException failure) {
+      throw new ConnectionException(failure);
+    }
+  }
+
+  private synchronized void reconnected() {
+    newConnections.incrementAndGet();
+    deliveredQueues.clear();
+  }
+
+  private boolean isAuditDue() {
+    return passedAudits.get() < requestedAudits.get() && !blocked;
+  }
+
+  /** Lets concurrent transactions share one audit. */
+  private void auditOnce(Handle handle) {
+    boolean locked = false;
+    try {
+      locked = auditLock.tryLock(AUDIT_WAIT.toMillis(), TimeUnit.MILLISECONDS);
+      if (isAuditDue()) {
+        audit(handle);
+      }
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
+      throw new EnvironmentException("the worker stops", RETRY_DELAY, stopped);
+    } finally {
+      if (locked) {
+        auditLock.unlock();
+      }
+    }
+  }
+
+  /** Compares the database with the expectations, and blocks the worker unless they agree. */
+  Audit audit(Handle handle) {
+    long requested = requestedAudits.get();
+    Audit audit = new Audit(handle, settings, expectations.snapshot());
+    Optional<CommitLoss> found = audit.findLoss();
+    if (found.isPresent() || audit.isOutdated()) {
+      loss = found;
+      blocked = true;
+    } else {
+      passedAudits.accumulateAndGet(requested, Math::max);
+    }
+    return audit;
+  }
+
+  @Override
+  public void expectApplied(Handle handle, IncomingMessage message) {
+    long earlierCommits = expectations.commitCount();
+    afterCommit(handle, () -> expectations.applied(message, earlierCommits));
+  }
+
+  @Override
+  public void expectSettled(Handle handle, QueueOffset offset) {
+    afterCommit(handle, () -> expectations.settled(offset));
+  }
+
+  private void afterCommit(Handle handle, Runnable expectation) {
+    long before = newConnections.get();
+    handle.afterCommit(
+        () -> {
+          expectation.run();
+          if (newConnections.get() != before) {
+            requestedAudits
+                .incrementAndGet(); // The new connection's audit did not know this commit.
+          }
+        });
+  }
+
+  /** Returns the loss that blocks the worker; empty once it is resolved. */
+  Optional<CommitLoss> loss() {
+    return loss;
+  }
+
+  /** Forgets the expectations and allows transactions. No message may be left in memory. */
+  synchronized void release(Instant resolvedAt) {
+    expectations.clear(resolvedAt);
+    deliveredQueues.clear();
+    loss = Optional.empty();
+    blocked = false;
+  }
+
+  Expectations expectations() {
+    return expectations;
+  }
+
+  LossSettings settings() {
+    return settings;
+  }
+}

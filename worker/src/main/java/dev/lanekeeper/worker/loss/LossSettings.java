@@ -1,0 +1,23 @@
+package dev.lanekeeper.worker.loss;
+
+import dev.lanekeeper.worker.store.SettledOffsets;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * The settings of a worker that matter for detecting lost commits. Immutable.
+ *
+ * @param filtersTags whether the broker skips messages, which leaves gaps in the delivered offsets
+ * @param inboxRetention how long inbox rows are kept; empty for forever
+ */
+public record LossSettings(
+    String consumerGroup, String topic, boolean filtersTags, Optional<Duration> inboxRetention) {
+
+  Checkpoints checkpoints() {
+    return new Checkpoints(consumerGroup, topic);
+  }
+
+  SettledOffsets settledOffsets() {
+    return new SettledOffsets(consumerGroup, topic);
+  }
+}

@@ -1,0 +1,121 @@
+package dev.lanekeeper.worker.loss;
+
+import dev.lanekeeper.worker.consumer.CommitLoss;
+import dev.lanekeeper.worker.consumer.CommitLosses;
+import dev.lanekeeper.worker.consumer.ConsumerPauses;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.Jdbi;
+
+/**
+ * Audits the database periodically, also during a pause. Without a finding it advances the
+ * checkpoints. Otherwise it records the loss and pauses the consumer group. After the loss is
+ * resolved, it releases the {@link LossGuard}. One thread runs it every {@link #POLL_INTERVAL}.
+ */
+public final class LossWatch implements Runnable {
+
+  public static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+
+  /** The reason of the pause, by which an automatic rewind recognizes it. */
+  public static final String PAUSE_REASON =
+      "the database has lost commits; see ops/README.md#the-database-was-restored";
+
+  /** The author of the pause and of an automatic rewind. */
+  public static final String AUTHOR = "lanekeeper";
+
+  static final Duration AUDIT_INTERVAL = Duration.ofSeconds(3);
+
+  private final Jdbi jdbi;
+  private final LossGuard guard;
+  private final LossSettings settings;
+  private final CheckpointWriter writer;
+  private final BooleanSupplier isDrained;
+  private final LossListener listener;
+  private final LongSupplier nanoTime;
+  private boolean reported;
+  private long lastAudit;
+
+  /**
+   * Creates the task.
+   *
+   * @param isDrained whether the worker has paused and has no messages in memory
+   * @param nanoTime a monotonic clock, in nanoseconds
+   */
+  public LossWatch(
+      Jdbi jdbi,
+      LossGuard guard,
+      BooleanSupplier isDrained,
+      LossListener listener,
+      LongSupplier nanoTime) {
+    this.jdbi = jdbi;
+    this.guard = guard;
+    this.settings = guard.settings();
+    this.writer = new CheckpointWriter(settings);
+    this.isDrained = isDrained;
+    this.listener = listener;
+    this.nanoTime = nanoTime;
+  }
+
+  /** Installs the guard and runs the first audit. Call this before the worker receives. */
+  public void start() {
+    jdbi.withHandle(settings.checkpoints()::state)
+        .ifPresent(state -> guard.release(state.resolvedAt()));
+    guard.installIn(jdbi);
+    update(false);
+  }
+
+  @Override
+  public void run() {
+    boolean isUrgent = guard.isBlocked() ? !reported : guard.expectations().hasNewQueue();
+    if (isUrgent || nanoTime.getAsLong() - lastAudit >= AUDIT_INTERVAL.toNanos()) {
+      update(false);
+    }
+  }
+
+  /** Writes the last checkpoints of a worker that stops. */
+  public void finish() {
+    update(true);
+  }
+
+  private void update(boolean last) {
+    lastAudit = nanoTime.getAsLong();
+    Audit audit = jdbi.inTransaction(handle -> auditAndRecord(handle, last));
+    Optional<CommitLoss> loss = guard.loss();
+    if (loss.isPresent() != reported) {
+      reported = loss.isPresent();
+      loss.ifPresentOrElse(listener::lost, listener::resolved);
+    }
+    if (guard.isBlocked() && loss.isEmpty() && isDrained.getAsBoolean()) {
+      writer.clear();
+      guard.release(audit.resolvedAt());
+    }
+  }
+
+  private Audit auditAndRecord(Handle handle, boolean last) {
+    Checkpoints checkpoints = settings.checkpoints();
+    while (!checkpoints.lock(handle)) {
+      checkpoints.create(handle, settings.inboxRetention());
+    }
+    Audit audit = guard.audit(handle);
+    if (guard.isBlocked()) {
+      guard.loss().ifPresent(loss -> recordAndPause(handle, loss));
+    } else {
+      Map<String, Checkpoints.Checkpoint> written = writer.write(handle, audit, last);
+      handle.afterCommit(() -> guard.expectations().checkpointed(audit.expected(), written));
+    }
+    return audit;
+  }
+
+  /** Keeps an operator's own pause, which an automatic rewind must not end. */
+  private void recordAndPause(Handle handle, CommitLoss loss) {
+    new CommitLosses(settings.consumerGroup()).add(handle, loss);
+    ConsumerPauses pauses = new ConsumerPauses();
+    if (pauses.current(handle, settings.consumerGroup()).isEmpty()) {
+      pauses.begin(handle, settings.consumerGroup(), AUTHOR, PAUSE_REASON, Optional.empty());
+    }
+  }
+}

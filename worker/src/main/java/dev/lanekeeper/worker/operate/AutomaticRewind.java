@@ -1,0 +1,72 @@
+package dev.lanekeeper.worker.operate;
+
+import dev.lanekeeper.program.broker.NameServers;
+import dev.lanekeeper.worker.consumer.CommitLosses;
+import dev.lanekeeper.worker.consumer.ConsumerPauses;
+import dev.lanekeeper.worker.loss.LossListener;
+import dev.lanekeeper.worker.loss.LossWatch;
+import java.io.IOException;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.Jdbi;
+
+/**
+ * Repairs a recorded loss without an operator. When all workers have paused, one of them rewinds
+ * and ends the pause. If that would not bring back every message, the pause stays. One thread runs
+ * it periodically.
+ */
+public final class AutomaticRewind implements Runnable {
+
+  private static final Operator OPERATOR =
+      new Operator(LossWatch.AUTHOR, "--on-lost-commits rewind");
+
+  private final Jdbi jdbi;
+  private final Rewind rewind;
+  private final String topic;
+  private final String consumerGroup;
+  private final CommitLosses losses;
+  private final LossListener listener;
+
+  public AutomaticRewind(
+      Jdbi jdbi,
+      NameServers nameServers,
+      String topic,
+      String consumerGroup,
+      LossListener listener) {
+    this.jdbi = jdbi;
+    this.rewind = new Rewind(jdbi, nameServers, topic, consumerGroup);
+    this.topic = topic;
+    this.consumerGroup = consumerGroup;
+    this.losses = new CommitLosses(consumerGroup);
+    this.listener = listener;
+  }
+
+  @Override
+  public void run() {
+    if (!new ConsumerOperations(jdbi).status(consumerGroup).stillBusy().isEmpty()
+        || !jdbi.inTransaction(handle -> losses.claim(handle, topic))) {
+      return;
+    }
+    try {
+      Rewind.Plan plan = rewind.toRestore();
+      NotPossibleException.unless(
+          plan.deleted() == 0,
+          "the broker has already deleted " + plan.deleted() + " of the messages");
+      rewind.run(plan, OPERATOR, false, this::endOwnPause);
+      listener.rewound(plan.again());
+    } catch (IOException | NotPossibleException failure) {
+      listener.rewindFailed(failure);
+    }
+  }
+
+  private void endOwnPause(Handle handle) {
+    ConsumerPauses pauses = new ConsumerPauses();
+    boolean isOwn =
+        pauses
+            .current(handle, consumerGroup)
+            .filter(pause -> pause.reason().equals(LossWatch.PAUSE_REASON))
+            .isPresent();
+    if (isOwn && losses.list(handle).isEmpty()) {
+      pauses.end(handle, consumerGroup);
+    }
+  }
+}

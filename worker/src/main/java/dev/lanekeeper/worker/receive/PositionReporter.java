@@ -1,0 +1,35 @@
+package dev.lanekeeper.worker.receive;
+
+import dev.lanekeeper.program.broker.DeliveryCalls;
+import dev.lanekeeper.worker.loss.LossGuard;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.apache.rocketmq.client.apis.message.MessageView;
+
+/**
+ * Reports the start of each admitted batch to the {@link LossGuard}. The broker delivers an ordered
+ * batch only after all earlier messages of its queue are acknowledged. Thread-safe.
+ */
+public record PositionReporter(DeliveryFilter filter, LossGuard guard) implements DeliveryFilter {
+
+  @Override
+  public List<MessageView> admit(List<MessageView> batch, DeliveryCalls calls)
+      throws InterruptedException {
+    List<MessageView> admitted = filter.admit(batch, calls);
+    Set<String> queues = new HashSet<>();
+    for (MessageView message : admitted) {
+      Views.queueOffset(message)
+          .filter(offset -> queues.add(offset.queue()))
+          .ifPresent(
+              first -> guard.delivered(first, Instant.ofEpochMilli(message.getBornTimestamp())));
+    }
+    return admitted;
+  }
+
+  @Override
+  public void settled(MessageView message) {
+    filter.settled(message);
+  }
+}
