@@ -44,6 +44,9 @@ class StopIT {
       select pid from pg_stat_activity
        where datname = current_database() and state = 'idle in transaction'
          and state_change < clock_timestamp() - interval '1 second'
+         and exists (select 1 from pg_locks
+                      where pg_locks.pid = pg_stat_activity.pid and mode = 'RowExclusiveLock'
+                        and relation = to_regclass('inbox'))
       """;
 
   @TempDir Path folder = Path.of("");
@@ -83,7 +86,7 @@ class StopIT {
             "2",
             "--preflight", // It warns of a database for tests, and no line but these is wanted.
             "off")) {
-      await().atMost(Duration.ofMinutes(3)).until(() -> !database.query(IN_WORK).isEmpty());
+      awaitRunningHandler(worker, database);
       URI readiness = readiness(worker);
       assertThat(status(readiness)).isEqualTo(200);
       worker.terminate();
@@ -126,7 +129,7 @@ class StopIT {
 
     try (JavaProcess worker =
         programs.faultyWorker(database, "--invisible-time", "10s", "--drain-timeout", "7s")) {
-      await().atMost(Duration.ofMinutes(3)).until(() -> !database.query(IN_WORK).isEmpty());
+      awaitRunningHandler(worker, database);
       long begun = System.nanoTime();
       worker.terminate();
       JavaProcess.Result result = worker.await(Duration.ofSeconds(20));
@@ -137,7 +140,7 @@ class StopIT {
     assertThat(database.applied()).isZero();
 
     try (JavaProcess worker = programs.faultyWorker(database, "--invisible-time", "10s")) {
-      await().atMost(Duration.ofMinutes(3)).until(() -> !database.query(IN_WORK).isEmpty());
+      awaitRunningHandler(worker, database);
       worker.terminate();
       await().atMost(Duration.ofSeconds(5)).until(() -> worker.stderr().contains("SIGTERM:"));
       long begun = System.nanoTime();
@@ -162,7 +165,7 @@ class StopIT {
     programs.replay(new TestLedger().add("create", "A", "t1", 1, 100, "pause:15000"));
 
     try (JavaProcess worker = programs.faultyWorker(database, "--mode", "push")) {
-      await().atMost(Duration.ofMinutes(3)).until(() -> !database.query(IN_WORK).isEmpty());
+      awaitRunningHandler(worker, database);
       worker.terminate();
       await().atMost(Duration.ofSeconds(5)).until(() -> worker.stderr().contains("SIGTERM:"));
       long begun = System.nanoTime();
@@ -194,7 +197,7 @@ class StopIT {
     };
 
     try (JavaProcess worker = programs.faultyWorker(database, options)) {
-      await().atMost(Duration.ofMinutes(3)).until(() -> !database.query(IN_WORK).isEmpty());
+      awaitRunningHandler(worker, database);
       long begun = System.nanoTime();
       worker.terminate();
       JavaProcess.Result result = worker.await(Duration.ofSeconds(60));
@@ -244,6 +247,12 @@ class StopIT {
     broker.createTopic(name, queues);
     broker.createGroup(name, true);
     return new Programs(folder, broker, name, name);
+  }
+
+  private static void awaitRunningHandler(JavaProcess worker, LedgerDatabase database) {
+    await()
+        .atMost(Duration.ofMinutes(3))
+        .until(() -> worker.stderr().contains("receiving:") && !database.query(IN_WORK).isEmpty());
   }
 
   private static URI readiness(JavaProcess worker) {
