@@ -21,9 +21,12 @@ class LayersTest {
       List.of(
           "cli",
           "console",
-          "config",
-          "doctor",
           "verify",
+          "config",
+          "handler",
+          "runtime",
+          "settings",
+          "doctor",
           "observe",
           "operate",
           "receive",
@@ -34,7 +37,6 @@ class LayersTest {
           "effect",
           "failure",
           "transaction",
-          "handler",
           "database",
           "retention",
           "consumer",
@@ -114,7 +116,8 @@ class LayersTest {
           .resideInAPackage("dev.lanekeeper.program.jdbc")
           .should()
           .dependOnClassesThat()
-          .haveNameMatching("dev\\.lanekeeper\\.(?!program\\.(jdbc\\.|database\\.Engine$)).*");
+          .haveNameMatching(
+              "dev\\.lanekeeper\\.(?!program\\.(jdbc\\.|database\\.Engine$|settings\\.Passwords$)).*");
 
   /** Workers load neither the console nor its libraries. */
   @ArchTest

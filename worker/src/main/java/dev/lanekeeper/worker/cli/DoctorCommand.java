@@ -11,6 +11,7 @@ import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
 import dev.lanekeeper.worker.config.HandlerOptions;
 import dev.lanekeeper.worker.config.LifeOptions;
+import dev.lanekeeper.worker.config.OptionValues;
 import dev.lanekeeper.worker.config.PoolOptions;
 import dev.lanekeeper.worker.config.ProcessOptions;
 import dev.lanekeeper.worker.config.ReceiveOptions;
@@ -21,6 +22,7 @@ import dev.lanekeeper.worker.doctor.Finding;
 import dev.lanekeeper.worker.doctor.Needs;
 import dev.lanekeeper.worker.doctor.Severity;
 import dev.lanekeeper.worker.handler.Handlers;
+import dev.lanekeeper.worker.settings.ConsumerSettings;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,6 +49,7 @@ import picocli.CommandLine.Spec;
       "  java -jar worker.jar doctor --topic orders --group shop",
       "  java -jar worker.jar doctor --config worker.properties --output json"
     })
+@SuppressWarnings("UnusedVariable") // OptionValues reads the mixins.
 final class DoctorCommand implements Callable<Integer> {
   private static final int CONNECTIONS = 2;
   private static final String HANDLERS = "handlers";
@@ -71,11 +74,19 @@ final class DoctorCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    process.check();
-    retention.retention();
+    ConsumerSettings settings = OptionValues.of(spec);
+    settings.checkProcessing();
+    settings.lanes(1);
     List<Finding> findings =
         new ArrayList<>(
-            examine(WorkerNeeds.of(receive, process, database, pool, retention, life)).findings());
+            examine(
+                    settings.needs(
+                        receive.topic(),
+                        receive.group(),
+                        broker,
+                        database.isEmbedded(),
+                        database.flags()))
+                .findings());
     findings.add(handlers());
     Diagnosis diagnosis = new Diagnosis(findings);
     PrintWriter out = spec.commandLine().getOut();

@@ -2,46 +2,37 @@ package dev.lanekeeper.worker.cli;
 
 import dev.lanekeeper.api.HandlerProvider;
 import dev.lanekeeper.program.CommonOptions;
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.broker.BrokerOptions;
-import dev.lanekeeper.program.broker.NameServers;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.DatabaseOptions;
-import dev.lanekeeper.program.database.EmbeddedServer;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
 import dev.lanekeeper.program.settings.Checked;
 import dev.lanekeeper.program.settings.Problems;
 import dev.lanekeeper.program.tracing.Tracing;
-import dev.lanekeeper.worker.backlog.StartOffsets;
 import dev.lanekeeper.worker.config.HandlerOptions;
 import dev.lanekeeper.worker.config.LifeOptions;
 import dev.lanekeeper.worker.config.LogFormat;
 import dev.lanekeeper.worker.config.LogOptions;
+import dev.lanekeeper.worker.config.OptionValues;
 import dev.lanekeeper.worker.config.PoolOptions;
 import dev.lanekeeper.worker.config.ProcessOptions;
 import dev.lanekeeper.worker.config.ReceiveOptions;
 import dev.lanekeeper.worker.config.RetentionOptions;
-import dev.lanekeeper.worker.database.Schema;
-import dev.lanekeeper.worker.doctor.Doctor;
-import dev.lanekeeper.worker.doctor.Needs;
-import dev.lanekeeper.worker.doctor.ReceiveHistory;
 import dev.lanekeeper.worker.handler.Handlers;
 import dev.lanekeeper.worker.observe.Logs;
 import dev.lanekeeper.worker.observe.Summary;
+import dev.lanekeeper.worker.runtime.EngineBuilder;
+import dev.lanekeeper.worker.settings.ConsumerSettings;
+import dev.lanekeeper.worker.settings.PoolSizes;
 import dev.lanekeeper.worker.store.Fate;
-import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Callable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -65,8 +56,9 @@ import picocli.CommandLine.Spec;
       "  java -jar worker.jar run --topic orders --group shop",
       "  java -jar worker.jar run --config worker.properties --concurrency 32"
     })
+@SuppressWarnings("UnusedVariable") // OptionValues reads the mixins.
 final class RunCommand implements Callable<Integer>, Checked {
-  private static final Logger log = LoggerFactory.getLogger(RunCommand.class);
+
   private static final Duration LAST_SPANS = Duration.ofSeconds(3);
 
   private final List<HandlerProvider> builtIn;
@@ -106,70 +98,35 @@ final class RunCommand implements Callable<Integer>, Checked {
   @Override
   public void check(Problems problems, Map<String, String> environment) {
     problems
-        .collect(receive::settings)
-        .collect(() -> life.drainTime(receive.lastReceive(broker.requestTimeout())))
-        .collect(process::check)
+        .collect(
+            () ->
+                OptionValues.of(spec)
+                    .check(receive.topic(), receive.group(), broker.requestTimeout()))
         .collect(handling::check)
-        .collect(retention::retention)
-        .collect(life::redriveAfter)
-        .collect(() -> pool.size(receive.concurrency()))
         .collect(() -> database.settings(1, environment))
         .collect(() -> BrokerOptions.checkCredentials(environment));
   }
 
   private int run(Handlers handlers, Tracing tracing) throws InterruptedException {
-    int connections = pool.size(receive.concurrency());
-    try (Database open = Database.open(database.settings(connections, System.getenv()))) {
-      prepare(new Schema(open));
-      Needs needs = WorkerNeeds.of(receive, process, database, pool, retention, life);
-      new PreflightCheck(life.preflight()).pass(() -> Doctor.examineForStart(broker, open, needs));
-      needs.nameServers().ifPresent(nameServers -> storeStartOffsets(nameServers, open, needs));
-      Optional<EmbeddedServer> door = open.startServer();
-      try {
-        return run(open, handlers, tracing);
-      } finally {
-        door.ifPresent(EmbeddedServer::close);
-      }
+    ConsumerSettings settings = OptionValues.of(spec);
+    try (Database open =
+        Database.open(database.settings(PoolSizes.of(settings), System.getenv()))) {
+      WorkerProcess host = new WorkerProcess(open, database.flags(), life, settings.mode());
+      EngineBuilder builder =
+          host.builder()
+              .broker(broker.clientConfiguration())
+              .spans(tracing.spans())
+              .consumer(
+                  receive.topic(),
+                  receive.group(),
+                  consumer ->
+                      consumer.handler(String.join(",", handling.names()), handlers.handler()));
+      settings.values().forEach((setting, value) -> builder.set(setting.key(), value));
+      WorkerProcess.Result result =
+          host.run(builder.build(), receive.group(), handlers.description());
+      summary(result.summary()).print(spec.commandLine().getOut(), output.format());
+      return result.exitCode().code();
     }
-  }
-
-  private int run(Database open, Handlers handlers, Tracing tracing) throws InterruptedException {
-    log.info("handlers: {}", handlers.description());
-    SecondTopicWarning.log(open, receive.group(), receive.topic());
-    WorkerRuntime runtime =
-        new WorkerRuntime(
-            new WorkerParts(
-                open,
-                handlers.handler(),
-                handling.names(),
-                broker,
-                receive,
-                process,
-                retention,
-                life,
-                tracing.spans()),
-            life,
-            life.drainTime(receive.lastReceive(broker.requestTimeout())));
-    ExitCode exitCode = runtime.run();
-    summary(runtime.summary()).print(spec.commandLine().getOut(), output.format());
-    return exitCode.code();
-  }
-
-  private static void storeStartOffsets(NameServers nameServers, Database open, Needs needs) {
-    try {
-      new StartOffsets(nameServers, needs.topic(), needs.consumerGroup())
-          .ensureStored(new ReceiveHistory(open, needs));
-    } catch (IOException failure) {
-      throw new ProgramException(
-          ExitCode.UNAVAILABLE, "--admin-endpoint: " + failure.getMessage(), failure);
-    }
-  }
-
-  private void prepare(Schema schema) {
-    if (life.migrate().orElse(database.isEmbedded())) {
-      schema.migrate();
-    }
-    schema.requireCurrent();
   }
 
   private static Table summary(Summary summary) {

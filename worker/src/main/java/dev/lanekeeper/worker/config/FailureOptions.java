@@ -1,12 +1,8 @@
 package dev.lanekeeper.worker.config;
 
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.help.InSection;
 import dev.lanekeeper.program.help.Section;
-import dev.lanekeeper.program.settings.Problems;
 import dev.lanekeeper.worker.effect.OnUnknownEffect;
-import dev.lanekeeper.worker.failure.RetryPolicy;
 import dev.lanekeeper.worker.process.OnExhausted;
 import dev.lanekeeper.worker.process.OnReordered;
 import java.time.Duration;
@@ -16,6 +12,7 @@ import picocli.CommandLine.Option;
  * Retries, and what happens to a message that cannot be processed; a picocli mixin. Filled by
  * picocli, then only read.
  */
+@SuppressWarnings("UnusedVariable") // OptionValues reads the options.
 @InSection(Section.FAILURES)
 final class FailureOptions {
   @Option(
@@ -92,57 +89,4 @@ final class FailureOptions {
           "How many messages of one blocked message group to store in the database. Further messages stay in the broker and block their queue. Default: ${DEFAULT-VALUE}.")
   @InSection(Section.RARE)
   private int maxHeld = 10_000;
-
-  int maxAttempts() {
-    return maxAttempts;
-  }
-
-  OnReordered onReordered() {
-    return onReordered;
-  }
-
-  OnExhausted onExhausted() {
-    return onExhausted;
-  }
-
-  OnUnknownEffect onUnknownEffect() {
-    return onUnknownEffect;
-  }
-
-  int maxHeld() {
-    return maxHeld;
-  }
-
-  Duration gapTimeout() {
-    return gapTimeout;
-  }
-
-  /**
-   * Validates the options.
-   *
-   * @throws ProgramException when one is out of its bounds
-   */
-  void check() {
-    new Problems()
-        .require(maxHeld >= 1, "--max-held has to be at least 1")
-        .collect(this::retries)
-        .throwIfAny();
-  }
-
-  /**
-   * Returns the validated attempts and delays.
-   *
-   * @throws ProgramException when one is out of its bounds
-   */
-  RetryPolicy retries() {
-    try {
-      return new RetryPolicy(maxAttempts, backoffInitial, backoffMax, tryAgainMax);
-    } catch (IllegalArgumentException outOfBounds) {
-      throw new ProgramException(
-          ExitCode.USAGE,
-          "--max-attempts, --backoff-initial, --backoff-max, --try-again-max: "
-              + outOfBounds.getMessage(),
-          outOfBounds);
-    }
-  }
 }

@@ -1,24 +1,14 @@
 package dev.lanekeeper.worker.config;
 
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.help.InSection;
 import dev.lanekeeper.program.help.Section;
-import dev.lanekeeper.program.settings.Problems;
-import dev.lanekeeper.worker.consumer.ConsumerRules;
-import dev.lanekeeper.worker.consumer.Rule;
-import java.util.EnumMap;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** The rules for keys and sequence numbers; a picocli mixin. Filled by picocli, then only read. */
+@SuppressWarnings("UnusedVariable") // OptionValues reads the options.
 @InSection(Section.PROCESSING)
 final class KeyOptions {
-  @Spec private CommandSpec spec = CommandSpec.create();
 
   @Option(
       names = "--dedup-key",
@@ -80,55 +70,4 @@ final class KeyOptions {
           "The types to settle without running the handler, separated by commas. These messages still advance the sequence.")
   @InSection(Section.RARE)
   private @Nullable String ignoreTypes;
-
-  /**
-   * Returns the rules that are on the command line, or that a setting has changed from their
-   * default.
-   */
-  ConsumerRules rules() {
-    Map<Rule, String> values = new EnumMap<>(Rule.class);
-    putIfSet(values, Rule.DEDUP_KEY, dedupKey);
-    putIfSet(values, Rule.GROUP_KEY, groupKey);
-    putIfSet(values, Rule.SEQUENCE_KEY, sequenceKey);
-    putIfSet(values, Rule.TYPE_KEY, typeKey);
-    putIfSet(values, Rule.SEQUENCE_RULE, sequenceRule);
-    putIfSet(values, Rule.FIRST_SEQUENCE, firstSequence);
-    putIfSet(values, Rule.IGNORE_TYPES, ignoreTypes);
-    return new ConsumerRules(values);
-  }
-
-  private void putIfSet(Map<Rule, String> values, Rule rule, @Nullable String value) {
-    OptionSpec option = spec.findOption(rule.option());
-    boolean isExplicit =
-        option != null
-            && (option.defaultValue() == null || !option.originalStringValues().isEmpty());
-    if (value != null && (isExplicit || !value.equals(rule.defaultValue()))) {
-      values.put(rule, value);
-    }
-  }
-
-  /**
-   * Checks each rule, then their combination, and throws a {@link ProgramException} with all
-   * problems.
-   */
-  void check() {
-    ConsumerRules rules = rules();
-    // Every valid key is allowed with rising sequences.
-    ConsumerRules lenient = ConsumerRules.DEFAULT.with(Rule.SEQUENCE_RULE, "rising");
-    Problems problems = new Problems();
-    for (Rule rule : Rule.values()) {
-      problems.collect(() -> check(lenient.with(rule, rules.get(rule))));
-    }
-    problems.throwIfAny();
-    check(rules);
-  }
-
-  /** Throws a {@link ProgramException} if the rules are invalid. */
-  static void check(ConsumerRules rules) {
-    try {
-      rules.keys();
-    } catch (IllegalArgumentException invalid) {
-      throw new ProgramException(ExitCode.USAGE, String.valueOf(invalid.getMessage()), invalid);
-    }
-  }
 }

@@ -1,18 +1,16 @@
 package dev.lanekeeper.worker.config;
 
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.help.InSection;
 import dev.lanekeeper.program.help.Section;
+import dev.lanekeeper.worker.settings.Preflight;
 import java.time.Duration;
-import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** How the process starts and ends; a picocli mixin. Filled by picocli, then read. */
+@SuppressWarnings("UnusedVariable") // OptionValues reads the options.
 @InSection(Section.PROCESS)
 public final class LifeOptions {
   @Mixin private MonitoringOptions monitoring = new MonitoringOptions();
@@ -50,47 +48,8 @@ public final class LifeOptions {
   @InSection(Section.RARE)
   private @Nullable Boolean migrate;
 
-  /** Returns whether to migrate; empty for the default of the database. */
-  public Optional<Boolean> migrate() {
-    return Optional.ofNullable(migrate);
-  }
-
-  public Preflight preflight() {
-    return preflight;
-  }
-
   public Optional<Duration> untilIdle() {
     return Optional.ofNullable(untilIdle);
-  }
-
-  /**
-   * Returns the validated time to stop.
-   *
-   * @param lastReceive how long a receive may take that was under way
-   * @throws ProgramException when it is too short for that
-   */
-  public DrainTime drainTime(Duration lastReceive) {
-    Duration least = DrainTime.least(lastReceive);
-    if (drainTimeout.compareTo(least) < 0) {
-      throw new ProgramException(
-          ExitCode.USAGE,
-          String.format(
-              Locale.ROOT,
-              "--drain-timeout has to be at least %ds in this mode: a receive can take %ds, and"
-                  + " stopping earlier would delay its message for all workers",
-              least.toSeconds(),
-              lastReceive.toSeconds()));
-    }
-    return DrainTime.of(drainTimeout);
-  }
-
-  /** When to redrive parked groups; empty for never. */
-  public List<Duration> redriveAfter() {
-    return redrives.redriveAfter();
-  }
-
-  public Duration outageThreshold() {
-    return monitoring.outageThreshold();
   }
 
   public String httpHost() {

@@ -6,6 +6,7 @@ import java.time.Duration;
 import picocli.CommandLine.Option;
 
 /** How a worker shows its state; a picocli mixin. Filled by picocli, then only read. */
+@SuppressWarnings("UnusedVariable") // OptionValues reads the options.
 @InSection(Section.MONITORING)
 final class MonitoringOptions {
   @Option(
@@ -32,10 +33,6 @@ final class MonitoringOptions {
           "How long the worker may fail to store or to receive messages before it reports that it is not ready. If the database is down, the worker then also stops receiving until the database is back. Default: ${DEFAULT-VALUE}.")
   @InSection(Section.RARE)
   private Duration outageThreshold = Duration.ofSeconds(10);
-
-  Duration outageThreshold() {
-    return outageThreshold;
-  }
 
   String httpHost() {
     return httpHost;

@@ -1,36 +1,20 @@
 package dev.lanekeeper.worker.config;
 
-import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.broker.Endpoints;
 import dev.lanekeeper.program.broker.EndpointsConverter;
-import dev.lanekeeper.program.broker.NameServers;
-import dev.lanekeeper.program.broker.Names;
 import dev.lanekeeper.program.help.InSection;
 import dev.lanekeeper.program.help.Section;
-import dev.lanekeeper.program.settings.Problems;
 import dev.lanekeeper.worker.loss.OnLostCommits;
-import dev.lanekeeper.worker.receive.PushReceiver;
-import dev.lanekeeper.worker.receive.ReceiveSettings;
-import dev.lanekeeper.worker.receive.SimpleReceiver;
+import dev.lanekeeper.worker.settings.Mode;
 import java.time.Duration;
-import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.stream.Stream;
-import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** What is received and how; a picocli mixin. Filled by picocli, then only read. */
+@SuppressWarnings("UnusedVariable") // OptionValues reads the options.
 @InSection(Section.CONSUMER_GROUP)
 public final class ReceiveOptions {
-  private static final int MAX_BATCH = 32;
-  private static final int MAX_DEFAULT_LOOPS = 32;
-
-  private static final Duration MIN_INVISIBLE = Duration.ofSeconds(10);
-  private static final Duration MAX_INVISIBLE = Duration.ofHours(12);
 
   @Option(
       names = "--topic",
@@ -121,117 +105,11 @@ public final class ReceiveOptions {
   @InSection(Section.RARE)
   private Duration watchdog = Duration.ofSeconds(45);
 
-  /** Returns the NameServers from which the backlog is read, if any are configured. */
-  public Optional<NameServers> adminEndpoint() {
-    return Optional.ofNullable(adminEndpoint)
-        .map(endpoints -> NameServers.of(endpoints, System.getenv()));
-  }
-
-  /**
-   * Returns how long a receive that is under way may take to return when the worker stops.
-   *
-   * @param requestTimeout the time that a push client adds to its long polls
-   */
-  public Duration lastReceive(Duration requestTimeout) {
-    return switch (mode) {
-      case SIMPLE -> SimpleReceiver.LONG_POLL;
-      case PUSH -> PushReceiver.LONG_POLL.plus(requestTimeout);
-    };
-  }
-
-  /**
-   * Returns the tags to receive, or an empty list for all. RocketMQ's own syntax is accepted too.
-   */
-  public List<String> tags() {
-    return tags == null || tags.isBlank() || tags.strip().equals("*")
-        ? List.of()
-        : Stream.of(tags.split(",|\\|\\|", -1)).map(String::strip).sorted().toList();
-  }
-
-  public LaneOptions lanes() {
-    return lanes;
-  }
-
-  public OnLostCommits onLostCommits() {
-    return onLostCommits;
-  }
-
-  public Mode mode() {
-    return mode;
-  }
-
   public String topic() {
     return topic;
   }
 
   public String group() {
     return group;
-  }
-
-  /** Describes the mode, topic and consumer group for the log. */
-  public String description(Endpoints endpoints) {
-    String name = mode.name().toLowerCase(Locale.ROOT);
-    return name + " mode, topic " + topic + ", consumer group " + group + ", " + endpoints;
-  }
-
-  public int concurrency() {
-    return concurrency;
-  }
-
-  /**
-   * Returns the validated settings.
-   *
-   * @throws ProgramException when one is out of its bounds
-   */
-  public ReceiveSettings settings() {
-
-    int receiveLoops = loops == null ? Math.min(concurrency, MAX_DEFAULT_LOOPS) : loops;
-
-    int leastWatchdog = mode == Mode.PUSH ? 25 : 10;
-    Problems problems = new Problems();
-    Names.requireTopicAndGroup(problems, "--topic", topic, "--group", group);
-    require(problems, concurrency >= 1 && concurrency <= 1024, "--concurrency", "from 1 to 1024");
-    require(
-        problems,
-        onLostCommits == OnLostCommits.PAUSE || adminEndpoint != null,
-        "--on-lost-commits",
-        "pause, unless --admin-endpoint is set");
-    if (loops != null) {
-      require(problems, loops >= 1 && loops <= 1024, "--receive-loops", "from 1 to 1024");
-    }
-    if (batch != null) {
-      require(
-          problems, batch >= 1 && batch <= MAX_BATCH, "--receive-batch", "from 1 to " + MAX_BATCH);
-    }
-    require(
-        problems,
-        invisibleTime.compareTo(MIN_INVISIBLE) >= 0 && invisibleTime.compareTo(MAX_INVISIBLE) <= 0,
-        "--invisible-time",
-        "from 10s to 12h");
-    require(
-        problems,
-        watchdog.toSeconds() >= leastWatchdog,
-        "--watchdog",
-        "at least " + leastWatchdog + "s in this mode");
-    require(
-        problems,
-        tags().stream().noneMatch(tag -> tag.isEmpty() || tag.equals("*") || tag.contains("|")),
-        "--tags",
-        "a list such as paid,shipped");
-    problems.collect(lanes::check).throwIfAny();
-    return new ReceiveSettings(
-        topic,
-        group,
-        tags().isEmpty()
-            ? FilterExpression.SUB_ALL
-            : new FilterExpression(String.join("||", tags())),
-        receiveLoops,
-        batch == null ? OptionalInt.empty() : OptionalInt.of(batch),
-        invisibleTime,
-        watchdog);
-  }
-
-  private static void require(Problems problems, boolean holds, String option, String bounds) {
-    problems.require(holds, option + " has to be " + bounds);
   }
 }

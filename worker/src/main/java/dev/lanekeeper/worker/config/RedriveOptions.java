@@ -1,7 +1,5 @@
 package dev.lanekeeper.worker.config;
 
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.help.InSection;
 import dev.lanekeeper.program.help.Section;
 import java.time.Duration;
@@ -10,9 +8,9 @@ import java.util.List;
 import picocli.CommandLine.Option;
 
 /** When parked groups are redriven without an operator; a picocli mixin. */
+@SuppressWarnings("UnusedVariable") // OptionValues reads the options.
 @InSection(Section.FAILURES)
 final class RedriveOptions {
-  private static final Duration SHORTEST = Duration.ofSeconds(1);
 
   @Option(
       names = "--redrive-after",
@@ -21,17 +19,4 @@ final class RedriveOptions {
       description =
           "Redrive parked groups automatically after these times, such as 5m,30m,2h. Each time starts when the group was parked, or when its last redrive failed. This is only done for groups whose first message has used all its attempts. After an unknown effect, --on-unknown-effect must allow another call. Default: never.")
   private List<Duration> redriveAfter = new ArrayList<>();
-
-  /**
-   * Returns the validated times, in their order; empty for never.
-   *
-   * @throws ProgramException if one is too short
-   */
-  List<Duration> redriveAfter() {
-    if (redriveAfter.stream().anyMatch(delay -> delay.compareTo(SHORTEST) < 0)) {
-      throw new ProgramException(
-          ExitCode.USAGE, "--redrive-after: each time has to be at least 1s, such as 5m,30m,2h");
-    }
-    return List.copyOf(redriveAfter);
-  }
 }

@@ -1,18 +1,14 @@
 package dev.lanekeeper.worker.config;
 
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.help.InSection;
 import dev.lanekeeper.program.help.Section;
-import dev.lanekeeper.program.output.DurationText;
-import dev.lanekeeper.program.settings.Problems;
 import dev.lanekeeper.worker.retention.Retention;
 import java.time.Duration;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options for deleting old rows; a picocli mixin. */
+@SuppressWarnings("UnusedVariable") // OptionValues reads the options.
 @InSection(Section.DATABASE)
 public final class RetentionOptions {
   @Option(
@@ -48,40 +44,4 @@ public final class RetentionOptions {
           "How long after the first delivery a message can arrive again. No retention time may be shorter. Increase it if the broker keeps messages for longer than 72 hours (fileReservedTime). Default: ${DEFAULT-VALUE}.")
   @InSection(Section.RARE)
   private Duration redeliveryHorizon = Duration.ofDays(4);
-
-  /**
-   * Returns the validated retention; empty when nothing is to be removed.
-   *
-   * @throws ProgramException when it is shorter than a message can come again
-   */
-  public Optional<Retention> retention() {
-    if (purge != null && !purge) {
-      return Optional.empty();
-    }
-    new Problems()
-        .collect(() -> requireLongEnough("--inbox-retention", inboxRetention))
-        .collect(() -> requireLongEnough("--group-retention", groupRetention))
-        .throwIfAny();
-    return Optional.of(new Retention(inboxRetention, groupRetention));
-  }
-
-  /** Returns how late a message can be redelivered; empty if no rows are deleted. */
-  public Optional<Duration> horizon() {
-    return retention().map(checked -> redeliveryHorizon);
-  }
-
-  private void requireLongEnough(String option, Duration retention) {
-    if (retention.compareTo(redeliveryHorizon) < 0) {
-      throw new ProgramException(
-          ExitCode.CONFIGURATION,
-          option
-              + " "
-              + DurationText.of(retention)
-              + " is shorter than --redelivery-horizon "
-              + DurationText.of(redeliveryHorizon)
-              + ": a message that is delivered again after its record was deleted could be"
-              + " applied twice. Increase it, lower --redelivery-horizon if the broker's"
-              + " fileReservedTime allows it, or start with --no-purge");
-    }
-  }
 }

@@ -1,7 +1,7 @@
 package dev.lanekeeper.worker.doctor;
 
 import dev.lanekeeper.program.broker.Answer;
-import dev.lanekeeper.program.broker.BrokerOptions;
+import dev.lanekeeper.program.broker.BrokerConnection;
 import dev.lanekeeper.program.broker.BrokerProbe;
 import dev.lanekeeper.program.broker.ClientFailure;
 import dev.lanekeeper.program.broker.Endpoints;
@@ -38,7 +38,7 @@ record BrokerAnswers(
   /** The answer of one proxy. */
   record ProxyResponse(String address, Answer<TopicRoute> route) {}
 
-  static BrokerAnswers ask(BrokerOptions broker, Needs needs) {
+  static BrokerAnswers ask(BrokerConnection broker, Needs needs) {
     String topic = needs.topic();
     BrokerProbe probe = new BrokerProbe(broker.clientConfiguration(), broker.requestTimeout());
     List<ProxyResponse> routes = new ArrayList<>();

@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.doctor;
 import dev.lanekeeper.program.broker.Answer;
 import dev.lanekeeper.program.broker.ClientFailure;
 import dev.lanekeeper.program.broker.TopicRoute;
-import dev.lanekeeper.program.database.Database;
+import dev.lanekeeper.program.jdbc.SqlDatabase;
 import dev.lanekeeper.program.output.CountText;
 import dev.lanekeeper.program.output.ShellCommand;
 import dev.lanekeeper.worker.consumer.KnownBroker;
@@ -31,7 +31,7 @@ final class BrokersCheck implements Check {
   }
 
   /** Returns the recorded brokers of the topic; none if the tables are not up to date. */
-  static List<KnownBroker> recordedIn(Database database, Needs needs) {
+  static List<KnownBroker> recordedIn(SqlDatabase database, Needs needs) {
     return new Schema(database).pending() > 0
         ? List.of()
         : database

@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.doctor;
 
-import dev.lanekeeper.program.database.Database;
+import dev.lanekeeper.program.jdbc.SqlDatabase;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -14,9 +14,9 @@ import org.jdbi.v3.core.Handle;
 final class ClockCheck implements Check {
   private static final Duration TOLERANCE = Duration.ofSeconds(2);
 
-  private final Database database;
+  private final SqlDatabase database;
 
-  ClockCheck(Database database) {
+  ClockCheck(SqlDatabase database) {
     this.database = database;
   }
 

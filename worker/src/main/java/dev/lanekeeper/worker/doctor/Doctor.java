@@ -2,8 +2,8 @@ package dev.lanekeeper.worker.doctor;
 
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.program.broker.BrokerOptions;
-import dev.lanekeeper.program.database.Database;
+import dev.lanekeeper.program.broker.BrokerConnection;
+import dev.lanekeeper.program.jdbc.SqlDatabase;
 import dev.lanekeeper.worker.consumer.KnownBroker;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,20 +26,21 @@ public final class Doctor {
    *
    * @param database open, and left open
    */
-  public static Diagnosis examine(BrokerOptions broker, Database database, Needs context) {
+  public static Diagnosis examine(BrokerConnection broker, SqlDatabase database, Needs context) {
     return examine(ask(broker, context), broker, database, context, false);
   }
 
   /** Runs the checks for a starting worker, which waits briefly for a missing consumer group. */
-  public static Diagnosis examineForStart(BrokerOptions broker, Database database, Needs context) {
+  public static Diagnosis examineForStart(
+      BrokerConnection broker, SqlDatabase database, Needs context) {
     return examine(
         GroupWait.await(() -> ask(broker, context), context), broker, database, context, true);
   }
 
   private static Diagnosis examine(
       BrokerAnswers answers,
-      BrokerOptions broker,
-      Database database,
+      BrokerConnection broker,
+      SqlDatabase database,
       Needs context,
       boolean starting) {
     BooleanSupplier receivedBefore = new ReceiveHistory(database, context);
@@ -58,7 +59,7 @@ public final class Doctor {
 
   /** Runs the checks that need no database, and reports the failure to open it as a finding. */
   public static Diagnosis examine(
-      BrokerOptions broker, ProgramException databaseFailure, Needs context) {
+      BrokerConnection broker, ProgramException databaseFailure, Needs context) {
     List<Check> checks = brokerChecks(ask(broker, context), broker, context, () -> false, List::of);
     checks.add(new ClosedDatabaseCheck(databaseFailure));
     checks.addAll(settingChecks(context));
@@ -66,20 +67,20 @@ public final class Doctor {
   }
 
   /** Runs the checks that apply if the embedded database's file does not exist yet. */
-  public static Diagnosis examineWithoutDatabase(BrokerOptions broker, Needs context) {
+  public static Diagnosis examineWithoutDatabase(BrokerConnection broker, Needs context) {
     List<Check> checks = brokerChecks(ask(broker, context), broker, context, () -> false, List::of);
     checks.add(new MissingDatabaseCheck(context));
     checks.addAll(settingChecks(context));
     return new Doctor(checks).examine();
   }
 
-  private static BrokerAnswers ask(BrokerOptions broker, Needs context) {
+  private static BrokerAnswers ask(BrokerConnection broker, Needs context) {
     return BrokerAnswers.ask(broker, context);
   }
 
   private static List<Check> brokerChecks(
       BrokerAnswers answers,
-      BrokerOptions broker,
+      BrokerConnection broker,
       Needs context,
       BooleanSupplier receivedBefore,
       Supplier<List<KnownBroker>> knownBrokers) {
@@ -87,7 +88,7 @@ public final class Doctor {
         new ArrayList<>(
             List.of(
                 new EndpointsCheck(answers, broker.tls()),
-                new CredentialsCheck(answers, context, BrokerOptions.haveCredentials()),
+                new CredentialsCheck(answers, context, broker.hasCredentials()),
                 new TopicCheck(answers, context),
                 new GroupCheck(answers, context, receivedBefore),
                 new RetriesCheck(answers, context),
@@ -99,7 +100,7 @@ public final class Doctor {
   }
 
   private static List<Check> databaseChecks(
-      Database database, Needs context, BooleanSupplier receivedBefore) {
+      SqlDatabase database, Needs context, BooleanSupplier receivedBefore) {
     List<Check> checks =
         new ArrayList<>(
             List.of(

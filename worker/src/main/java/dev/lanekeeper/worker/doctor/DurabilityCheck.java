@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.doctor;
 
-import dev.lanekeeper.program.database.Database;
+import dev.lanekeeper.program.jdbc.SqlDatabase;
 import dev.lanekeeper.worker.store.Dialect;
 import java.util.List;
 
@@ -8,9 +8,9 @@ import java.util.List;
 final class DurabilityCheck implements Check {
   private static final String NAME = "durability";
 
-  private final Database database;
+  private final SqlDatabase database;
 
-  DurabilityCheck(Database database) {
+  DurabilityCheck(SqlDatabase database) {
     this.database = database;
   }
 

@@ -1,16 +1,16 @@
 package dev.lanekeeper.worker.doctor;
 
-import dev.lanekeeper.program.database.Database;
+import dev.lanekeeper.program.jdbc.SqlDatabase;
 import dev.lanekeeper.program.output.ByteText;
 import dev.lanekeeper.worker.database.Schema;
 import java.util.List;
 
 /** Reports the size and growth rate of the inbox. */
 final class InboxCheck implements Check {
-  private final Database database;
+  private final SqlDatabase database;
   private final Needs context;
 
-  InboxCheck(Database database, Needs context) {
+  InboxCheck(SqlDatabase database, Needs context) {
     this.database = database;
     this.context = context;
   }

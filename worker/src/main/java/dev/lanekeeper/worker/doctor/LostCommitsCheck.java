@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.doctor;
 
-import dev.lanekeeper.program.database.Database;
+import dev.lanekeeper.program.jdbc.SqlDatabase;
 import dev.lanekeeper.worker.consumer.CommitLoss;
 import dev.lanekeeper.worker.consumer.CommitLosses;
 import dev.lanekeeper.worker.database.Schema;
@@ -12,7 +12,7 @@ import org.jdbi.v3.core.Handle;
  * Reports lost commits, and set-ups in which workers can miss them. A loss does not prevent a
  * start: the worker starts paused, and may be the one that rewinds.
  */
-record LostCommitsCheck(Database database, Needs context, boolean starting) implements Check {
+record LostCommitsCheck(SqlDatabase database, Needs context, boolean starting) implements Check {
 
   @Override
   public String name() {

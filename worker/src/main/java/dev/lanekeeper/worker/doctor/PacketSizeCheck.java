@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.doctor;
 
-import dev.lanekeeper.program.database.Database;
+import dev.lanekeeper.program.jdbc.SqlDatabase;
 import dev.lanekeeper.worker.store.Dialect;
 import java.util.List;
 
@@ -9,9 +9,9 @@ final class PacketSizeCheck implements Check {
   /** RocketMQ allows bodies of 4 MiB by default, and escaping can double their size. */
   private static final long MIN_PACKET_BYTES = 9 << 20;
 
-  private final Database database;
+  private final SqlDatabase database;
 
-  PacketSizeCheck(Database database) {
+  PacketSizeCheck(SqlDatabase database) {
     this.database = database;
   }
 

@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.doctor;
 
-import dev.lanekeeper.program.database.Database;
+import dev.lanekeeper.program.jdbc.SqlDatabase;
 import dev.lanekeeper.worker.store.Dialect;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,10 +8,10 @@ import java.util.Locale;
 
 /** Checks that both the pool and the server allow enough connections for all handlers. */
 final class PoolCheck implements Check {
-  private final Database database;
+  private final SqlDatabase database;
   private final Needs context;
 
-  PoolCheck(Database database, Needs context) {
+  PoolCheck(SqlDatabase database, Needs context) {
     this.database = database;
     this.context = context;
   }

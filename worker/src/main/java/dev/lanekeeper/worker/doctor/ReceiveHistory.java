@@ -1,15 +1,15 @@
 package dev.lanekeeper.worker.doctor;
 
-import dev.lanekeeper.program.database.Database;
+import dev.lanekeeper.program.jdbc.SqlDatabase;
 import dev.lanekeeper.worker.database.Schema;
 import java.util.function.BooleanSupplier;
 
 /** Whether the database has anything that the consumer group received from the topic. */
 public final class ReceiveHistory implements BooleanSupplier {
-  private final Database database;
+  private final SqlDatabase database;
   private final Needs context;
 
-  public ReceiveHistory(Database database, Needs context) {
+  public ReceiveHistory(SqlDatabase database, Needs context) {
     this.database = database;
     this.context = context;
   }

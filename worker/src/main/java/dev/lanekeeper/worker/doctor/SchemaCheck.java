@@ -1,7 +1,7 @@
 package dev.lanekeeper.worker.doctor;
 
 import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.program.database.Database;
+import dev.lanekeeper.program.jdbc.SqlDatabase;
 import dev.lanekeeper.program.output.CountText;
 import dev.lanekeeper.worker.database.Schema;
 import dev.lanekeeper.worker.database.SchemaPart;
@@ -10,10 +10,10 @@ import java.util.stream.Collectors;
 
 /** Checks that the schema is current and complete. */
 final class SchemaCheck implements Check {
-  private final Database database;
+  private final SqlDatabase database;
   private final Needs context;
 
-  SchemaCheck(Database database, Needs context) {
+  SchemaCheck(SqlDatabase database, Needs context) {
     this.database = database;
     this.context = context;
   }

@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.doctor;
 
-import dev.lanekeeper.program.database.Database;
+import dev.lanekeeper.program.jdbc.SqlDatabase;
 import dev.lanekeeper.worker.store.Dialect;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -22,10 +22,10 @@ final class SessionCheck implements Check {
   /** SQLSTATEs for a duplicate or unknown prepared statement, which reveal a changed session. */
   private static final Set<String> PREPARED_ELSEWHERE = Set.of("42P05", "26000");
 
-  private final Database database;
+  private final SqlDatabase database;
   private final Dialect dialect;
 
-  SessionCheck(Database database) {
+  SessionCheck(SqlDatabase database) {
     this.database = database;
     this.dialect = Dialect.of(database.engine());
   }

@@ -6,6 +6,7 @@ import dev.lanekeeper.api.HandlerProvider;
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
+import dev.lanekeeper.worker.runtime.ApplicationHandler;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -60,7 +61,7 @@ record HandlerCandidate(
       if (classLoader.isEmpty()) {
         return requireNonNull(provider.create(), "create() returned null");
       }
-      return ContextHandler.create(provider, classLoader.get());
+      return ApplicationHandler.create(provider, classLoader.get());
     } catch (ProgramException expected) {
       throw expected;
     } catch (Exception | LinkageError failure) {

@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.observe;
 
-import dev.lanekeeper.program.database.DatabaseFailure;
+import dev.lanekeeper.program.jdbc.SqlFailures;
 import dev.lanekeeper.program.output.CountText;
 import dev.lanekeeper.worker.message.ErrorText;
 import dev.lanekeeper.worker.order.OrderListener;
@@ -61,7 +61,7 @@ public final class OrderMonitor implements OrderListener {
               "cannot store the unordered batch that starts with {}; retrying. If the worker"
                   + " stops first, see ops/README.md#messages-are-in-the-retry-topic ({})",
               batch.get(0).message(),
-              DatabaseFailure.reason(cause).orElseGet(() -> ErrorText.brief(cause)));
+              SqlFailures.reason(cause).orElseGet(() -> ErrorText.brief(cause)));
     }
   }
 

@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.observe;
 
-import dev.lanekeeper.program.database.DatabaseFailure;
+import dev.lanekeeper.program.jdbc.SqlFailures;
 import dev.lanekeeper.program.output.DurationText;
 import dev.lanekeeper.program.settings.Passwords;
 import dev.lanekeeper.worker.failure.UnusableTablesException;
@@ -71,6 +71,6 @@ public final class OutageLog implements CircuitBreaker.Listener {
     if (cause instanceof UnusableTablesException) {
       return String.valueOf(cause.getMessage()); // Includes the remedy.
     }
-    return DatabaseFailure.reason(cause).orElseGet(() -> ErrorText.brief(cause));
+    return SqlFailures.reason(cause).orElseGet(() -> ErrorText.brief(cause));
   }
 }

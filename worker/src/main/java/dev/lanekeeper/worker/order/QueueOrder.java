@@ -1,7 +1,7 @@
 package dev.lanekeeper.worker.order;
 
 import dev.lanekeeper.program.broker.ReceiptHandle;
-import dev.lanekeeper.program.database.Database;
+import dev.lanekeeper.program.jdbc.SqlDatabase;
 import dev.lanekeeper.worker.store.QueueKey;
 import dev.lanekeeper.worker.store.QueuePositions;
 import dev.lanekeeper.worker.store.QueuePositions.Position;
@@ -42,7 +42,7 @@ public final class QueueOrder {
   private static final Comparator<QueueKey> LOCK_ORDER =
       Comparator.comparing(QueueKey::broker).thenComparingInt(QueueKey::id);
 
-  private final Database database;
+  private final SqlDatabase database;
   private final QueuePositions positions;
   private final UnorderedMessages messages;
   private final OrderListener listener;
@@ -51,7 +51,8 @@ public final class QueueOrder {
   private final AtomicInteger unstoredBatches = new AtomicInteger();
   private final AtomicInteger storedCount = new AtomicInteger();
 
-  public QueueOrder(Database database, String consumerGroup, String topic, OrderListener listener) {
+  public QueueOrder(
+      SqlDatabase database, String consumerGroup, String topic, OrderListener listener) {
     this.database = database;
     this.positions = new QueuePositions(consumerGroup, topic);
     this.messages = new UnorderedMessages(consumerGroup, topic);

@@ -70,11 +70,25 @@ public record Processing(
       Rules rules,
       Listeners<ProcessListener> listeners) {
     return of(
-        jdbi, dialect, decoder, handler, rules, listeners, MessageTraces.OFF, FaultPoints.NONE);
+        jdbi,
+        jdbi,
+        dialect,
+        decoder,
+        handler,
+        rules,
+        listeners,
+        MessageTraces.OFF,
+        FaultPoints.NONE);
   }
 
+  /**
+   * Creates the components.
+   *
+   * @param handlerJdbi the source of the transactions in which the handler runs
+   */
   public static Processing of(
       Jdbi jdbi,
+      Jdbi handlerJdbi,
       Dialect dialect,
       Decoder decoder,
       MessageHandler handler,
@@ -129,7 +143,7 @@ public record Processing(
         new AttemptRecorder(jdbi, effects.records(), pendingWrites, failures, faults, self);
     AttemptRunner runner =
         new AttemptRunner(
-            jdbi,
+            handlerJdbi,
             groups,
             fastPath,
             rules.inboxBody(),
@@ -144,7 +158,7 @@ public record Processing(
     return new Processing(
         new MessageProcessor(decoder, transaction, attempts, runner, faults),
         new SharedTransaction(
-            jdbi,
+            handlerJdbi,
             decoder,
             invoker,
             fastPath,

@@ -9,8 +9,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
-import org.postgresql.util.PSQLException;
-import org.postgresql.util.ServerErrorMessage;
 
 /** PostgreSQL; its fast path is in {@link PostgresFastPath}. */
 final class PostgresDialect implements Dialect {
@@ -137,9 +135,14 @@ final class PostgresDialect implements Dialect {
    * the text. The driver then prepares the statements of this connection again.
    */
   private static boolean isStalePlan(SQLException failure) {
-    ServerErrorMessage error =
-        failure instanceof PSQLException postgres ? postgres.getServerErrorMessage() : null;
-    return error != null && "RevalidateCachedQuery".equals(error.getRoutine());
+    // The driver is the application's choice, so its classes may be absent.
+    try {
+      Object error = failure.getClass().getMethod("getServerErrorMessage").invoke(failure);
+      return error != null
+          && "RevalidateCachedQuery".equals(error.getClass().getMethod("getRoutine").invoke(error));
+    } catch (ReflectiveOperationException otherDriver) {
+      return false;
+    }
   }
 
   @Override

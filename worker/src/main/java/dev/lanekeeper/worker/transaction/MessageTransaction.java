@@ -114,13 +114,25 @@ public final class MessageTransaction {
     this.onUnverified = onUnverified;
     try {
       runGuarded(handlers);
-      if (!check.isSameTransaction(handle, first)) {
-        throw BrokenTransactionException.ended();
-      }
     } catch (Exception failure) {
       throw BrokenTransactionException.explain(failure);
     }
-    this.onUnverified = null;
+    Runnable verification = () -> verify(check, first);
+    ProvidedTransaction.of(connection)
+        .ifPresentOrElse(provided -> provided.verifyBeforeCommit(verification), verification);
+  }
+
+  private void verify(TransactionCheck check, IncomingMessage first) {
+    try {
+      if (!check.isSameTransaction(handle, first)) {
+        throw BrokenTransactionException.ended();
+      }
+    } catch (RuntimeException failure) {
+      throw BrokenTransactionException.explain(failure) instanceof BrokenTransactionException broken
+          ? broken
+          : failure;
+    }
+    onUnverified = null;
   }
 
   private void runGuarded(HandleConsumer<Exception> handlers) throws Exception {

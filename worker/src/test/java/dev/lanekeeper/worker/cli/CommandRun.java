@@ -15,15 +15,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /** What a command of operators said and how it ended, over a fixture's database. */
-record CommandRun(int exitCode, String out, String err) {
+public record CommandRun(int exitCode, String out, String err) {
 
   /** The commands that it shows, each in a line of its own. */
-  List<String> shownCommands() {
+  public List<String> shownCommands() {
     return out.lines().filter(line -> line.startsWith("  java ")).map(String::strip).toList();
   }
 
   /** Runs a command line as a shell reads it, without what starts the program. */
-  static CommandRun pasted(MessageHandler handler, String line) throws IOException {
+  public static CommandRun pasted(MessageHandler handler, String line) throws IOException {
     Process shell = new ProcessBuilder("bash", "-c", "printf '%s\\0' " + line).start();
     String words = new String(shell.getInputStream().readAllBytes(), UTF_8);
     List<String> arguments = List.of(words.split("\0", -1));
@@ -32,7 +32,8 @@ record CommandRun(int exitCode, String out, String err) {
   }
 
   /** Runs a command. */
-  static CommandRun of(ProcessingFixture fixture, MessageHandler handler, String... arguments) {
+  public static CommandRun of(
+      ProcessingFixture fixture, MessageHandler handler, String... arguments) {
     List<String> all = new ArrayList<>(List.of(arguments));
     all.addAll(List.of("--db", fixture.url(), "--group", ProcessingFixture.CONSUMER_GROUP));
     all.addAll(List.of("--topic", "test"));
@@ -40,7 +41,7 @@ record CommandRun(int exitCode, String out, String err) {
   }
 
   /** Runs a command without adding a consumer group or a topic. */
-  static CommandRun onDatabase(ProcessingFixture fixture, String... arguments) {
+  public static CommandRun onDatabase(ProcessingFixture fixture, String... arguments) {
     List<String> all = new ArrayList<>(List.of(arguments));
     all.addAll(List.of("--db", fixture.url()));
     return run((message, handle) -> Optional.empty(), all);

@@ -18,6 +18,7 @@ import dev.lanekeeper.worker.consumer.WorkerState;
 import dev.lanekeeper.worker.message.RawMessage;
 import dev.lanekeeper.worker.operate.CommandHints;
 import dev.lanekeeper.worker.process.OnExhausted;
+import dev.lanekeeper.worker.runtime.WorkerRules;
 import dev.lanekeeper.worker.store.FirstSequence;
 import dev.lanekeeper.worker.store.InboxBody;
 import dev.lanekeeper.worker.testing.ProcessingFixture;

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.database.Engine;
-import dev.lanekeeper.program.settings.DurationConverter;
 import dev.lanekeeper.worker.retention.Retention;
+import dev.lanekeeper.worker.settings.ConsumerSettings;
+import dev.lanekeeper.worker.settings.PoolSizes;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
-import picocli.CommandLine;
 
 class RetentionOptionsTest {
   @Test
@@ -30,7 +30,7 @@ class RetentionOptionsTest {
             "--group-retention", "7d", "--redelivery-horizon", "8d", "--inbox-retention", "8d"));
   }
 
-  private static void assertRefused(String start, RetentionOptions options) {
+  private static void assertRefused(String start, ConsumerSettings options) {
     assertThatThrownBy(options::retention)
         .isInstanceOfSatisfying(
             ProgramException.class,
@@ -46,9 +46,9 @@ class RetentionOptionsTest {
 
   @Test
   void poolHasThreeMoreThanHandlersAndNeverLessThanTwo() {
-    assertThat(pool().size(16)).isEqualTo(19);
-    assertThat(pool("--db-pool-size", "2").size(16)).isEqualTo(2);
-    assertThatThrownBy(() -> pool("--db-pool-size", "1").size(16))
+    assertThat(pool()).isEqualTo(19);
+    assertThat(pool("--db-pool-size", "2")).isEqualTo(2);
+    assertThatThrownBy(() -> pool("--db-pool-size", "1"))
         .isInstanceOfSatisfying(
             ProgramException.class,
             failure -> assertThat(failure.exitCode()).isEqualTo(ExitCode.USAGE))
@@ -57,32 +57,23 @@ class RetentionOptionsTest {
 
   @Test
   void oneConnectionIsKeptForUpkeep() {
-    assertThat(PoolOptions.handlers(Engine.POSTGRESQL, 16, 19)).isEqualTo(16);
-    assertThat(PoolOptions.handlers(Engine.POSTGRESQL, 16, 17)).isEqualTo(16);
-    assertThat(PoolOptions.handlers(Engine.POSTGRESQL, 16, 16)).isEqualTo(15);
-    assertThat(PoolOptions.handlers(Engine.POSTGRESQL, 16, 2)).isEqualTo(1);
-    assertThat(PoolOptions.handlers(Engine.POSTGRESQL, 1, 2)).isEqualTo(1);
+    assertThat(PoolSizes.handlers(Engine.POSTGRESQL, 16, 19)).isEqualTo(16);
+    assertThat(PoolSizes.handlers(Engine.POSTGRESQL, 16, 17)).isEqualTo(16);
+    assertThat(PoolSizes.handlers(Engine.POSTGRESQL, 16, 16)).isEqualTo(15);
+    assertThat(PoolSizes.handlers(Engine.POSTGRESQL, 16, 2)).isEqualTo(1);
+    assertThat(PoolSizes.handlers(Engine.POSTGRESQL, 1, 2)).isEqualTo(1);
   }
 
   @Test
   void embeddedDatabaseRunsOneHandlerAtATime() {
-    assertThat(PoolOptions.handlers(Engine.H2, 16, 19)).isEqualTo(1);
+    assertThat(PoolSizes.handlers(Engine.H2, 16, 19)).isEqualTo(1);
   }
 
-  private static RetentionOptions retention(String... arguments) {
-    return parse(new RetentionOptions(), arguments);
+  private static ConsumerSettings retention(String... arguments) {
+    return BoundsTest.parse(new RetentionOptions(), arguments);
   }
 
-  private static PoolOptions pool(String... arguments) {
-    return parse(new PoolOptions(), arguments);
-  }
-
-  private static <T> T parse(T options, String... arguments) {
-    new CommandLine(
-            CommandLine.Model.CommandSpec.create()
-                .addMixin("options", CommandLine.Model.CommandSpec.forAnnotatedObject(options)))
-        .registerConverter(Duration.class, new DurationConverter())
-        .parseArgs(arguments);
-    return options;
+  private static int pool(String... arguments) {
+    return PoolSizes.of(BoundsTest.parse(new PoolOptions(), arguments));
   }
 }

@@ -26,7 +26,7 @@ class SharedTransactionsTest {
 
   private static int messagesPerTransaction(MessageHandler handler, String... options) {
     return BoundsTest.parse(new ProcessOptions(), options)
-        .rules("group", handler, SequencePolicy.DEFAULT)
+        .processing("group", handler, SequencePolicy.DEFAULT)
         .messagesPerTransaction();
   }
 }

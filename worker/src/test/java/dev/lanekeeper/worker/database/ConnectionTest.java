@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.program.database.Database;
-import dev.lanekeeper.program.database.DatabaseFailure;
 import dev.lanekeeper.program.database.DatabaseSettings;
 import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.SqlFailures;
 import dev.lanekeeper.worker.testing.EachDatabase;
 import dev.lanekeeper.worker.testing.TestDatabase;
 import dev.lanekeeper.worker.testing.TestDatabases;
@@ -133,7 +133,7 @@ class ConnectionTest {
                             () -> guest.reading().useHandle(handle -> handle.execute("select 1")))
                         .satisfies(
                             failure ->
-                                assertThat(DatabaseFailure.reason(failure).orElseThrow())
+                                assertThat(SqlFailures.reason(failure).orElseThrow())
                                     .isEqualTo(
                                         "FATAL: role \""
                                             + role

@@ -121,6 +121,7 @@ public final class ProcessingFixture implements AutoCloseable {
   private Processing wire() {
     return Processing.of(
         database.jdbi(),
+        database.jdbi(),
         Dialect.of(engine),
         new Decoder(CONSUMER_GROUP, keyRules),
         outside.<MessageHandler>map(handler -> handler).orElseGet(Handler::new),

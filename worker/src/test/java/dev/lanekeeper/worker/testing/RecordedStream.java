@@ -58,8 +58,7 @@ public final class RecordedStream {
         .registerConverter(Duration.class, new DurationConverter())
         .setCaseInsensitiveEnumValuesAllowed(true)
         .parseArgs(options.isEmpty() ? new String[0] : options.split(" ", -1));
-    parsed.check();
-    return parsed.configuredRules();
+    return parsed.settings().keyRules();
   }
 
   private static RawMessage parse(String line) {

@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
  * the files named by the same variables with the suffix {@code _FILE}.
  */
 @InSection(Section.BROKER)
-public final class BrokerOptions {
+public final class BrokerOptions implements BrokerConnection {
   @Option(
       names = "--endpoints",
       paramLabel = "HOST:PORT",
@@ -71,6 +71,7 @@ public final class BrokerOptions {
   @InSection(Section.RARE)
   private ClientLogLevel clientLogLevel = ClientLogLevel.WARN;
 
+  @Override
   public Endpoints endpoints() {
     return endpoints;
   }
@@ -84,15 +85,18 @@ public final class BrokerOptions {
     return endpoints + namespace().map(name -> "/" + name).orElse("");
   }
 
+  @Override
   public boolean tls() {
     return tls == null ? !endpoints.areLoopback() : tls;
   }
 
+  @Override
   public Duration requestTimeout() {
     return requestTimeout;
   }
 
   /** Returns {@link #clientConfiguration(Map)} for the environment of this process. */
+  @Override
   public ClientConfiguration clientConfiguration() {
     return clientConfiguration(System.getenv());
   }
@@ -123,7 +127,8 @@ public final class BrokerOptions {
    *
    * @throws ProgramException if the credentials are incomplete or unreadable
    */
-  public static boolean haveCredentials() {
+  @Override
+  public boolean hasCredentials() {
     return CurrentCredentials.of(System.getenv(), System::nanoTime).isPresent();
   }
 

@@ -37,19 +37,20 @@ public record ClientStart(
 
   private static final Duration LATE_CLOSE_TIMEOUT = Duration.ofSeconds(40);
 
-  public static ClientStart ofProducer(BrokerOptions broker, String topic) {
+  public static ClientStart ofProducer(BrokerConnection broker, String topic) {
     return of(broker, topic, Optional.empty());
   }
 
-  public static ClientStart ofConsumer(BrokerOptions broker, String topic, String consumerGroup) {
+  public static ClientStart ofConsumer(
+      BrokerConnection broker, String topic, String consumerGroup) {
     return of(broker, topic, Optional.of(consumerGroup));
   }
 
-  private static ClientStart of(BrokerOptions broker, String topic, Optional<String> group) {
+  private static ClientStart of(BrokerConnection broker, String topic, Optional<String> group) {
     return new ClientStart(
         broker.endpoints(),
         broker.tls(),
-        BrokerOptions.haveCredentials(),
+        broker.hasCredentials(),
         topic,
         group,
         broker.requestTimeout().multipliedBy(2).plus(RETRY_TIME));
@@ -60,7 +61,7 @@ public record ClientStart(
    * client that starts after the deadline is closed, or it would keep receiving. The start is
    * retried if the proxy listens but times out, or does not know the consumer group.
    *
-   * @param build creates and starts a client with {@link BrokerOptions#clientConfiguration}
+   * @param build creates and starts a client with {@link BrokerConnection#clientConfiguration}
    * @throws ProgramException if the client does not start in time
    */
   public <T> T start(Callable<T> build) {

@@ -154,6 +154,7 @@ public final class Database extends SqlDatabase implements AutoCloseable {
   }
 
   /** Opens a connection to a server that does not count against the pool's size. */
+  @Override
   public Connection unpooledConnection() throws SQLException {
     return pool.getDataSource().getConnection();
   }
@@ -162,6 +163,7 @@ public final class Database extends SqlDatabase implements AutoCloseable {
    * Closes idle connections, and opens new ones only on demand. Has no effect on an embedded
    * database, which would close with its last connection.
    */
+  @Override
   public void closeIdleConnections() {
     if (!isEmbedded()) {
       pool.getHikariConfigMXBean().setMinimumIdle(0);
@@ -170,6 +172,7 @@ public final class Database extends SqlDatabase implements AutoCloseable {
   }
 
   /** Keeps the pool filled again after {@link #closeIdleConnections}. */
+  @Override
   public void keepConnections() {
     pool.getHikariConfigMXBean().setMinimumIdle(pool.getMaximumPoolSize());
   }

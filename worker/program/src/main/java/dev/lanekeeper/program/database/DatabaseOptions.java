@@ -1,18 +1,14 @@
 package dev.lanekeeper.program.database;
 
-import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.help.InSection;
 import dev.lanekeeper.program.help.Section;
-import dev.lanekeeper.program.jdbc.SchemaName;
-import dev.lanekeeper.program.jdbc.SessionTimeZone;
+import dev.lanekeeper.program.jdbc.SessionSettings;
 import dev.lanekeeper.program.output.ShellWord;
 import dev.lanekeeper.program.settings.Passwords;
 import dev.lanekeeper.program.settings.Problems;
 import dev.lanekeeper.program.settings.Secret;
-import java.time.DateTimeException;
 import java.time.Duration;
-import java.time.ZoneId;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -96,64 +92,28 @@ public final class DatabaseOptions {
    */
   public DatabaseSettings settings(int poolSize, Map<String, String> environment) {
     new Problems()
-        .collect(() -> requireValidTimeout("--lock-timeout", lockTimeout))
-        .collect(() -> requireValidTimeout("--statement-timeout", statementTimeout))
-        .collect(
-            () -> requireValidTimeout("--idle-in-transaction-timeout", idleInTransactionTimeout))
-        .collect(this::schema)
-        .collect(this::timeZone)
+        .collect(this::session)
+        .require(
+            schema == null || !isEmbedded(),
+            "--schema is for a server; in the embedded H2 all tables are in one schema, so leave it out")
         .collect(() -> Secret.DB_PASSWORD.read(environment))
         .throwIfAny();
     return new DatabaseSettings(
         url,
-        schema(),
+        session().schema(),
         Optional.ofNullable(user),
         () -> Secret.DB_PASSWORD.read(environment),
         poolSize,
         lockTimeout,
         statementTimeout,
         idleInTransactionTimeout,
-        timeZone(),
+        session().timeZone(),
         sharing);
   }
 
-  private Optional<SchemaName> schema() {
-    if (schema != null && isEmbedded()) {
-      throw new ProgramException(
-          ExitCode.USAGE,
-          "--schema is for a server; in the embedded H2 all tables are in one schema, so leave it out");
-    }
-    try {
-      return Optional.ofNullable(schema).map(SchemaName::new);
-    } catch (IllegalArgumentException invalid) {
-      throw new ProgramException(ExitCode.USAGE, "--schema " + invalid.getMessage(), invalid);
-    }
-  }
-
-  private SessionTimeZone timeZone() {
-    if (timeZone == null) {
-      return SessionTimeZone.DEFAULT;
-    }
-    try {
-      return timeZone.equals("keep")
-          ? SessionTimeZone.KEEP
-          : SessionTimeZone.of(ZoneId.of(timeZone));
-    } catch (DateTimeException invalid) {
-      throw new ProgramException(
-          ExitCode.USAGE,
-          "--session-time-zone \""
-              + timeZone
-              + "\" is not a time zone; write it like +08:00 or Asia/Shanghai, or use keep",
-          invalid);
-    }
-  }
-
-  private static void requireValidTimeout(String option, Duration timeout) {
-    if (timeout.toMillis() < 1 || timeout.toMillis() > Integer.MAX_VALUE) {
-      throw new ProgramException(
-          ExitCode.USAGE,
-          option + " has to be from 1ms to 24d; for PostgreSQL, 0 means no timeout");
-    }
+  private SessionSettings session() {
+    return SessionValues.parse(
+        schema, timeZone, lockTimeout, statementTimeout, idleInTransactionTimeout);
   }
 
   public String url() {

@@ -37,7 +37,7 @@ final class BorrowedConnections implements ConnectionFactory {
 
   @Override
   public Connection openConnection() throws SQLException {
-    Connection connection = dataSource.getConnection();
+    Connection connection = borrow();
     if (!isShared.getAsBoolean()) {
       return connection;
     }
@@ -51,6 +51,14 @@ final class BorrowedConnections implements ConnectionFactory {
           changes) {
         throw failure;
       }
+    }
+  }
+
+  private Connection borrow() throws SQLException {
+    try {
+      return dataSource.getConnection();
+    } catch (SQLException failure) {
+      throw isShared.getAsBoolean() ? SqlFailures.noConnection(failure) : failure;
     }
   }
 

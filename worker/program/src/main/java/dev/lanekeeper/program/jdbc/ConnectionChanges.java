@@ -57,8 +57,17 @@ public final class ConnectionChanges implements AutoCloseable {
    */
   @Override
   public void close() {
+    undo(true);
+  }
+
+  /** Undoes the changes within a transaction that its owner is about to end. Never throws. */
+  public void undo() {
+    undo(false);
+  }
+
+  private void undo(boolean rollBack) {
     try {
-      if (!undos.isEmpty() && !connection.getAutoCommit()) {
+      if (rollBack && !undos.isEmpty() && !connection.getAutoCommit()) {
         connection.rollback();
       }
       while (!undos.isEmpty()) {

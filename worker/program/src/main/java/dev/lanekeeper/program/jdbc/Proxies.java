@@ -7,11 +7,11 @@ import java.lang.reflect.Proxy;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the proxies that intercept JDBC calls. Stateless. */
-final class Proxies {
+public final class Proxies {
   private Proxies() {}
 
   /** Returns a proxy that is equal only to itself. */
-  static <T> T proxy(Class<T> type, InvocationHandler handler) {
+  public static <T> T proxy(Class<T> type, InvocationHandler handler) {
     InvocationHandler withIdentity =
         (proxy, method, arguments) ->
             method.getName().equals("equals")
@@ -23,7 +23,7 @@ final class Proxies {
   }
 
   /** Calls a method, and throws its exception unwrapped. */
-  static @Nullable Object call(Object target, Method method, Object @Nullable [] arguments)
+  public static @Nullable Object call(Object target, Method method, Object @Nullable [] arguments)
       throws Throwable {
     try {
       return method.invoke(target, arguments);

@@ -101,6 +101,26 @@ public class SqlDatabase {
     return jdbi;
   }
 
+  /** Returns access for transactions on connections that have passed {@link #join}. */
+  public final Jdbi jdbi(ConnectionFactory connections) {
+    return createJdbi(new GuardedConnections(connections, engine));
+  }
+
+  /**
+   * Applies the settings to a transaction that a framework has just begun. On H2 nothing is
+   * applied, because changing a session can commit there.
+   *
+   * @param changes must be undone before the transaction ends
+   */
+  public final Connection join(Connection connection, ConnectionChanges changes)
+      throws SQLException {
+    if (engine == Engine.H2) {
+      return connection;
+    }
+    changes.setNetworkTimeout(settings.socketTimeout());
+    return SessionSetup.of(engine, settings).borrow(connection, changes);
+  }
+
   /** Returns access for queries that take no locks. On H2, they do not wait for transactions. */
   public final Jdbi reading() {
     return reading;
@@ -130,4 +150,22 @@ public class SqlDatabase {
   public final boolean sharesSessions() {
     return isShared.getAsBoolean();
   }
+
+  /** Returns the maximum number of connections. */
+  public int poolSize() {
+    return PoolSizeProbe.of(dataSource);
+  }
+
+  /**
+   * Opens a connection without the session settings, outside the pool if that is Lanekeeper's own.
+   */
+  public Connection unpooledConnection() throws SQLException {
+    return dataSource.getConnection();
+  }
+
+  /** Closes idle connections during a pause. An application's pool is left alone. */
+  public void closeIdleConnections() {}
+
+  /** Ends the effect of {@link #closeIdleConnections}. */
+  public void keepConnections() {}
 }

@@ -7,8 +7,8 @@ import dev.lanekeeper.program.Listeners;
 import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.worker.config.HandlerOptions;
-import dev.lanekeeper.worker.config.ProcessOptions;
 import dev.lanekeeper.worker.consumer.ConsumerRules;
+import dev.lanekeeper.worker.consumer.RecordedRules;
 import dev.lanekeeper.worker.effect.OnUnknownEffect;
 import dev.lanekeeper.worker.fault.FaultPoints;
 import dev.lanekeeper.worker.handler.Handlers;
@@ -20,6 +20,8 @@ import dev.lanekeeper.worker.operate.request.RequestActions;
 import dev.lanekeeper.worker.operate.request.RequestClient;
 import dev.lanekeeper.worker.process.Processing;
 import dev.lanekeeper.worker.receive.CircuitBreaker;
+import dev.lanekeeper.worker.settings.ConsumerSettings;
+import dev.lanekeeper.worker.settings.EngineSetting;
 import dev.lanekeeper.worker.store.Dialect;
 import dev.lanekeeper.worker.trace.MessageTraces;
 import java.time.Duration;
@@ -49,7 +51,7 @@ public final class LocalHandler implements AutoCloseable {
     this.command = command;
     this.options = options;
     this.builtIn = builtIn;
-    options.process().check();
+    options.process().settings();
     if (options.areOnCommandLine(command)) {
       load();
     }
@@ -71,18 +73,28 @@ public final class LocalHandler implements AutoCloseable {
       requireHandlerOf(workers, consumerGroup);
     }
     MessageHandler handler = load();
-    ProcessOptions process = options.process();
-    ConsumerRules consumerRules = process.operatorRules(database, consumerGroup);
-    Optional<OnUnknownEffect> recordedPolicy =
-        Session.isNamed(command, "--on-unknown-effect") ? Optional.empty() : workers.effectPolicy();
+    ConsumerSettings settings = options.process().settings();
+    ConsumerRules consumerRules =
+        settings
+            .keyRules()
+            .orElse(
+                database
+                    .reading()
+                    .withHandle(handle -> new RecordedRules().read(handle, consumerGroup)));
+    ConsumerSettings.checkKeyRules(consumerRules);
+    Optional<OnUnknownEffect> recordedPolicy = workers.effectPolicy();
+    if (recordedPolicy.isPresent() && !Session.isNamed(command, "--on-unknown-effect")) {
+      settings = settings.withDefault(EngineSetting.ON_UNKNOWN_EFFECT, recordedPolicy.get());
+    }
     Decoder decoder = new Decoder(consumerGroup, consumerRules.keys());
     Processing processing =
         Processing.of(
             database.jdbi(),
+            database.jdbi(),
             Dialect.of(database.engine()),
             decoder,
             handler,
-            process.rules(consumerGroup, handler, consumerRules.sequences(), recordedPolicy),
+            settings.processing(consumerGroup, handler, consumerRules.sequences()),
             Listeners.of(
                 new EventLog(
                     new CircuitBreaker(

@@ -2,7 +2,7 @@ package dev.lanekeeper.worker.operate.request;
 
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.program.database.Database;
+import dev.lanekeeper.program.jdbc.SqlDatabase;
 import dev.lanekeeper.worker.consumer.WorkerRow;
 import dev.lanekeeper.worker.operate.ConsumerOperations;
 import dev.lanekeeper.worker.operate.ConsumerStatus;
@@ -29,7 +29,7 @@ public final class RequestClient implements AutoCloseable {
   /** How long the client waits for another worker to continue a started request. */
   private static final Duration HANDOVER_TIMEOUT = Duration.ofMinutes(1);
 
-  private final Database database;
+  private final SqlDatabase database;
   private final String consumerGroup;
   private final boolean prefersLocal;
   private final Supplier<RequestActions> localActions;
@@ -43,7 +43,7 @@ public final class RequestClient implements AutoCloseable {
    *     cannot or must not run it
    */
   public RequestClient(
-      Database database,
+      SqlDatabase database,
       String consumerGroup,
       boolean prefersLocal,
       Supplier<RequestActions> localActions) {

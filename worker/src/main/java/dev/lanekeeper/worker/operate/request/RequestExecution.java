@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.operate.request;
 
-import dev.lanekeeper.program.database.Database;
+import dev.lanekeeper.program.jdbc.SqlDatabase;
 import dev.lanekeeper.worker.operate.request.RequestProgress.State;
 import dev.lanekeeper.worker.store.GroupKey;
 import dev.lanekeeper.worker.store.MessageGroups;
@@ -22,7 +22,7 @@ final class RequestExecution {
 
   private static final Duration STOP_POLL_INTERVAL = Duration.ofMillis(200);
 
-  private final Database database;
+  private final SqlDatabase database;
   private final Request request;
   private final String owner;
   private final ItemAction action;
@@ -41,7 +41,7 @@ final class RequestExecution {
    * @param mayRun false if this process has to leave the request to others
    */
   RequestExecution(
-      Database database,
+      SqlDatabase database,
       String consumerGroup,
       Request request,
       String owner,

@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.operate.request;
 
-import dev.lanekeeper.program.database.Database;
+import dev.lanekeeper.program.jdbc.SqlDatabase;
 import dev.lanekeeper.worker.message.ErrorText;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -33,7 +33,7 @@ public final class RequestRunner {
   private static final long RENEWAL_INTERVAL_SECONDS = 2;
   private static final int MAX_CONCURRENT_STEPS = 4;
 
-  private final Database database;
+  private final SqlDatabase database;
   private final String consumerGroup;
   private final BooleanSupplier isPaused;
   private final RequestRows rows;
@@ -51,12 +51,12 @@ public final class RequestRunner {
   /**
    * @param isPaused while true, requests are released after their current message
    */
-  public RequestRunner(Database database, String consumerGroup, BooleanSupplier isPaused) {
+  public RequestRunner(SqlDatabase database, String consumerGroup, BooleanSupplier isPaused) {
     this.database = database;
     this.consumerGroup = consumerGroup;
     this.isPaused = isPaused;
     this.rows = new RequestRows(consumerGroup);
-    int connections = (database.dataSource().getMaximumPoolSize() - 1) / 2;
+    int connections = (database.poolSize() - 1) / 2;
     this.stepPermits =
         new Semaphore(Math.max(1, Math.min(MAX_CONCURRENT_STEPS, connections)), true);
   }

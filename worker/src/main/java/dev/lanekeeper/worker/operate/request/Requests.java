@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.operate.request;
 
-import dev.lanekeeper.program.database.Database;
+import dev.lanekeeper.program.jdbc.SqlDatabase;
 import dev.lanekeeper.worker.operate.NotPossibleException;
 import dev.lanekeeper.worker.operate.blocked.BlockedGroup;
 import dev.lanekeeper.worker.store.GroupKey;
@@ -25,11 +25,11 @@ public final class Requests {
        order by known.changed_at
       """;
 
-  private final Database database;
+  private final SqlDatabase database;
   private final String consumerGroup;
   private final RequestRows rows;
 
-  public Requests(Database database, String consumerGroup) {
+  public Requests(SqlDatabase database, String consumerGroup) {
     this.database = database;
     this.consumerGroup = consumerGroup;
     this.rows = new RequestRows(consumerGroup);

@@ -1,0 +1,65 @@
+package dev.lanekeeper.program.broker;
+
+import dev.lanekeeper.program.ExitCode;
+import dev.lanekeeper.program.ProgramException;
+import java.lang.module.ModuleDescriptor;
+import java.time.Duration;
+import org.apache.rocketmq.client.apis.ClientConfiguration;
+import org.apache.rocketmq.client.apis.ClientConfigurationBuilder;
+
+/** The connection that a {@link ClientConfiguration} describes. Immutable. */
+record ConfiguredBroker(Endpoints endpoints, ClientConfiguration clientConfiguration)
+    implements BrokerConnection {
+  /** The ordered consumers extend internal classes of this version. */
+  private static final String MIN_CLIENT_VERSION = "5.2.2";
+
+  static void requireSupportedClient(String version) {
+    if (version.matches("\\d+\\.\\d+\\.\\d+.*")
+        && ModuleDescriptor.Version.parse(version)
+                .compareTo(ModuleDescriptor.Version.parse(MIN_CLIENT_VERSION))
+            < 0) {
+      throw new ProgramException(
+          ExitCode.CONFIGURATION,
+          "rocketmq-client-java "
+              + version
+              + " is on the class path; declare version "
+              + MIN_CLIENT_VERSION
+              + " in the application's dependency management");
+    }
+  }
+
+  static ConfiguredBroker of(ClientConfiguration given) {
+    ClientConfigurationBuilder copy =
+        ClientConfiguration.newBuilder()
+            .setEndpoints(given.getEndpoints())
+            .setNamespace(given.getNamespace())
+            .enableSsl(given.isSslEnabled())
+            .setRequestTimeout(given.getRequestTimeout())
+            .enableVirtualThreads(given.isVirtualThreadsEnabled())
+            .setClientProperties(given.getClientProperties())
+            .setMaxStartupAttempts(1); // Later attempts hide the cause: rocketmq-clients#1133.
+    given.getCredentialsProvider().ifPresent(copy::setCredentialProvider);
+    try {
+      return new ConfiguredBroker(
+          Endpoints.parse(given.getEndpoints().replaceFirst("^https?://", "")), copy.build());
+    } catch (IllegalArgumentException invalid) {
+      throw new ProgramException(
+          ExitCode.CONFIGURATION, "--endpoints: " + invalid.getMessage(), invalid);
+    }
+  }
+
+  @Override
+  public boolean tls() {
+    return clientConfiguration.isSslEnabled();
+  }
+
+  @Override
+  public Duration requestTimeout() {
+    return clientConfiguration.getRequestTimeout();
+  }
+
+  @Override
+  public boolean hasCredentials() {
+    return clientConfiguration.getCredentialsProvider().isPresent();
+  }
+}

@@ -1,0 +1,55 @@
+package dev.lanekeeper.program.jdbc;
+
+import dev.lanekeeper.program.settings.Passwords;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Interprets the exceptions of drivers and pools. Stateless. */
+public final class SqlFailures {
+  private SqlFailures() {}
+
+  /**
+   * Returns the server's or the network's error message, which the pool wraps in an unspecific
+   * timeout. Returns empty if the failure did not come from a database.
+   */
+  public static Optional<String> reason(Throwable failure) {
+    Optional<String> reason = Optional.empty();
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      String message = cause.getMessage();
+      if (message != null && cause instanceof SQLException) {
+        reason = Optional.of(firstLine(message));
+      } else if (message != null && cause instanceof IOException && reason.isPresent()) {
+        return reason.map(text -> text.replaceFirst("\\.$", "") + ": " + firstLine(message));
+      }
+    }
+    return reason;
+  }
+
+  /** Returns the first line with passwords masked, because drivers include the URL in messages. */
+  public static String firstLine(@Nullable String reason) {
+    return reason == null
+        ? "no reason given"
+        : Passwords.masked(reason.lines().findFirst().orElse(reason));
+  }
+
+  /**
+   * Returns a failure to get a connection in the form that HikariCP uses, so that it never counts
+   * as an attempt of a message. Other pools throw plain exceptions. Only an exhausted pool has no
+   * cause.
+   */
+  public static SQLException noConnection(Exception failure) {
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (cause instanceof SQLTransientConnectionException same) {
+        return same;
+      }
+      if (cause instanceof SQLException sql) {
+        return new SQLTransientConnectionException(
+            sql.getMessage(), sql.getSQLState(), sql.getSQLState() == null ? sql.getCause() : sql);
+      }
+    }
+    return new SQLTransientConnectionException(failure.getMessage(), failure);
+  }
+}

@@ -1,0 +1,25 @@
+package dev.lanekeeper.engine;
+
+import java.util.List;
+
+/** One consumer of a {@link Lanekeeper}, whether or not it is running. Thread-safe. */
+public interface LaneConsumer {
+  /** Returns the topic from which it receives. */
+  String topic();
+
+  /** Returns its RocketMQ consumer group. */
+  String consumerGroup();
+
+  /** Returns its current health from memory, without waiting for the database or the broker. */
+  ConsumerHealth health();
+
+  /**
+   * Reads the names of the parked message groups.
+   *
+   * @throws LanekeeperException if the database is unavailable
+   */
+  List<String> parkedGroups();
+
+  /** Returns the operator actions. Each one is recorded with this author and reason. */
+  Operations operations(String author, String reason);
+}

@@ -1,0 +1,140 @@
+package dev.lanekeeper.engine;
+
+import dev.lanekeeper.api.MessageHandler;
+import dev.lanekeeper.worker.runtime.ApplicationHost;
+import dev.lanekeeper.worker.runtime.EngineBuilder;
+import dev.lanekeeper.worker.settings.EngineSetting;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.opentelemetry.api.OpenTelemetry;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import javax.sql.DataSource;
+import org.apache.rocketmq.client.apis.ClientConfiguration;
+
+/**
+ * Applies RocketMQ messages once and in order inside an application. Thread-safe.
+ *
+ * <pre>{@code
+ * try (Lanekeeper keeper = Lanekeeper.builder(dataSource)
+ *     .broker(clientConfiguration)
+ *     .consumer("shop", "points", consumer -> consumer.handler(new PointsHandler()))
+ *     .build()) {
+ *   keeper.start();
+ *   ...
+ * }
+ * }</pre>
+ *
+ * <p>The data source, the meter registry and the handlers belong to the application, which closes
+ * them after this object.
+ */
+public interface Lanekeeper extends AutoCloseable {
+  /**
+   * Returns a builder for consumers that store their state in this database.
+   *
+   * @param dataSource a pool for PostgreSQL, MariaDB, MySQL or H2, with or without auto-commit. It
+   *     must not be a proxy that joins the current transaction
+   */
+  static Builder builder(DataSource dataSource) {
+    return new EngineBuilder(new ApplicationHost(dataSource));
+  }
+
+  /** Returns the names of all settings, each with its default unless that is absent or derived. */
+  static Map<String, Optional<String>> settings() {
+    return EngineSetting.defaults();
+  }
+
+  /**
+   * Creates or updates the tables. Several processes may call this at once. Needs no broker.
+   *
+   * @return the number of applied migrations
+   * @throws LanekeeperException if the database is unavailable or refuses a change
+   */
+  int migrate();
+
+  /**
+   * Checks the database and the broker, and returns when all consumers receive in the background.
+   * Running consumers are left alone.
+   *
+   * @throws LanekeeperException if a consumer cannot start; all consumers are then stopped
+   */
+  void start();
+
+  /**
+   * Finishes the current messages within the setting {@code drain-timeout}, disconnects, and ends
+   * the threads. {@link #start} may be called again. Must not be called by a handler.
+   *
+   * @return false if messages were interrupted; they are delivered again
+   */
+  boolean stop();
+
+  /** Stops like {@link #stop}. */
+  @Override
+  void close();
+
+  /** Returns the consumers in the order in which they were added. */
+  List<LaneConsumer> consumers();
+
+  /**
+   * Returns the consumer of a consumer group.
+   *
+   * @throws IllegalArgumentException if there is none
+   */
+  LaneConsumer consumer(String consumerGroup);
+
+  /**
+   * Configures a {@link Lanekeeper}. Its settings and interceptors apply to all consumers. Not
+   * thread-safe.
+   */
+  interface Builder extends Configurable<Builder> {
+    /**
+     * Sets the address and credentials of the RocketMQ proxy, which {@link Lanekeeper#start} needs.
+     */
+    Builder broker(ClientConfiguration configuration);
+
+    /** Adds a consumer. Each one needs a handler and a consumer group of its own. */
+    Builder consumer(String topic, String consumerGroup, Consumer<ConsumerBuilder> configuration);
+
+    /** Publishes metrics to this registry, with the tag {@code consumer_group}. */
+    Builder meterRegistry(MeterRegistry registry);
+
+    /** Records spans for each message. Traced messages do not share transactions. */
+    Builder openTelemetry(OpenTelemetry telemetry);
+
+    /** Runs handlers in the transactions of a framework, instead of plain JDBC transactions. */
+    Builder transactions(TransactionProvider provider);
+
+    /**
+     * Sets how errors spell a setting, for example {@code name -> "lanekeeper." + name}. The
+     * function also gets the names {@code endpoints}, {@code tls}, {@code access-key} and {@code
+     * secret-key} for the parts of {@link #broker}.
+     */
+    Builder settingNames(UnaryOperator<String> spelling);
+
+    /**
+     * Sets the listener for an error that stops a consumer, such as {@link OutOfMemoryError}. It
+     * must not block. The default logs the error.
+     */
+    Builder onFatalError(Consumer<Throwable> listener);
+
+    /**
+     * Validates the configuration. Opens no connection and starts no thread.
+     *
+     * @throws LanekeeperException with one line for each problem
+     */
+    Lanekeeper build();
+  }
+
+  /**
+   * Configures one consumer. Its settings override those of the {@link Builder}. Not thread-safe.
+   */
+  interface ConsumerBuilder extends Configurable<ConsumerBuilder> {
+    /** Sets the thread-safe handler. Operators see it under the name {@code application}. */
+    ConsumerBuilder handler(MessageHandler handler);
+
+    /** Sets the thread-safe handler, and the name that operators see. */
+    ConsumerBuilder handler(String name, MessageHandler handler);
+  }
+}

@@ -1,0 +1,27 @@
+package dev.lanekeeper.engine;
+
+import dev.lanekeeper.api.Message;
+
+/**
+ * Surrounds a handler's work on a message, for example to set a tenant or a logging context. It
+ * runs in the handler's thread: inside the transaction for {@code handle} and {@code settle}, and
+ * without one for {@code call}, {@code reconcile} and {@code repeated}. Implementations must be
+ * thread-safe.
+ */
+@FunctionalInterface
+public interface MessageInterceptor {
+  /**
+   * Calls {@link Invocation#proceed} once, or throws. An interceptor may replace the handler's
+   * exception, but cannot turn it into a success.
+   *
+   * @throws Exception to fail the attempt, as if the handler had thrown
+   */
+  void intercept(Message message, Invocation invocation) throws Exception;
+
+  /** The remaining interceptors and the handler. */
+  @FunctionalInterface
+  interface Invocation {
+    /** Runs them, and throws what they throw. */
+    void proceed() throws Exception;
+  }
+}

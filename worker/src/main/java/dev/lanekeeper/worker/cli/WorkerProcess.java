@@ -1,0 +1,134 @@
+package dev.lanekeeper.worker.cli;
+
+import dev.lanekeeper.engine.LanekeeperException;
+import dev.lanekeeper.program.ExitCode;
+import dev.lanekeeper.program.StopSignal;
+import dev.lanekeeper.program.database.Database;
+import dev.lanekeeper.program.database.EmbeddedServer;
+import dev.lanekeeper.program.jdbc.SqlDatabase;
+import dev.lanekeeper.program.output.DurationText;
+import dev.lanekeeper.worker.config.LifeOptions;
+import dev.lanekeeper.worker.observe.HttpEndpoints;
+import dev.lanekeeper.worker.observe.LogEvent;
+import dev.lanekeeper.worker.observe.Registry;
+import dev.lanekeeper.worker.observe.Summary;
+import dev.lanekeeper.worker.runtime.Deadline;
+import dev.lanekeeper.worker.runtime.EngineBuilder;
+import dev.lanekeeper.worker.runtime.EngineRuntime;
+import dev.lanekeeper.worker.runtime.Host;
+import dev.lanekeeper.worker.runtime.ProcessInfo;
+import dev.lanekeeper.worker.runtime.WorkerRuntime;
+import dev.lanekeeper.worker.settings.ConsumerSettings;
+import dev.lanekeeper.worker.settings.Mode;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Hosts the engine in {@code worker.jar}, which owns the pool, the signals and the HTTP port. Used
+ * once.
+ */
+final class WorkerProcess implements Host {
+  private static final Logger log = LoggerFactory.getLogger(WorkerProcess.class);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+
+  private final StopSignal stopSignal = new StopSignal();
+  private final Database database;
+  private final String databaseFlags;
+  private final LifeOptions life;
+  private final PrometheusMeterRegistry registry;
+
+  /** How a worker has ended. */
+  record Result(ExitCode exitCode, Summary summary) {}
+
+  WorkerProcess(Database database, String databaseFlags, LifeOptions life, Mode mode) {
+    this.database = database;
+    this.databaseFlags = databaseFlags;
+    this.life = life;
+    this.registry =
+        Registry.create(
+            database.dataSource(), ProcessInfo.version(), mode.name().toLowerCase(Locale.ROOT));
+  }
+
+  /** Returns the library's builder, with this process as its host. */
+  EngineBuilder builder() {
+    return new EngineBuilder(this).meterRegistry(registry).onFatalError(stopSignal::fail);
+  }
+
+  /** Runs the engine until it is stopped or idle, and closes the database. */
+  Result run(EngineRuntime engine, String consumerGroup, String handlers)
+      throws InterruptedException {
+    try {
+      WorkerRuntime worker = engine.consumer(consumerGroup).prepare();
+      log.info("handlers: {}", handlers);
+      Optional<EmbeddedServer> server = database.startServer();
+      try {
+        return new Result(serve(engine, worker), worker.summary());
+      } finally {
+        server.ifPresent(EmbeddedServer::close);
+      }
+    } catch (LanekeeperException failure) {
+      throw failure.getCause() instanceof RuntimeException cause
+          ? cause
+          : failure; // The cause decides the exit code.
+    }
+  }
+
+  /** Keeps the port open until the database is closed, so that probes are answered to the end. */
+  private ExitCode serve(EngineRuntime engine, WorkerRuntime worker) throws InterruptedException {
+    stopSignal.install();
+    try (HttpEndpoints http =
+        HttpEndpoints.open(
+            life.httpHost(), life.httpPort(), registry::scrape, worker.health(), worker::slowest)) {
+      engine.start();
+      LogEvent.RECEIVING
+          .line()
+          .log("receiving: {}; metrics at {}/metrics", worker.description(), http.url());
+      awaitEnd(worker);
+      Deadline deadline = worker.beginStop();
+      boolean drained = engine.stop();
+      new DatabaseShutdown(database).close(drained, deadline.remainingMinus(Duration.ZERO));
+      log.info("the database is closed; closing the port {}", http.port());
+      if (stopSignal.hasFailed()) {
+        return ExitCode.SOFTWARE;
+      }
+      return drained ? ExitCode.OK : ExitCode.TEMPORARY;
+    }
+  }
+
+  private void awaitEnd(WorkerRuntime worker) throws InterruptedException {
+    Optional<Duration> untilIdle = life.untilIdle();
+    while (!stopSignal.await(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
+      if (untilIdle.isPresent() && worker.isIdleFor(untilIdle.get())) {
+        LogEvent.STOPPING
+            .line()
+            .log("no message for {}: stopping", DurationText.of(untilIdle.get()));
+        return;
+      }
+    }
+  }
+
+  @Override
+  public SqlDatabase database(ConsumerSettings settings) {
+    return database;
+  }
+
+  @Override
+  public String databaseFlags() {
+    return databaseFlags;
+  }
+
+  @Override
+  public boolean isDedicated() {
+    return true;
+  }
+
+  @Override
+  public boolean stopsWhenIdle() {
+    return life.untilIdle().isPresent();
+  }
+}

@@ -1,0 +1,34 @@
+package dev.lanekeeper.worker.config;
+
+import dev.lanekeeper.worker.settings.ConsumerSettings;
+import dev.lanekeeper.worker.settings.EngineSetting;
+import dev.lanekeeper.worker.settings.SettingValues;
+import java.util.EnumMap;
+import java.util.Map;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+/** Passes the values of parsed options to the engine's settings of the same names. Stateless. */
+public final class OptionValues {
+  private OptionValues() {}
+
+  /**
+   * Returns the settings of a command or a mixin. Omits defaults, so that recorded rules can
+   * replace them.
+   */
+  public static ConsumerSettings of(CommandSpec spec) {
+    Map<EngineSetting, String> values = new EnumMap<>(EngineSetting.class);
+    for (EngineSetting setting : EngineSetting.values()) {
+      OptionSpec option = spec.findOption(setting.option());
+      Object value = option == null ? null : option.getValue();
+      if (option != null && value != null) {
+        String text = SettingValues.text(value);
+        if (!option.originalStringValues().isEmpty()
+            || !text.equalsIgnoreCase(option.defaultValue())) {
+          values.put(setting, text);
+        }
+      }
+    }
+    return new ConsumerSettings(values);
+  }
+}

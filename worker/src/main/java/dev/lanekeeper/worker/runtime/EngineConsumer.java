@@ -1,0 +1,166 @@
+package dev.lanekeeper.worker.runtime;
+
+import dev.lanekeeper.api.MessageHandler;
+import dev.lanekeeper.engine.ConsumerHealth;
+import dev.lanekeeper.engine.LaneConsumer;
+import dev.lanekeeper.engine.Operations;
+import dev.lanekeeper.program.ExitCode;
+import dev.lanekeeper.program.Listeners;
+import dev.lanekeeper.program.ProgramException;
+import dev.lanekeeper.program.broker.BrokerConnection;
+import dev.lanekeeper.program.broker.NameServers;
+import dev.lanekeeper.program.jdbc.SqlDatabase;
+import dev.lanekeeper.worker.backlog.StartOffsets;
+import dev.lanekeeper.worker.database.Schema;
+import dev.lanekeeper.worker.doctor.Doctor;
+import dev.lanekeeper.worker.doctor.Needs;
+import dev.lanekeeper.worker.doctor.ReceiveHistory;
+import dev.lanekeeper.worker.fault.FaultPoints;
+import dev.lanekeeper.worker.operate.BlockedGroups;
+import dev.lanekeeper.worker.operate.Operator;
+import dev.lanekeeper.worker.process.ProcessListener;
+import dev.lanekeeper.worker.settings.ConsumerSettings;
+import dev.lanekeeper.worker.settings.EngineSetting;
+import dev.lanekeeper.worker.settings.PoolSizes;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/**
+ * One consumer of an engine. Each start checks its environment and creates a new worker.
+ * Thread-safe.
+ */
+public final class EngineConsumer implements LaneConsumer {
+  private final EngineContext context;
+  private final ConsumerDefinition definition;
+  private volatile Optional<WorkerRuntime> worker = Optional.empty();
+
+  EngineConsumer(EngineContext context, ConsumerDefinition definition) {
+    this.context = context;
+    this.definition = definition;
+  }
+
+  @Override
+  public String topic() {
+    return definition.topic();
+  }
+
+  @Override
+  public String consumerGroup() {
+    return definition.consumerGroup();
+  }
+
+  @Override
+  public ConsumerHealth health() {
+    return worker.map(WorkerRuntime::snapshot).orElse(HealthSnapshot.NOT_STARTED);
+  }
+
+  @Override
+  public List<String> parkedGroups() {
+    return ApiFailures.call(
+        definition.spelling(),
+        () ->
+            new BlockedGroups(database().reading())
+                .parked(consumerGroup(), topic(), Optional.empty(), Optional.empty()).stream()
+                    .map(group -> group.key().name())
+                    .toList());
+  }
+
+  @Override
+  public Operations operations(String author, String reason) {
+    return new EngineOperations(this, Operator.of(author, reason), definition.spelling());
+  }
+
+  /** Returns the worker that the next start runs, after checking the database and the broker. */
+  public synchronized WorkerRuntime prepare() {
+    if (worker.map(WorkerRuntime::isStopping).orElse(true)) {
+      worker.ifPresent(WorkerRuntime::stop);
+      worker = Optional.of(ApiFailures.call(definition.spelling(), this::createWorker));
+    }
+    return worker.orElseThrow();
+  }
+
+  private WorkerRuntime createWorker() {
+    BrokerConnection broker = context.requireBroker();
+    SqlDatabase database = database();
+    ConsumerSettings settings = settingsFor(database);
+    Needs needs =
+        settings.needs(
+            topic(),
+            consumerGroup(),
+            broker,
+            database.isEmbedded(),
+            context.host().databaseFlags());
+    Schema schema = new Schema(database);
+    if (needs.migrates()) {
+      schema.migrate();
+    }
+    schema.requireCurrent();
+    new PreflightCheck(settings.preflight(), definition.spelling())
+        .pass(() -> Doctor.examineForStart(broker, database, needs));
+    needs.nameServers().ifPresent(nameServers -> storeStartOffsets(nameServers, database, needs));
+    SecondTopicWarning.log(database, consumerGroup(), topic());
+    return new WorkerRuntime(context, definition, settings, database);
+  }
+
+  /** Adds the defaults that depend on the application's pool and transactions. */
+  private ConsumerSettings settingsFor(SqlDatabase database) {
+    ConsumerSettings settings =
+        definition.settings().withDefault(EngineSetting.DB_POOL_SIZE, database.poolSize());
+    if (context.transactions().isPresent()) {
+      // Messages that share a transaction would also share the framework's persistence context.
+      settings = settings.withDefault(EngineSetting.MESSAGES_PER_TRANSACTION, 1);
+    }
+    // The other half of the pool is for the application, and for handlers that nest transactions.
+    int share = Math.max(1, PoolSizes.of(settings) / 2 / context.consumerCount());
+    return context.host().isDedicated()
+        ? settings
+        : settings.withDefault(EngineSetting.CONCURRENCY, share);
+  }
+
+  private void storeStartOffsets(NameServers nameServers, SqlDatabase database, Needs needs) {
+    try {
+      new StartOffsets(nameServers, topic(), consumerGroup())
+          .ensureStored(new ReceiveHistory(database, needs));
+    } catch (IOException failure) {
+      throw new ProgramException(
+          ExitCode.UNAVAILABLE, "--admin-endpoint: " + failure.getMessage(), failure);
+    }
+  }
+
+  void start() {
+    ApiFailures.run(definition.spelling(), worker.orElseThrow()::start);
+  }
+
+  Optional<WorkerRuntime> worker() {
+    return worker;
+  }
+
+  /** Applies the pending migrations to this consumer's schema, and returns their number. */
+  public int migrate() {
+    return ApiFailures.call(definition.spelling(), () -> new Schema(database()).migrate());
+  }
+
+  /** Returns access to this consumer's tables. */
+  public SqlDatabase database() {
+    return context.host().database(definition.settings());
+  }
+
+  /**
+   * Creates components that process messages in the caller's thread, without a worker.
+   *
+   * @param decorator wraps the handler
+   */
+  public Pipeline pipeline(
+      UnaryOperator<MessageHandler> decorator, Listeners<ProcessListener> listeners) {
+    return Pipeline.create(
+        context,
+        consumerGroup(),
+        decorator.apply(definition.handler()),
+        definition.settings(),
+        database(),
+        listeners,
+        FaultPoints.NONE);
+  }
+}

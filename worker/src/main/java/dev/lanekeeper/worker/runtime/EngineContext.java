@@ -1,0 +1,27 @@
+package dev.lanekeeper.worker.runtime;
+
+import dev.lanekeeper.engine.TransactionProvider;
+import dev.lanekeeper.program.ExitCode;
+import dev.lanekeeper.program.ProgramException;
+import dev.lanekeeper.program.broker.BrokerConnection;
+import dev.lanekeeper.program.tracing.MessageSpans;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** What the consumers of one engine share. Immutable. */
+record EngineContext(
+    Host host,
+    Optional<BrokerConnection> broker,
+    MeterRegistry registry,
+    MessageSpans spans,
+    Optional<TransactionProvider> transactions,
+    Consumer<Throwable> onFatal,
+    int consumerCount) {
+  BrokerConnection requireBroker() {
+    return broker.orElseThrow(
+        () ->
+            new ProgramException(
+                ExitCode.CONFIGURATION, "no broker is set; call broker(...) on the builder"));
+  }
+}

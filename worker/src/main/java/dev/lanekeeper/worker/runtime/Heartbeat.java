@@ -1,0 +1,140 @@
+package dev.lanekeeper.worker.runtime;
+
+import dev.lanekeeper.worker.consumer.Condition;
+import dev.lanekeeper.worker.consumer.WorkerCrashes;
+import dev.lanekeeper.worker.consumer.WorkerHealth;
+import dev.lanekeeper.worker.consumer.WorkerRow;
+import dev.lanekeeper.worker.consumer.WorkerRows;
+import dev.lanekeeper.worker.consumer.WorkerState;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jdbi.v3.core.Jdbi;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Updates this worker's row in the database, and checks the rows of other workers for crashes. Run
+ * by one thread.
+ */
+final class Heartbeat implements Runnable {
+  private static final Logger log = LoggerFactory.getLogger(Heartbeat.class);
+  private static final Duration INTERVAL = Duration.ofSeconds(5);
+
+  private final Jdbi jdbi;
+  private final WorkerRow.Identity worker;
+  private final BooleanSupplier isPaused;
+  private final IntSupplier running;
+  private final Supplier<WorkerHealth> health;
+  private final LongSupplier nanoTime;
+
+  private final Duration cautiousStart;
+  private final WorkerRows rows = new WorkerRows();
+  private final WorkerCrashes crashes = new WorkerCrashes();
+  private boolean hasUnknownPast;
+  private volatile boolean mayHaveCrashed;
+  private final String id = UUID.randomUUID().toString();
+  private boolean hasRow;
+  private WorkerState reportedState = WorkerState.RECEIVING;
+  private int reportedRunning;
+  private List<Condition> reportedConditions = List.of();
+
+  private long lastAt;
+
+  /**
+   * @param running how many messages are processed at the moment
+   * @param nanoTime a monotonic clock, in nanoseconds
+   * @param cautiousStart how long after a crash its messages may come again; zero to ignore crashes
+   */
+  Heartbeat(
+      Jdbi jdbi,
+      WorkerRow.Identity worker,
+      BooleanSupplier isPaused,
+      IntSupplier running,
+      Supplier<WorkerHealth> health,
+      LongSupplier nanoTime,
+      Duration cautiousStart) {
+    this.jdbi = jdbi;
+    this.worker = worker;
+    this.isPaused = isPaused;
+    this.running = running;
+    this.health = health;
+    this.nanoTime = nanoTime;
+
+    this.cautiousStart = cautiousStart;
+    this.mayHaveCrashed = !cautiousStart.isZero();
+  }
+
+  /** Returns whether a message that arrives may have crashed another worker, or an earlier one. */
+  boolean mayHaveCrashed() {
+    return mayHaveCrashed;
+  }
+
+  /** Writes a heartbeat if one is due, or if a pause or an incident has changed. */
+  @Override
+  public void run() {
+    WorkerState state = isPaused.getAsBoolean() ? WorkerState.PAUSED : WorkerState.RECEIVING;
+    int runs = running.getAsInt();
+    WorkerHealth current = health.get();
+    boolean hasChanged =
+        !current.conditions().equals(reportedConditions)
+            || state != reportedState
+            || (state == WorkerState.PAUSED && runs != reportedRunning);
+    if (hasRow && !hasChanged && nanoTime.getAsLong() - lastAt < INTERVAL.toNanos()) {
+      return;
+    }
+    try {
+      report(state, runs, current);
+      checkForCrashes();
+      reportedState = state;
+      reportedRunning = runs;
+      reportedConditions = current.conditions();
+      lastAt = nanoTime.getAsLong();
+    } catch (RuntimeException unavailable) {
+      log.debug("cannot report to the database that this worker runs", unavailable);
+    }
+  }
+
+  private void report(WorkerState state, int runs, WorkerHealth current) {
+    String group = worker.consumerGroup();
+    if (hasRow) {
+      boolean isKnown =
+          jdbi.inTransaction(
+              handle -> {
+                rows.reportHealth(handle, group, id, current);
+                return rows.beat(handle, group, id, state, runs);
+              });
+      if (isKnown) {
+
+        return;
+      }
+      hasRow = false; // The database was restored from a backup.
+    }
+    jdbi.useTransaction(
+        handle -> {
+          hasUnknownPast |= crashes.hasUnknownPast(handle, group);
+          rows.insert(handle, id, worker, state);
+          rows.reportHealth(handle, group, id, current);
+        });
+    hasRow = true;
+  }
+
+  private void checkForCrashes() {
+    if (!cautiousStart.isZero()) {
+      mayHaveCrashed =
+          jdbi.inTransaction(
+              handle ->
+                  crashes.isCrashSuspected(
+                      handle, worker.consumerGroup(), id, cautiousStart, hasUnknownPast));
+    }
+  }
+
+  /** Records that the worker has stopped cleanly. */
+  void end() {
+    jdbi.useTransaction(handle -> rows.stop(handle, worker.consumerGroup(), id));
+  }
+}

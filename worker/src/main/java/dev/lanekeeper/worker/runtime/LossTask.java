@@ -1,0 +1,121 @@
+package dev.lanekeeper.worker.runtime;
+
+import dev.lanekeeper.program.broker.NameServers;
+import dev.lanekeeper.worker.failure.FailureClassifier;
+import dev.lanekeeper.worker.failure.UnusableTablesException;
+import dev.lanekeeper.worker.lane.LaneScheduler;
+import dev.lanekeeper.worker.loss.LossGuard;
+import dev.lanekeeper.worker.loss.LossSettings;
+import dev.lanekeeper.worker.loss.LossWatch;
+import dev.lanekeeper.worker.loss.OnLostCommits;
+import dev.lanekeeper.worker.message.ErrorText;
+import dev.lanekeeper.worker.observe.LossMonitor;
+import dev.lanekeeper.worker.operate.AutomaticRewind;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.jdbi.v3.core.Jdbi;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/** Assembles the detection and repair of lost commits, and runs them in a thread of their own. */
+final class LossTask {
+
+  private static final Logger log = LoggerFactory.getLogger(LossTask.class);
+
+  private static final Duration REWIND_INTERVAL = Duration.ofSeconds(1);
+
+  /** The next worker can write the last checkpoints too, so they hardly delay a stop. */
+  private static final Duration MAX_STOP_TIME = Duration.ofSeconds(1);
+
+  private final ScheduledExecutorService thread;
+  private final LossGuard guard;
+  private final LossWatch watch;
+  private final Optional<AutomaticRewind> rewind;
+  private final BooleanSupplier isPaused;
+
+  LossTask(
+      Threads threads,
+      Jdbi jdbi,
+      LossSettings settings,
+      OnLostCommits policy,
+      Optional<NameServers> nameServers,
+      LaneScheduler lanes,
+      BooleanSupplier isPaused,
+      MeterRegistry registry) {
+    this.thread = threads.scheduler("checkpoints", 1);
+    LossMonitor monitor = new LossMonitor(registry, policy);
+    this.isPaused = isPaused;
+    this.guard = new LossGuard(settings, System::nanoTime);
+    this.watch =
+        new LossWatch(
+            jdbi, guard, () -> lanes.isHalted() && lanes.lanes() == 0, monitor, System::nanoTime);
+    this.rewind =
+        nameServers
+            .filter(servers -> policy == OnLostCommits.REWIND)
+            .map(
+                servers ->
+                    new AutomaticRewind(
+                        jdbi, servers, settings.topic(), settings.consumerGroup(), monitor));
+  }
+
+  LossGuard guard() {
+    return guard;
+  }
+
+  /** Checks the database, and schedules the later checks. */
+  void start(Consumer<Throwable> onFatal) {
+    watch.start();
+    every(LossWatch.POLL_INTERVAL, watch, onFatal);
+    every(
+        REWIND_INTERVAL,
+        () -> rewind.filter(task -> guard.isBlocked()).ifPresent(Runnable::run),
+        onFatal);
+  }
+
+  /**
+   * Unlike a {@link MaintenanceTask}, the task continues in an outage, which a pause can prolong.
+   */
+  @SuppressWarnings("FutureReturnValueIgnored") // The task reports failures.
+  private void every(Duration interval, Runnable task, Consumer<Throwable> onFatal) {
+    thread.scheduleWithFixedDelay(
+        () -> {
+          try {
+            task.run();
+          } catch (RuntimeException failure) {
+            boolean isExpected =
+                isPaused.getAsBoolean()
+                    || new FailureClassifier().classify(UnusableTablesException.explain(failure))
+                        == FailureClassifier.Kind.ENVIRONMENT;
+            log.atLevel(isExpected ? Level.DEBUG : Level.WARN)
+                .log("cannot check for lost commits; retrying: {}", ErrorText.brief(failure));
+          } catch (Error failure) {
+            onFatal.accept(failure);
+            throw failure;
+          }
+        },
+        interval.toMillis(),
+        interval.toMillis(),
+        TimeUnit.MILLISECONDS);
+  }
+
+  /** Writes the last checkpoints and ends the thread. */
+  void stop(Duration timeout) throws InterruptedException {
+    try {
+      thread
+          .submit(watch::finish)
+          .get(Math.min(timeout.toNanos(), MAX_STOP_TIME.toNanos()), TimeUnit.NANOSECONDS);
+    } catch (ExecutionException | TimeoutException failure) {
+      log.debug("the last checkpoints were not written", failure);
+    } finally {
+      thread.shutdown();
+    }
+  }
+}

@@ -1,0 +1,72 @@
+package dev.lanekeeper.worker.runtime;
+
+import dev.lanekeeper.worker.failure.FailureClassifier;
+import dev.lanekeeper.worker.failure.UnusableTablesException;
+import dev.lanekeeper.worker.message.ErrorText;
+import dev.lanekeeper.worker.receive.CircuitBreaker;
+import java.util.List;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs periodic database tasks, such as draining held messages and parking overdue gaps. A task
+ * that fails does not prevent the others, unless the database is unavailable. Called by one thread.
+ */
+final class MaintenanceTask implements Runnable {
+  private static final Logger log = LoggerFactory.getLogger(MaintenanceTask.class);
+
+  private final String what;
+  private final List<Runnable> tasks;
+  private final CircuitBreaker outage;
+  private final CircuitBreaker.TaskReporter taskReporter;
+  private final Consumer<Throwable> onFatal;
+  private final FailureClassifier classifier = new FailureClassifier();
+  private boolean failing;
+
+  /**
+   * @param what the subject of the tasks, for log lines
+   * @param outage receives database failures; tasks are skipped while it is open
+   */
+  MaintenanceTask(
+      String what, List<Runnable> tasks, CircuitBreaker outage, Consumer<Throwable> onFatal) {
+    this.what = what;
+    this.tasks = tasks;
+    this.outage = outage;
+    this.taskReporter = outage.taskReporter();
+    this.onFatal = onFatal;
+  }
+
+  @Override
+  public void run() {
+    if (outage.isOpen()) {
+      return;
+    }
+    boolean failed = false;
+    for (Runnable task : tasks) {
+      try {
+        task.run();
+      } catch (RuntimeException failure) {
+        Throwable cause = UnusableTablesException.explain(failure);
+        if (classifier.isOutage(cause)) {
+          taskReporter.failed(cause);
+          return;
+        }
+        failed = true;
+        if (!failing) {
+          log.warn(
+              "{} cannot be processed at the moment; retrying: {}", what, ErrorText.brief(cause));
+          failing = true;
+        }
+      } catch (Error failure) {
+        onFatal.accept(failure);
+        throw failure;
+      }
+    }
+    taskReporter.worked();
+    if (failing && !failed) {
+      log.info("{} are processed again", what);
+      failing = false;
+    }
+  }
+}

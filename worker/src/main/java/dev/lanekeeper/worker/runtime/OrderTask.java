@@ -1,0 +1,80 @@
+package dev.lanekeeper.worker.runtime;
+
+import dev.lanekeeper.program.jdbc.SqlDatabase;
+import dev.lanekeeper.worker.lane.LaneScheduler;
+import dev.lanekeeper.worker.observe.OrderMonitor;
+import dev.lanekeeper.worker.order.OffsetExemption;
+import dev.lanekeeper.worker.order.QueueOrder;
+import dev.lanekeeper.worker.order.UnorderedReplay;
+import dev.lanekeeper.worker.receive.CircuitBreaker;
+import dev.lanekeeper.worker.receive.ReceiveSettings;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Assembles the handling of unordered deliveries, and runs its periodic part in a thread of its
+ * own.
+ */
+final class OrderTask {
+  private static final Logger log = LoggerFactory.getLogger(OrderTask.class);
+
+  private final ScheduledExecutorService thread;
+  private final QueueOrder order;
+  private final UnorderedReplay replay;
+
+  OrderTask(
+      Threads threads,
+      SqlDatabase database,
+      ReceiveSettings settings,
+      OffsetExemption exemption,
+      LaneScheduler lanes,
+      MeterRegistry registry) {
+    this.thread = threads.scheduler("order", 1);
+    OrderMonitor monitor = new OrderMonitor(registry, System::nanoTime);
+    this.order = new QueueOrder(database, settings.consumerGroup(), settings.topic(), monitor);
+    this.replay =
+        new UnorderedReplay(database.jdbi(), order, exemption, lanes, monitor, System::nanoTime);
+    monitor.show(order);
+  }
+
+  QueueOrder queueOrder() {
+    return order;
+  }
+
+  @SuppressWarnings("FutureReturnValueIgnored") // The task reports failures.
+  void start(CircuitBreaker settling, Consumer<Throwable> onFatal) {
+    thread.scheduleWithFixedDelay(
+        new MaintenanceTask("queue positions", List.of(replay), settling, onFatal),
+        0,
+        UnorderedReplay.INTERVAL.toMillis(),
+        TimeUnit.MILLISECONDS);
+  }
+
+  boolean isIdle() {
+    return !order.hasUnstoredMessages() && order.storedCount() == 0;
+  }
+
+  /**
+   * Records the last positions and ends the thread.
+   *
+   * @return false if an unordered delivery could not be stored
+   */
+  boolean stop(Duration timeout) throws InterruptedException {
+    try {
+      thread.submit(replay::finish).get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+    } catch (ExecutionException | TimeoutException failure) {
+      log.debug("the last queue positions were not recorded", failure);
+    } finally {
+      thread.shutdown();
+    }
+    return !order.hasUnstoredMessages();
+  }
+}

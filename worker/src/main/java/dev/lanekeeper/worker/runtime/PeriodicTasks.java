@@ -1,0 +1,194 @@
+package dev.lanekeeper.worker.runtime;
+
+import dev.lanekeeper.program.jdbc.SqlDatabase;
+import dev.lanekeeper.worker.backlog.BacklogWatch;
+import dev.lanekeeper.worker.consumer.BrokerWatch;
+import dev.lanekeeper.worker.lane.LaneScheduler;
+import dev.lanekeeper.worker.observe.GroupMetrics;
+import dev.lanekeeper.worker.observe.HeadOfLine;
+import dev.lanekeeper.worker.operate.GroupCounts;
+import dev.lanekeeper.worker.operate.SlowestHeld;
+import dev.lanekeeper.worker.process.HandlerWatchdog;
+import dev.lanekeeper.worker.process.Processing;
+import dev.lanekeeper.worker.receive.CircuitBreaker;
+import dev.lanekeeper.worker.receive.PauseWatch;
+import dev.lanekeeper.worker.receive.Recovery;
+import dev.lanekeeper.worker.store.GroupState;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/**
+ * Schedules the periodic tasks of a worker. Maintenance and purging share a thread, and thus one
+ * connection. Recovery has its own thread, because it must continue while they wait.
+ */
+final class PeriodicTasks {
+
+  private static final Duration PAUSE = Duration.ofSeconds(2);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+  private static final Duration SECOND = Duration.ofSeconds(1);
+
+  private final SqlDatabase database;
+  private final String consumerGroup;
+  private final Processing processing;
+  private final BooleanSupplier isOutage;
+  private final GroupMetrics groupMetrics;
+  private final BrokerWatch brokers;
+  private final PauseWatch pause;
+  private final Heartbeat heartbeat;
+  private final RequestTasks requests;
+  private final MaintenanceTask tasks;
+  private final MaintenanceTask deferred;
+  private final ScheduledExecutorService laneTimer;
+  private final ScheduledExecutorService maintenance;
+  private final ScheduledExecutorService pauseTimer;
+  private final ScheduledExecutorService recoveryTimer;
+  private final ScheduledExecutorService backlogTimer;
+  private volatile List<SlowestHeld> slowestHeld = List.of();
+  private volatile GroupCounts counts = GroupCounts.nothing();
+
+  /**
+   * @param isOutage whether nothing can be received or settled at present
+   * @param settling receives database failures; tasks are skipped while it is open
+   */
+  PeriodicTasks(
+      Threads threads,
+      SqlDatabase database,
+      String consumerGroup,
+      Processing processing,
+      LaneScheduler lanes,
+      PauseWatch pause,
+      Heartbeat heartbeat,
+      BooleanSupplier isOutage,
+      GroupMetrics groupMetrics,
+      BrokerWatch brokers,
+      RequestTasks requests,
+      CircuitBreaker settling,
+      Consumer<Throwable> onFatal) {
+    this.laneTimer = threads.scheduler("lanes", 2);
+    this.maintenance = threads.scheduler("upkeep", 1);
+    this.pauseTimer = threads.scheduler("pause", 1);
+    this.recoveryTimer = threads.scheduler("recovery", 1);
+    this.backlogTimer = threads.scheduler("backlog", 1);
+    this.database = database;
+    this.consumerGroup = consumerGroup;
+    this.processing = processing;
+    this.pause = pause;
+    this.heartbeat = heartbeat;
+    this.isOutage = isOutage;
+    this.groupMetrics = groupMetrics;
+    this.brokers = brokers;
+    this.requests = requests;
+    this.deferred =
+        new MaintenanceTask(
+            "deferred messages", List.of(lanes::continueDeferred), settling, onFatal);
+    this.tasks =
+        new MaintenanceTask(
+            "held messages and gaps",
+            List.of(
+                processing.gapTimeout()::resumeClosedGaps,
+                () -> processing.heldMessages().groupsToDrain().forEach(lanes::drain),
+                brokers::update,
+                this::parkOverdueGaps,
+                processing.pendingWrites()::flush,
+                this::countGroups),
+            settling,
+            onFatal);
+  }
+
+  /** Schedules all tasks. */
+  void start(
+      HandlerWatchdog.Limits handlerLimits,
+      Recovery recovery,
+      Optional<PurgeTask> purge,
+      Optional<BacklogWatch> backlog) {
+    every(pauseTimer, this::checkPause, SECOND, SECOND);
+    every(maintenance, heartbeat, SECOND, SECOND);
+    requests.start();
+    every(laneTimer, unlessPaused(deferred), Duration.ZERO, SECOND);
+    every(laneTimer, () -> processing.watchdog().check(handlerLimits), SECOND, SECOND);
+    every(maintenance, unlessPaused(tasks), PAUSE, PAUSE);
+    every(recoveryTimer, recovery, POLL_INTERVAL, POLL_INTERVAL);
+    purge.ifPresent(
+        task -> every(maintenance, unlessPaused(task), PurgeTask.PAUSE, PurgeTask.PAUSE));
+    every(backlogTimer, brokers::readRoute, Duration.ZERO, BrokerWatch.ROUTE_INTERVAL);
+    backlog.ifPresent(watch -> every(backlogTimer, watch, Duration.ZERO, BacklogWatch.PAUSE));
+  }
+
+  /**
+   * Checks for a pause. A paused worker closes its connections, so that the database can be
+   * stopped, renamed or restored.
+   */
+  private void checkPause() {
+    boolean before = pause.isPaused();
+    pause.run();
+    if (pause.isPaused()) {
+      database.closeIdleConnections();
+    } else if (before) {
+      database.keepConnections();
+    }
+  }
+
+  private Runnable unlessPaused(Runnable task) {
+    return () -> {
+      if (!pause.isPaused()) {
+        task.run();
+      }
+    };
+  }
+
+  /** Returns the groups whose held messages wait longest, as last seen. */
+  List<SlowestHeld> slowestHeld() {
+    return slowestHeld;
+  }
+
+  /** Returns the numbers of blocked groups and messages, as last seen. */
+  GroupCounts counts() {
+    return counts;
+  }
+
+  /** Begins no further message of a parked group. */
+  void stopRedrives() {
+    requests.stop();
+  }
+
+  /**
+   * Stops the tasks, and finishes the remaining database work.
+   *
+   * @param limit how long that may take
+   */
+  void stop(Duration limit) throws InterruptedException {
+    requests.close(limit.dividedBy(2));
+    pauseTimer.shutdownNow();
+    recoveryTimer.shutdownNow();
+    backlogTimer.shutdownNow();
+    laneTimer.shutdown();
+    if (!processing.deferrals().isEmpty()) {
+      maintenance.execute(processing.deferrals()::releaseAll);
+    }
+    new FinalMaintenance(maintenance, processing.pendingWrites(), heartbeat).run(limit);
+  }
+
+  private static void every(
+      ScheduledExecutorService timer, Runnable task, Duration first, Duration pause) {
+    timer.scheduleWithFixedDelay(task, first.toMillis(), pause.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  /** Parks overdue gaps. Writes nothing unless a group is waiting. */
+  private void parkOverdueGaps() {
+    if (counts.groups().containsKey(GroupState.WAITING) && !isOutage.getAsBoolean()) {
+      processing.gapTimeout().confirmReceiving();
+      processing.gapTimeout().parkOverdue();
+    }
+  }
+
+  private void countGroups() {
+    counts = GroupCounts.read(database.reading(), consumerGroup);
+    groupMetrics.show(counts);
+    slowestHeld = SlowestHeld.read(database.reading(), consumerGroup, HeadOfLine.SHOWN);
+  }
+}

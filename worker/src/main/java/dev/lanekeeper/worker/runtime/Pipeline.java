@@ -1,0 +1,74 @@
+package dev.lanekeeper.worker.runtime;
+
+import dev.lanekeeper.api.MessageHandler;
+import dev.lanekeeper.program.Listeners;
+import dev.lanekeeper.program.jdbc.SqlDatabase;
+import dev.lanekeeper.worker.consumer.ConsumerRules;
+import dev.lanekeeper.worker.consumer.Rule;
+import dev.lanekeeper.worker.fault.FaultPoints;
+import dev.lanekeeper.worker.message.Decoder;
+import dev.lanekeeper.worker.operate.request.RequestActions;
+import dev.lanekeeper.worker.process.ProcessListener;
+import dev.lanekeeper.worker.process.Processing;
+import dev.lanekeeper.worker.settings.ConsumerSettings;
+import dev.lanekeeper.worker.store.Dialect;
+import dev.lanekeeper.worker.trace.MessageTraces;
+import dev.lanekeeper.worker.transaction.ProvidedTransaction;
+import org.jdbi.v3.core.Jdbi;
+
+/**
+ * The components that decode and process a consumer's messages. They have no threads. Thread-safe.
+ *
+ * @param handlerJdbi the source of the transactions in which the handler runs
+ */
+public record Pipeline(
+    Decoder decoder,
+    Processing.Rules rules,
+    Processing processing,
+    RequestActions actions,
+    MessageTraces traces,
+    Jdbi handlerJdbi) {
+
+  /** Records the consumer's rules in the database, and creates the components. */
+  static Pipeline create(
+      EngineContext context,
+      String consumerGroup,
+      MessageHandler handler,
+      ConsumerSettings settings,
+      SqlDatabase database,
+      Listeners<ProcessListener> listeners,
+      FaultPoints faults) {
+    Jdbi jdbi = database.jdbi();
+    Jdbi handlerJdbi =
+        context
+            .transactions()
+            .map(provider -> ProvidedTransaction.jdbi(database, provider))
+            .orElse(jdbi);
+    ConsumerRules keyRules =
+        WorkerRules.adopt(
+            jdbi,
+            consumerGroup,
+            settings.keyRules().with(Rule.TAGS, String.join(",", settings.tags())));
+    Decoder decoder = new Decoder(consumerGroup, keyRules.keys());
+    Processing.Rules rules = settings.processing(consumerGroup, handler, keyRules.sequences());
+    MessageTraces traces = new MessageTraces(context.spans(), consumerGroup);
+    Processing processing =
+        Processing.of(
+            jdbi,
+            handlerJdbi,
+            Dialect.of(database.engine()),
+            decoder,
+            handler,
+            rules,
+            listeners,
+            traces,
+            faults);
+    return new Pipeline(
+        decoder,
+        rules,
+        processing,
+        new RequestActions(jdbi, processing, decoder, handler),
+        traces,
+        handlerJdbi);
+  }
+}

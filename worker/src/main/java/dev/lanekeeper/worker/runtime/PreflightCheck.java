@@ -1,0 +1,59 @@
+package dev.lanekeeper.worker.runtime;
+
+import dev.lanekeeper.program.ProgramException;
+import dev.lanekeeper.program.output.CountText;
+import dev.lanekeeper.worker.doctor.Diagnosis;
+import dev.lanekeeper.worker.doctor.Finding;
+import dev.lanekeeper.worker.doctor.Severity;
+import dev.lanekeeper.worker.settings.Preflight;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Decides from the doctor's findings whether a worker may start. Immutable. */
+final class PreflightCheck {
+  private static final Logger log = LoggerFactory.getLogger(PreflightCheck.class);
+
+  private final Preflight mode;
+  private final UnaryOperator<String> spelling;
+
+  PreflightCheck(Preflight mode, UnaryOperator<String> spelling) {
+    this.spelling = spelling;
+    this.mode = mode;
+  }
+
+  /**
+   * Runs the checks and logs their warnings. Errors are thrown or logged, depending on the mode.
+   *
+   * @throws ProgramException if the checks are enforced and one fails
+   */
+  void pass(Supplier<Diagnosis> examination) {
+    switch (mode) {
+      case OFF -> {}
+      case WARN -> warn(examination.get());
+      case ENFORCE -> {
+        Diagnosis diagnosis = examination.get();
+        List<Finding> obstacles = diagnosis.obstacles();
+        if (!obstacles.isEmpty()) {
+          throw refusal(diagnosis, obstacles.size() - 1);
+        }
+        warn(diagnosis);
+      }
+    }
+  }
+
+  private void warn(Diagnosis diagnosis) {
+    diagnosis.findings().stream()
+        .filter(found -> found.severity().compareTo(Severity.WARNING) >= 0)
+        .forEach(found -> log.warn("preflight: {}", spelling.apply(found.line())));
+  }
+
+  private static ProgramException refusal(Diagnosis diagnosis, int others) {
+    String more =
+        others == 0 ? "" : " (" + CountText.of(others, "more finding") + ": see worker.jar doctor)";
+    return new ProgramException(
+        diagnosis.exitCode(), diagnosis.obstacle().orElseThrow().line() + more);
+  }
+}

@@ -1,0 +1,84 @@
+package dev.lanekeeper.worker.runtime;
+
+import dev.lanekeeper.program.output.CountText;
+import dev.lanekeeper.worker.observe.PurgeMetrics;
+import dev.lanekeeper.worker.receive.CircuitBreaker;
+import dev.lanekeeper.worker.retention.Purge;
+import dev.lanekeeper.worker.retention.Purged;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Deletes old rows, one batch for each call, so that other maintenance can use the thread in
+ * between. Looks for more rows once a minute. Called by one thread.
+ */
+final class PurgeTask implements Runnable {
+  private static final Logger log = LoggerFactory.getLogger(PurgeTask.class);
+
+  /** The pause between two batches, which leaves the database time for messages. */
+  static final Duration PAUSE = Duration.ofMillis(100);
+
+  private static final Duration REST = Duration.ofMinutes(1);
+
+  private final Purge purge;
+  private final PurgeMetrics metrics;
+  private final LongSupplier nanoTime;
+  private final MaintenanceTask batch;
+  private long nextAt;
+  private long inboxRows;
+  private long groups;
+  private long effects;
+
+  /**
+   * @param nanoTime a monotonic clock, in nanoseconds
+   * @param outage while it is open, nothing is removed
+   */
+  PurgeTask(
+      Purge purge,
+      PurgeMetrics metrics,
+      LongSupplier nanoTime,
+      CircuitBreaker outage,
+      Consumer<Throwable> onFatal) {
+    this.purge = purge;
+    this.metrics = metrics;
+    this.nanoTime = nanoTime;
+    this.batch = new MaintenanceTask("old rows", List.of(this::removeBatch), outage, onFatal);
+    this.nextAt = nanoTime.getAsLong();
+  }
+
+  @Override
+  public void run() {
+    if (nanoTime.getAsLong() - nextAt < 0) {
+      return;
+    }
+    nextAt = nanoTime.getAsLong() + REST.toNanos();
+    batch.run();
+  }
+
+  private void removeBatch() {
+    Purged purged = purge.next();
+    metrics.count(purged);
+    if (purged.moreMayFollow()) {
+      if (inboxRows + groups + effects == 0) {
+        log.info("removing records that are older than --inbox-retention and --group-retention");
+      }
+      inboxRows += purged.inboxRows();
+      groups += purged.groups();
+      effects += purged.effects();
+      nextAt = nanoTime.getAsLong();
+    } else if (inboxRows + groups + effects > 0) {
+      log.info(
+          "removed {}, {} and {}",
+          CountText.of(inboxRows, "inbox row"),
+          CountText.of(groups, "ended message group"),
+          CountText.of(effects, "effect record"));
+      inboxRows = 0;
+      groups = 0;
+      effects = 0;
+    }
+  }
+}

@@ -1,0 +1,104 @@
+package dev.lanekeeper.worker.runtime;
+
+import dev.lanekeeper.program.jdbc.SqlDatabase;
+import dev.lanekeeper.worker.observe.GroupMetrics;
+import dev.lanekeeper.worker.operate.request.AutomaticRedrives;
+import dev.lanekeeper.worker.operate.request.RequestActions;
+import dev.lanekeeper.worker.operate.request.RequestRunner;
+import dev.lanekeeper.worker.receive.CircuitBreaker;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/** Executes operators' requests and automatic redrives in a worker. Thread-safe. */
+final class RequestTasks {
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+  private static final Duration REDRIVE_INTERVAL = Duration.ofSeconds(5);
+
+  private final RequestRunner runner;
+  private final MaintenanceTask polling;
+  private final Optional<MaintenanceTask> redriving;
+  private final ScheduledExecutorService timer;
+  private final AtomicInteger runningTasks = new AtomicInteger();
+
+  /**
+   * @param settling the tasks are skipped while this circuit breaker is open
+   */
+  RequestTasks(
+      Threads threads,
+      SqlDatabase database,
+      String consumerGroup,
+      RequestActions actions,
+      List<Duration> redriveAfter,
+      BooleanSupplier isPaused,
+      GroupMetrics metrics,
+      CircuitBreaker settling,
+      Consumer<Throwable> onFatal) {
+    this.timer = threads.scheduler("request-timer", 2);
+    this.runner = new RequestRunner(database, consumerGroup, isPaused);
+    this.polling =
+        new MaintenanceTask(
+            "requests", List.of(() -> runner.poll(actions, onFatal)), settling, onFatal);
+    AutomaticRedrives redrives =
+        new AutomaticRedrives(database.jdbi(), consumerGroup, runner, actions, redriveAfter);
+    List<Runnable> steps =
+        List.of(redrives::run, () -> metrics.showExhaustedRedrives(redrives.exhausted()));
+    this.redriving =
+        redriveAfter.isEmpty()
+            ? Optional.empty()
+            : Optional.of(new MaintenanceTask("parked groups", steps, settling, onFatal));
+  }
+
+  void start() {
+    schedule(polling, POLL_INTERVAL);
+    redriving.ifPresent(task -> schedule(task, REDRIVE_INTERVAL));
+  }
+
+  private void schedule(Runnable task, Duration interval) {
+    var unused =
+        timer.scheduleWithFixedDelay(
+            () -> runUnlessPaused(task),
+            interval.toMillis(),
+            interval.toMillis(),
+            TimeUnit.MILLISECONDS);
+  }
+
+  /** Counts the task before it checks for a pause, so that no heartbeat can miss a transaction. */
+  private void runUnlessPaused(Runnable task) {
+    runningTasks.incrementAndGet();
+    try {
+      if (runner.mayRun()) {
+        task.run();
+      }
+    } finally {
+      runningTasks.decrementAndGet();
+    }
+  }
+
+  /**
+   * Returns the number of running requests. During a pause, 0 means that no transaction is open.
+   */
+  int running() {
+    int finishingTasks = runner.mayRun() ? 0 : runningTasks.get();
+    return Math.max(finishingTasks, runner.running());
+  }
+
+  /** Starts no further message. Other workers continue the open requests. */
+  void stop() {
+    runner.shutdown();
+    timer.shutdown();
+  }
+
+  /** Stops, and waits for the current messages. */
+  void close(Duration timeout) throws InterruptedException {
+    long start = System.nanoTime();
+    stop();
+    runner.close(timeout);
+    timer.awaitTermination(timeout.toNanos() - (System.nanoTime() - start), TimeUnit.NANOSECONDS);
+  }
+}

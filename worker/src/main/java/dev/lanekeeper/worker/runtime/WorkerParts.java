@@ -1,0 +1,334 @@
+package dev.lanekeeper.worker.runtime;
+
+import dev.lanekeeper.program.Listeners;
+import dev.lanekeeper.program.broker.BrokerConnection;
+import dev.lanekeeper.program.broker.BrokerProbe;
+import dev.lanekeeper.program.broker.ClientStart;
+import dev.lanekeeper.program.jdbc.SqlDatabase;
+import dev.lanekeeper.worker.backlog.BacklogWatch;
+import dev.lanekeeper.worker.consumer.BrokerWatch;
+import dev.lanekeeper.worker.consumer.ConsumerPauses;
+import dev.lanekeeper.worker.consumer.WorkerHealth;
+import dev.lanekeeper.worker.consumer.WorkerRow;
+import dev.lanekeeper.worker.database.Schema;
+import dev.lanekeeper.worker.fault.FaultPoints;
+import dev.lanekeeper.worker.lane.LaneScheduler;
+import dev.lanekeeper.worker.loss.LossSettings;
+import dev.lanekeeper.worker.observe.BrokerMonitor;
+import dev.lanekeeper.worker.observe.EventLog;
+import dev.lanekeeper.worker.observe.GroupMetrics;
+import dev.lanekeeper.worker.observe.Health;
+import dev.lanekeeper.worker.observe.HealthReport;
+import dev.lanekeeper.worker.observe.LaneMonitor;
+import dev.lanekeeper.worker.observe.OutageLog;
+import dev.lanekeeper.worker.observe.PauseLog;
+import dev.lanekeeper.worker.observe.PurgeMetrics;
+import dev.lanekeeper.worker.observe.ReceiveLog;
+import dev.lanekeeper.worker.observe.ReceiveOutage;
+import dev.lanekeeper.worker.observe.WorkerMetrics;
+import dev.lanekeeper.worker.operate.WorkerSettings;
+import dev.lanekeeper.worker.order.OffsetExemption;
+import dev.lanekeeper.worker.process.CrashDetection;
+import dev.lanekeeper.worker.process.HandlerWatchdog;
+import dev.lanekeeper.worker.process.Processing;
+import dev.lanekeeper.worker.receive.CircuitBreaker;
+import dev.lanekeeper.worker.receive.IdleTimer;
+import dev.lanekeeper.worker.receive.OrderFilter;
+import dev.lanekeeper.worker.receive.PauseWatch;
+import dev.lanekeeper.worker.receive.PositionReporter;
+import dev.lanekeeper.worker.receive.PushReceiver;
+import dev.lanekeeper.worker.receive.ReceiveFaultPoints;
+import dev.lanekeeper.worker.receive.ReceiveListener;
+import dev.lanekeeper.worker.receive.ReceiveSettings;
+import dev.lanekeeper.worker.receive.Receiver;
+import dev.lanekeeper.worker.receive.Recovery;
+import dev.lanekeeper.worker.receive.SimpleReceiver;
+import dev.lanekeeper.worker.retention.Purge;
+import dev.lanekeeper.worker.retention.Retention;
+import dev.lanekeeper.worker.settings.ConsumerSettings;
+import dev.lanekeeper.worker.settings.EngineSetting;
+import dev.lanekeeper.worker.settings.PoolSizes;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Consumer;
+import org.apache.rocketmq.client.apis.ClientConfiguration;
+
+/**
+ * The composition root: puts the parts of a worker together by hand. Nothing runs before {@link
+ * WorkerRuntime} starts it.
+ */
+final class WorkerParts {
+
+  final Health health;
+  final ScheduledExecutorService timer;
+
+  final WorkerMetrics metrics;
+  private final SqlDatabase database;
+  final Processing processing;
+  final PeriodicTasks tasks;
+  final RequestTasks requests;
+  final Optional<PurgeTask> purge;
+  final LaneScheduler lanes;
+  final HandlerWatchdog.Limits handlerLimits;
+  final Receiver receiver;
+  final OrderTask order;
+  final LossTask loss;
+  final IdleTimer idleTimer;
+  final PauseWatch pause;
+  final Heartbeat heartbeat;
+  final CircuitBreaker settling;
+  final CircuitBreaker receiving;
+  final Recovery recovery;
+  final Optional<BacklogWatch> backlog;
+  final String description;
+  private final HealthReport healthReport;
+
+  WorkerParts(
+      EngineContext context,
+      ConsumerDefinition consumer,
+      ConsumerSettings settings,
+      SqlDatabase database,
+      MeterRegistry registry,
+      Threads threads,
+      Consumer<Throwable> onFatal) {
+    String topic = consumer.topic();
+    String group = consumer.consumerGroup();
+    BrokerConnection broker = context.requireBroker();
+    ClientConfiguration client = broker.clientConfiguration();
+    ReceiveSettings receiveSettings = settings.receiving(topic, group);
+    Duration outageThreshold = settings.duration(EngineSetting.OUTAGE_THRESHOLD);
+    String mode = settings.mode().name().toLowerCase(Locale.ROOT);
+    FaultPoints faults = FaultPoints.ofThisProcess();
+    this.database = database;
+    this.timer = threads.scheduler("timer", 1);
+    this.metrics = new WorkerMetrics(registry, Clock.systemUTC(), System::nanoTime);
+    OutageLog outageLog = new OutageLog();
+    this.settling =
+        new CircuitBreaker(
+            CircuitBreaker.Side.SETTLING, outageThreshold, System::nanoTime, outageLog);
+    this.receiving =
+        new CircuitBreaker(
+            CircuitBreaker.Side.RECEIVING, outageThreshold, System::nanoTime, outageLog);
+
+    this.pause =
+        new PauseWatch(
+            () ->
+                database
+                    .reading()
+                    .withHandle(handle -> new ConsumerPauses().current(handle, group)),
+            new PauseLog());
+    this.health =
+        new Health(
+            pause::isPaused, () -> isOutage(settling), () -> isOutage(receiving), System::nanoTime);
+    metrics.showPause(registry, pause::isPaused);
+    metrics.showOutage(registry, settling.side(), () -> isOutage(settling));
+    metrics.showOutage(registry, receiving.side(), () -> isOutage(receiving));
+    this.purge =
+        settings
+            .retention()
+            .map(
+                checked ->
+                    new PurgeTask(
+                        new Purge(database.jdbi(), group, UUID.randomUUID().toString(), checked),
+                        new PurgeMetrics(registry),
+                        System::nanoTime,
+                        settling,
+                        onFatal));
+    LaneMonitor laneMonitor = new LaneMonitor(registry);
+    Pipeline pipeline =
+        Pipeline.create(
+            context,
+            group,
+            consumer.handler(),
+            settings,
+            database,
+            Listeners.of(new EventLog(settling), metrics, laneMonitor),
+            faults);
+    this.processing = pipeline.processing();
+    laneMonitor.show(processing);
+    this.handlerLimits =
+        HandlerWatchdog.Limits.of(settings.duration(EngineSetting.HANDLER_TIMEOUT));
+    this.heartbeat =
+        new Heartbeat(
+            database.jdbi(),
+            new WorkerRow.Identity(
+                group,
+                topic,
+                ProcessInfo.host(),
+                ProcessHandle.current().pid(),
+                ProcessInfo.version(),
+                mode,
+                consumer.handlerNames()),
+            pause::isPaused,
+            this::busy,
+            this::currentHealth,
+            System::nanoTime,
+            settings.duration(EngineSetting.CAUTIOUS_START));
+    this.lanes =
+        new LaneScheduler(
+            group,
+            settings.lanes(
+                PoolSizes.handlers(
+                    database.engine(), settings.concurrency(), PoolSizes.of(settings))),
+            processing,
+            new CrashDetection(System::nanoTime, heartbeat::mayHaveCrashed),
+            threads.handlers(settings.concurrency()),
+            timer,
+            System::nanoTime,
+            onFatal);
+    metrics.showLanes(registry, lanes::lanes, lanes::busy);
+    GroupMetrics groupMetrics = new GroupMetrics(registry);
+    new WorkerSettings(database.jdbi(), group)
+        .record(consumer.handlerNames(), pipeline.rules().onUnknownEffect());
+    this.requests =
+        new RequestTasks(
+            threads,
+            database,
+            group,
+            pipeline.actions(),
+            settings.redriveAfter(),
+            pause::isPaused,
+            groupMetrics,
+            settling,
+            onFatal);
+    BrokerProbe probe = new BrokerProbe(client, broker.requestTimeout());
+    BrokerWatch brokers =
+        new BrokerWatch(
+            database.jdbi(),
+            group,
+            topic,
+            () -> probe.brokers(topic),
+            new BrokerMonitor(registry, topic));
+    this.tasks =
+        new PeriodicTasks(
+            threads,
+            database,
+            group,
+            processing,
+            lanes,
+            pause,
+            heartbeat,
+            this::isOutage,
+            groupMetrics,
+            brokers,
+            requests,
+            settling,
+            onFatal);
+    this.loss =
+        new LossTask(
+            threads,
+            database.jdbi(),
+            new LossSettings(
+                group,
+                topic,
+                !settings.tags().isEmpty(),
+                settings.retention().map(Retention::inbox)),
+            settings.onLostCommits(),
+            settings.nameServers(broker),
+            lanes,
+            pause::isPaused,
+            registry);
+    if (context.transactions().isPresent()) {
+      loss.guard().installIn(pipeline.handlerJdbi());
+    }
+    this.order =
+        new OrderTask(
+            threads,
+            database,
+            receiveSettings,
+            new OffsetExemption(pipeline.decoder(), pipeline.rules().sequences()),
+            lanes,
+            registry);
+    Duration invisibleTime =
+        switch (settings.mode()) {
+          case SIMPLE -> receiveSettings.invisibleTime();
+          case PUSH -> PushReceiver.INVISIBLE_TIME;
+        };
+    this.idleTimer = new IdleTimer(invisibleTime, System::nanoTime);
+    Listeners<ReceiveListener> receiveListeners =
+        Listeners.of(
+            new ReceiveOutage(receiving),
+            new ReceiveLog(System::nanoTime),
+            idleTimer,
+            metrics,
+            new ReceiveFaultPoints(faults));
+    Receiver.Parts receiverParts =
+        new Receiver.Parts(
+            client,
+            ClientStart.ofConsumer(broker, topic, group),
+            receiveSettings,
+            new PositionReporter(
+                new OrderFilter(
+                    order.queueOrder(),
+                    lanes::isHalted,
+                    invisibleTime,
+                    timer,
+                    System::nanoTime,
+                    receiveListeners),
+                loss.guard()),
+            lanes,
+            System::nanoTime,
+            receiveListeners,
+            pipeline.traces(),
+            onFatal);
+    this.receiver =
+        switch (settings.mode()) {
+          case SIMPLE -> new SimpleReceiver(receiverParts, timer);
+          case PUSH -> new PushReceiver(receiverParts, context.host().stopsWhenIdle());
+        };
+    this.recovery =
+        new Recovery(
+            settling,
+            receiver,
+            lanes,
+            () -> pause.isPaused() || loss.guard().isBlocked(),
+            this::probe,
+            System::nanoTime,
+            onFatal);
+    this.backlog =
+        settings
+            .nameServers(broker)
+            .map(
+                endpoint ->
+                    BacklogParts.create(
+                        endpoint,
+                        receiveSettings,
+                        loss.guard(),
+                        registry,
+                        brokers,
+                        () -> isOutage() || pause.isPaused()));
+    this.healthReport =
+        new HealthReport(outageLog, pause::isPaused, brokers, backlog, processing.watchdog());
+    this.description =
+        mode + " mode, topic " + topic + ", consumer group " + group + ", " + broker.endpoints();
+  }
+
+  /** Throws unless the database is available and its schema is complete. */
+  private void probe() {
+    database.jdbi().useHandle(handle -> handle.execute("select 1"));
+    new Schema(database).requireComplete();
+    processing.pendingWrites().flush();
+  }
+
+  private WorkerHealth currentHealth() {
+    return healthReport.get();
+  }
+
+  private int busy() {
+    return lanes.busy() + requests.running();
+  }
+
+  private boolean isOutage() {
+    return settling.isOpen() || receiving.isOpen();
+  }
+
+  /** During a pause, the database or the broker may be down on purpose. */
+  private boolean isOutage(CircuitBreaker side) {
+    return side.isOpen() && !pause.isPaused();
+  }
+}

@@ -1,0 +1,57 @@
+package dev.lanekeeper.worker.runtime;
+
+import dev.lanekeeper.worker.consumer.ConsumerRules;
+import dev.lanekeeper.worker.consumer.RecordedRules;
+import dev.lanekeeper.worker.consumer.Rule;
+import dev.lanekeeper.worker.observe.LogEvent;
+import org.jdbi.v3.core.Jdbi;
+
+/**
+ * Determines the rules of a starting worker, records them, and logs how they differ from the last
+ * ones.
+ */
+public final class WorkerRules {
+  private WorkerRules() {}
+
+  /**
+   * Returns the rules that the worker has to use. Call it before the worker writes any other row.
+   */
+  public static ConsumerRules adopt(Jdbi jdbi, String consumerGroup, ConsumerRules configured) {
+    RecordedRules table = new RecordedRules();
+    ConsumerRules recorded = jdbi.withHandle(handle -> table.read(handle, consumerGroup));
+    ConsumerRules rules = configured.orElse(recorded.inherited());
+    jdbi.useTransaction(handle -> table.write(handle, consumerGroup, rules));
+
+    for (Rule rule : rules.changedSince(recorded)) {
+      LogEvent.RULE_CHANGED
+          .line()
+          .addKeyValue("rule", rule.label())
+          .log(
+              "{} of consumer group {} was \"{}\" and is \"{}\" now. {}. Held messages keep their"
+                  + " keys, unless they had none. Give all workers the same rules",
+              rule.option(),
+              consumerGroup,
+              recorded.get(rule),
+              rules.get(rule),
+              rule.effectOfChange());
+    }
+    if (!rules.get(Rule.GROUP_KEY).equals(configured.get(Rule.GROUP_KEY))) {
+      LogEvent.RULE_KEPT
+          .line()
+          .log(
+              "consumer group {} keeps --group-key message, so messages without a group have no"
+                  + " order. Set --group-key queue to keep the order of each queue, or --group-key"
+                  + " message to turn off this warning",
+              consumerGroup);
+    }
+    if (!rules.get(Rule.TAGS).isEmpty() && rules.sequences().isConsecutive()) {
+      LogEvent.TAGS_FILTERED
+          .line()
+          .log(
+              "--tags filters at the broker. If messages have consecutive sequence numbers, the"
+                  + " other tags leave gaps that park their groups: use --ignore-types instead. If"
+                  + " they have none, --sequence-rule none turns off this warning");
+    }
+    return rules;
+  }
+}

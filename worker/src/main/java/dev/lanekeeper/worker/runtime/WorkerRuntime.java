@@ -1,0 +1,241 @@
+package dev.lanekeeper.worker.runtime;
+
+import dev.lanekeeper.engine.ConsumerHealth;
+import dev.lanekeeper.engine.ConsumerHealth.State;
+import dev.lanekeeper.program.jdbc.SqlDatabase;
+import dev.lanekeeper.program.output.DurationText;
+import dev.lanekeeper.worker.observe.HeadOfLine;
+import dev.lanekeeper.worker.observe.Health;
+import dev.lanekeeper.worker.observe.LogEvent;
+import dev.lanekeeper.worker.observe.Summary;
+import dev.lanekeeper.worker.operate.GroupCounts;
+import dev.lanekeeper.worker.settings.ConsumerSettings;
+import dev.lanekeeper.worker.settings.DrainTime;
+import dev.lanekeeper.worker.store.GroupState;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Starts one worker once, and stops its parts in a safe order: readiness, receiving, lanes, client,
+ * maintenance, threads. Thread-safe.
+ */
+public final class WorkerRuntime {
+  private static final Logger log = LoggerFactory.getLogger(WorkerRuntime.class);
+  private static final Duration LIVENESS_INTERVAL = Duration.ofMillis(100);
+
+  private final EngineContext context;
+  private final Threads threads;
+  private final MeterRegistry registry;
+  private final WorkerParts parts;
+  private final DrainTime drainTime;
+  private final AtomicBoolean failed = new AtomicBoolean();
+  private boolean started;
+  private boolean drained;
+  private volatile boolean stopped;
+  private volatile @Nullable Deadline stopDeadline;
+
+  WorkerRuntime(
+      EngineContext context,
+      ConsumerDefinition consumer,
+      ConsumerSettings settings,
+      SqlDatabase database) {
+    boolean isDedicated = context.host().isDedicated();
+    this.context = context;
+    this.drainTime = settings.drainTime(context.requireBroker().requestTimeout());
+    this.threads = new Threads(isDedicated ? "" : "lanekeeper-" + consumer.consumerGroup() + "-");
+    this.registry =
+        isDedicated ? context.registry() : tagged(context.registry(), consumer.consumerGroup());
+    try {
+      this.parts =
+          new WorkerParts(context, consumer, settings, database, registry, threads, this::fail);
+    } catch (RuntimeException failure) {
+      release(Deadline.after(Duration.ZERO, System::nanoTime));
+      throw failure;
+    }
+  }
+
+  private static MeterRegistry tagged(MeterRegistry target, String consumerGroup) {
+    CompositeMeterRegistry view = new CompositeMeterRegistry(target.config().clock());
+    view.config().commonTags("consumer_group", consumerGroup);
+    return view.add(target);
+  }
+
+  @SuppressWarnings("FutureReturnValueIgnored") // If the liveness task fails, so does the probe.
+  synchronized void start() {
+    if (started || isStopping()) {
+      return;
+    }
+    started = true;
+    parts.loss.start(this::fail);
+    parts.pause.run();
+    parts.processing.heldMessages().regroupParkedQueues();
+    parts.heartbeat.run();
+    if (parts.pause.isPaused()) {
+      parts.lanes.pause();
+    }
+    parts.processing.deferrals().refresh();
+    parts.receiver.start();
+    parts.health.receiving();
+    parts.metrics.receivingBegins();
+    parts.tasks.start(parts.handlerLimits, parts.recovery, parts.purge, parts.backlog);
+    parts.order.start(parts.settling, this::fail);
+    threads
+        .scheduler("liveness", 1)
+        .scheduleWithFixedDelay(
+            this::checkLiveness, 0, LIVENESS_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+    if (!context.host().isDedicated()) {
+      LogEvent.RECEIVING.line().log("receiving: {}", description());
+    }
+  }
+
+  private void checkLiveness() {
+    parts.lanes.lanes(); // Blocks if the lanes are deadlocked, so that the probe fails.
+    parts.health.beat();
+    parts.health.setNeedsRestart(parts.processing.watchdog().hasLostTooManyThreads());
+  }
+
+  /** Stops in a new thread, because the stop waits for the thread that has failed. */
+  private void fail(Throwable error) {
+    if (failed.compareAndSet(false, true)) {
+      try {
+        context.onFatal().accept(error);
+      } finally {
+        threads.named("stop").newThread(this::stop).start();
+      }
+    }
+  }
+
+  /** Stops taking messages without waiting, and returns the deadline for the whole stop. */
+  public synchronized Deadline beginStop() {
+    if (stopDeadline == null) {
+      stopDeadline = Deadline.after(drainTime.total(), System::nanoTime);
+      parts.health.stopping();
+      parts.receiver.stopReceiving();
+      parts.lanes.stop();
+      parts.tasks.stopRedrives();
+    }
+    return stopDeadline;
+  }
+
+  /** Stops the worker unless it has stopped, and returns whether all its messages were finished. */
+  synchronized boolean stop() {
+    if (stopped) {
+      return drained;
+    }
+    Deadline deadline = beginStop();
+    boolean interrupted = Thread.interrupted(); // Applications often close because of an interrupt.
+    try {
+      drained = !started || drain(deadline);
+    } catch (InterruptedException hurried) {
+      interrupted = true;
+    } finally {
+      parts.timer.shutdownNow();
+      release(deadline);
+      stopped = true;
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+    if (!drained && !failed.get()) {
+      LogEvent.CUT_OFF
+          .line()
+          .log(
+              "some messages were not finished within --drain-timeout ({}): they are rolled back,"
+                  + " and delivered again",
+              DurationText.of(drainTime.total()));
+    }
+    return drained;
+  }
+
+  /** Gives each step the remaining time, minus a reserve for the later steps. */
+  private boolean drain(Deadline deadline) throws InterruptedException {
+    Duration half = drainTime.disconnectTimeout().dividedBy(2);
+    Duration quarter = half.dividedBy(2);
+    boolean finished =
+        parts.receiver.close(deadline.remainingMinus(drainTime.disconnectTimeout()), half);
+    finished &= parts.lanes.awaitIdle(finished ? deadline.remainingMinus(half) : Duration.ZERO);
+    if (parts.health.isStarted()) {
+      log.info(
+          "disconnected from the broker{}",
+          context.host().isDedicated() ? "; closing the database" : "");
+    }
+    finished &= parts.order.stop(deadline.remainingMinus(quarter).dividedBy(2));
+    parts.loss.stop(deadline.remainingMinus(quarter).dividedBy(2));
+    parts.tasks.stop(deadline.remainingMinus(quarter));
+    return finished;
+  }
+
+  /** Ends the threads, and removes the gauges, which would hide those of the next worker. */
+  private void release(Deadline deadline) {
+    if (!context.host().isDedicated()) {
+      threads.close(deadline);
+      registry.getMeters().stream().filter(Gauge.class::isInstance).forEach(registry::remove);
+    }
+  }
+
+  boolean isStopping() {
+    return stopDeadline != null;
+  }
+
+  ConsumerHealth snapshot() {
+    GroupCounts counts = parts.tasks.counts();
+    return new HealthSnapshot(
+        state(),
+        !failed.get() && parts.health.isAlive(),
+        counts.groups().getOrDefault(GroupState.PARKED, 0L),
+        counts.held(),
+        counts.dead());
+  }
+
+  private State state() {
+    if (failed.get()) {
+      return State.FAILED;
+    }
+    if (isStopping()) {
+      return stopped ? State.STOPPED : State.STOPPING;
+    }
+    if (!parts.health.isReady()) {
+      return parts.health.isStarted() ? State.OUTAGE : State.STARTING;
+    }
+    return parts.pause.isPaused() ? State.PAUSED : State.RECEIVING;
+  }
+
+  /** Returns whether the worker has no work left, and has received nothing for this time. */
+  public boolean isIdleFor(Duration time) {
+    return parts.lanes.lanes() == 0
+        && parts.receiver.isReceiving()
+        && parts.order.isIdle()
+        && parts.processing.deferrals().isEmpty()
+        && parts.idleTimer.isIdleFor(time)
+        && parts.health.isTakingMessages()
+        && parts.metrics.sinceDelivery() > time.toNanos();
+  }
+
+  /** Returns the groups that have waited longest, in lanes or with held messages. */
+  public HeadOfLine slowest() {
+    return HeadOfLine.of(
+        parts.lanes.slowest(HeadOfLine.SHOWN),
+        parts.tasks.slowestHeld(),
+        parts.processing.deferrals().backlog().groups());
+  }
+
+  public Health health() {
+    return parts.health;
+  }
+
+  public Summary summary() {
+    return parts.metrics.summary();
+  }
+
+  /** Describes the mode, topic, consumer group and proxy for the log. */
+  public String description() {
+    return parts.description;
+  }
+}

@@ -1,0 +1,395 @@
+package dev.lanekeeper.worker.settings;
+
+import dev.lanekeeper.api.MessageHandler;
+import dev.lanekeeper.program.ExitCode;
+import dev.lanekeeper.program.ProgramException;
+import dev.lanekeeper.program.broker.BrokerConnection;
+import dev.lanekeeper.program.broker.Endpoints;
+import dev.lanekeeper.program.broker.NameServers;
+import dev.lanekeeper.program.broker.Names;
+import dev.lanekeeper.program.database.SessionValues;
+import dev.lanekeeper.program.jdbc.SessionSettings;
+import dev.lanekeeper.program.output.DurationText;
+import dev.lanekeeper.program.settings.Durations;
+import dev.lanekeeper.program.settings.Problems;
+import dev.lanekeeper.worker.consumer.ConsumerRules;
+import dev.lanekeeper.worker.consumer.Rule;
+import dev.lanekeeper.worker.doctor.Needs;
+import dev.lanekeeper.worker.effect.OnUnknownEffect;
+import dev.lanekeeper.worker.failure.RetryPolicy;
+import dev.lanekeeper.worker.lane.LaneSettings;
+import dev.lanekeeper.worker.loss.OnLostCommits;
+import dev.lanekeeper.worker.process.OnExhausted;
+import dev.lanekeeper.worker.process.OnReordered;
+import dev.lanekeeper.worker.process.Processing;
+import dev.lanekeeper.worker.receive.PushReceiver;
+import dev.lanekeeper.worker.receive.ReceiveSettings;
+import dev.lanekeeper.worker.receive.SimpleReceiver;
+import dev.lanekeeper.worker.retention.Retention;
+import dev.lanekeeper.worker.store.InboxBody;
+import dev.lanekeeper.worker.store.SequencePolicy;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.apache.rocketmq.client.apis.consumer.FilterExpression;
+
+/**
+ * The settings of one consumer, from which each part of the engine gets its own record. Methods
+ * throw a {@link ProgramException} that names the option if a value is invalid. Immutable.
+ *
+ * @param values the settings that the user has given; the others have their defaults
+ */
+public record ConsumerSettings(Map<EngineSetting, String> values) {
+  private static final int DEFAULT_CONCURRENCY = 16;
+  private static final int MAX_THREADS = 1024;
+  private static final int MAX_BATCH = 32;
+  private static final int MAX_DEFAULT_LOOPS = 32;
+  private static final int DEFAULT_SHARED_MESSAGES = 8;
+  private static final int MAX_SHARED_MESSAGES = 64;
+  private static final Duration MIN_INVISIBLE_TIME = Duration.ofSeconds(10);
+  private static final Duration MAX_INVISIBLE_TIME = Duration.ofHours(12);
+
+  public ConsumerSettings {
+    values = Map.copyOf(values);
+  }
+
+  /** Returns a copy with another default for one setting. */
+  public ConsumerSettings withDefault(EngineSetting setting, Object value) {
+    Map<EngineSetting, String> copy = new HashMap<>(values);
+    copy.putIfAbsent(setting, SettingValues.text(value));
+    return new ConsumerSettings(copy);
+  }
+
+  /** Checks that each value has the type of its setting. */
+  public void checkTypes() {
+    Problems problems = new Problems();
+    new TreeMap<>(values).forEach((setting, text) -> problems.collect(() -> setting.parse(text)));
+    problems.throwIfAny();
+  }
+
+  /**
+   * Checks all settings except those of the {@link #session}, and reports the problems together.
+   */
+  public void check(String topic, String consumerGroup, Duration requestTimeout) {
+    checkTypes();
+    new Problems()
+        .collect(() -> receiving(topic, consumerGroup))
+        .collect(() -> lanes(1))
+        .collect(() -> drainTime(requestTimeout))
+        .collect(this::checkProcessing)
+        .collect(this::retention)
+        .collect(this::redriveAfter)
+        .collect(this::poolSize)
+        .throwIfAny();
+  }
+
+  public ReceiveSettings receiving(String topic, String consumerGroup) {
+    Duration invisibleTime = duration(EngineSetting.INVISIBLE_TIME);
+    int minWatchdogSeconds = mode() == Mode.PUSH ? 25 : 10;
+    Problems problems = new Problems();
+    Names.requireTopicAndGroup(problems, "--topic", topic, "--group", consumerGroup);
+    requireCount(problems, EngineSetting.CONCURRENCY, MAX_THREADS);
+    requireCount(problems, EngineSetting.RECEIVE_LOOPS, MAX_THREADS);
+    requireCount(problems, EngineSetting.RECEIVE_BATCH, MAX_BATCH);
+    problems
+        .require(
+            onLostCommits() == OnLostCommits.PAUSE
+                || values.containsKey(EngineSetting.ADMIN_ENDPOINT),
+            "--on-lost-commits has to be pause, unless --admin-endpoint is set")
+        .require(
+            invisibleTime.compareTo(MIN_INVISIBLE_TIME) >= 0
+                && invisibleTime.compareTo(MAX_INVISIBLE_TIME) <= 0,
+            "--invisible-time has to be from 10s to 12h")
+        .require(
+            duration(EngineSetting.WATCHDOG).toSeconds() >= minWatchdogSeconds,
+            "--watchdog has to be at least " + minWatchdogSeconds + "s in this mode")
+        .require(
+            tags().stream().noneMatch(tag -> tag.isEmpty() || tag.equals("*") || tag.contains("|")),
+            "--tags has to be a list such as paid,shipped")
+        .throwIfAny();
+    return new ReceiveSettings(
+        topic,
+        consumerGroup,
+        tags().isEmpty()
+            ? FilterExpression.SUB_ALL
+            : new FilterExpression(String.join("||", tags())),
+        find(EngineSetting.RECEIVE_LOOPS, Integer.class)
+            .orElse(Math.min(concurrency(), MAX_DEFAULT_LOOPS)),
+        find(EngineSetting.RECEIVE_BATCH, Integer.class)
+            .map(OptionalInt::of)
+            .orElse(OptionalInt.empty()),
+        invisibleTime,
+        duration(EngineSetting.WATCHDOG));
+  }
+
+  /** Returns the tags to receive, or an empty list for all. Accepts RocketMQ's own syntax too. */
+  public List<String> tags() {
+    String tags = values.getOrDefault(EngineSetting.TAGS, "").strip();
+    return tags.isEmpty() || tags.equals("*")
+        ? List.of()
+        : Stream.of(tags.split(",|\\|\\|", -1)).map(String::strip).sorted().toList();
+  }
+
+  /** Returns the NameServers, which get the same credentials as the proxy. */
+  public Optional<NameServers> nameServers(BrokerConnection broker) {
+    return find(EngineSetting.ADMIN_ENDPOINT, Endpoints.class)
+        .map(
+            endpoints ->
+                new NameServers(endpoints, broker.clientConfiguration().getCredentialsProvider()));
+  }
+
+  /** Returns the settings for lanes whose handlers may use this number of connections. */
+  public LaneSettings lanes(int connections) {
+    int maxDeferred = get(EngineSetting.MAX_DEFERRED, Integer.class);
+    OptionalDouble maxRate =
+        find(EngineSetting.MAX_RATE, Double.class)
+            .map(OptionalDouble::of)
+            .orElse(OptionalDouble.empty());
+    new Problems()
+        .require(maxDeferred >= 1, "--max-deferred has to be at least 1")
+        .require(maxRate.orElse(1) >= 0.001, "--max-rate has to be at least 0.001")
+        .require(
+            duration(EngineSetting.HANDLER_TIMEOUT).toSeconds() >= 1,
+            "--handler-timeout has to be at least 1s")
+        .collect(this::deferAfter)
+        .throwIfAny();
+    return new LaneSettings(connections, deferAfter(), maxDeferred, maxRate);
+  }
+
+  private Optional<Duration> deferAfter() {
+    String text = get(EngineSetting.DEFER_AFTER, String.class);
+    try {
+      return text.equalsIgnoreCase("off") ? Optional.empty() : Optional.of(Durations.parse(text));
+    } catch (IllegalArgumentException invalid) {
+      throw new ProgramException(
+          ExitCode.USAGE, "--defer-after has to be off, or a duration such as 50ms", invalid);
+    }
+  }
+
+  /**
+   * Returns the time to stop, which must be enough for the last receive call.
+   *
+   * @param requestTimeout the time that a push client adds to its long polls
+   */
+  public DrainTime drainTime(Duration requestTimeout) {
+    Duration lastReceive =
+        switch (mode()) {
+          case SIMPLE -> SimpleReceiver.LONG_POLL;
+          case PUSH -> PushReceiver.LONG_POLL.plus(requestTimeout);
+        };
+    Duration minimum = DrainTime.least(lastReceive);
+    if (duration(EngineSetting.DRAIN_TIMEOUT).compareTo(minimum) < 0) {
+      throw new ProgramException(
+          ExitCode.USAGE,
+          String.format(
+              Locale.ROOT,
+              "--drain-timeout has to be at least %ds in this mode: a receive can take %ds, and"
+                  + " stopping earlier would delay its message for all workers",
+              minimum.toSeconds(),
+              lastReceive.toSeconds()));
+    }
+    return DrainTime.of(duration(EngineSetting.DRAIN_TIMEOUT));
+  }
+
+  /** Checks the settings of {@link #processing} and {@link #keyRules}. */
+  public void checkProcessing() {
+    Problems problems = new Problems();
+    requireCount(problems, EngineSetting.MESSAGES_PER_TRANSACTION, MAX_SHARED_MESSAGES);
+    problems
+        .collect(() -> checkKeyRules(keyRules()))
+        .require(get(EngineSetting.MAX_HELD, Integer.class) >= 1, "--max-held has to be at least 1")
+        .collect(this::retries)
+        .throwIfAny();
+  }
+
+  public Processing.Rules processing(
+      String consumerGroup, MessageHandler handler, SequencePolicy sequences) {
+    return new Processing.Rules(
+        consumerGroup,
+        sequences,
+        get(EngineSetting.ON_EXHAUSTED, OnExhausted.class),
+        get(EngineSetting.ON_REORDERED, OnReordered.class),
+        get(EngineSetting.ON_UNKNOWN_EFFECT, OnUnknownEffect.class),
+        retries(),
+        get(EngineSetting.MAX_HELD, Integer.class),
+        find(EngineSetting.MESSAGES_PER_TRANSACTION, Integer.class)
+            .orElse(handler.canShareTransactions() ? DEFAULT_SHARED_MESSAGES : 1),
+        duration(EngineSetting.GAP_TIMEOUT),
+        get(EngineSetting.INBOX_BODY, InboxBody.class));
+  }
+
+  private RetryPolicy retries() {
+    try {
+      return new RetryPolicy(
+          maxAttempts(),
+          duration(EngineSetting.BACKOFF_INITIAL),
+          duration(EngineSetting.BACKOFF_MAX),
+          duration(EngineSetting.TRY_AGAIN_MAX));
+    } catch (IllegalArgumentException invalid) {
+      throw new ProgramException(
+          ExitCode.USAGE,
+          "--max-attempts, --backoff-initial, --backoff-max, --try-again-max: "
+              + invalid.getMessage(),
+          invalid);
+    }
+  }
+
+  /** Returns the rules for keys and sequences that the user has given. */
+  public ConsumerRules keyRules() {
+    Map<Rule, String> rules = new EnumMap<>(Rule.class);
+    for (Rule rule : EnumSet.complementOf(EnumSet.of(Rule.TAGS))) {
+      EngineSetting.named(rule.label()).map(values::get).ifPresent(value -> rules.put(rule, value));
+    }
+    return new ConsumerRules(rules);
+  }
+
+  /** Checks each rule, and then their combination. */
+  public static void checkKeyRules(ConsumerRules rules) {
+    // Every valid key is allowed with rising sequences.
+    ConsumerRules lenient = ConsumerRules.DEFAULT.with(Rule.SEQUENCE_RULE, "rising");
+    Problems problems = new Problems();
+    for (Rule rule : Rule.values()) {
+      problems.collect(() -> requireValid(lenient.with(rule, rules.get(rule))));
+    }
+    problems.throwIfAny();
+    requireValid(rules);
+  }
+
+  private static void requireValid(ConsumerRules rules) {
+    try {
+      rules.keys();
+    } catch (IllegalArgumentException invalid) {
+      throw new ProgramException(ExitCode.USAGE, String.valueOf(invalid.getMessage()), invalid);
+    }
+  }
+
+  /** Returns the retention times, or empty if no rows are deleted. */
+  public Optional<Retention> retention() {
+    if (!get(EngineSetting.PURGE, Boolean.class)) {
+      return Optional.empty();
+    }
+    new Problems()
+        .collect(() -> requireHorizon(EngineSetting.INBOX_RETENTION))
+        .collect(() -> requireHorizon(EngineSetting.GROUP_RETENTION))
+        .throwIfAny();
+    return Optional.of(
+        new Retention(
+            duration(EngineSetting.INBOX_RETENTION), duration(EngineSetting.GROUP_RETENTION)));
+  }
+
+  private void requireHorizon(EngineSetting retention) {
+    if (duration(retention).compareTo(duration(EngineSetting.REDELIVERY_HORIZON)) < 0) {
+      throw new ProgramException(
+          ExitCode.CONFIGURATION,
+          retention.option()
+              + " "
+              + DurationText.of(duration(retention))
+              + " is shorter than --redelivery-horizon "
+              + DurationText.of(duration(EngineSetting.REDELIVERY_HORIZON))
+              + ": a message that is delivered again after its record was deleted could be"
+              + " applied twice. Increase it, lower --redelivery-horizon if the broker's"
+              + " fileReservedTime allows it, or start with --no-purge");
+    }
+  }
+
+  /** Returns the delays of automatic redrives in their order; empty for never. */
+  public List<Duration> redriveAfter() {
+    List<Duration> delays =
+        SettingValues.durations(values.getOrDefault(EngineSetting.REDRIVE_AFTER, ""));
+    if (delays.stream().anyMatch(delay -> delay.toSeconds() < 1)) {
+      throw new ProgramException(
+          ExitCode.USAGE, "--redrive-after: each time has to be at least 1s, such as 5m,30m,2h");
+    }
+    return delays;
+  }
+
+  public Optional<Integer> poolSize() {
+    return find(EngineSetting.DB_POOL_SIZE, Integer.class).map(PoolSizes::requireValid);
+  }
+
+  public SessionSettings session() {
+    return SessionValues.parse(
+        values.get(EngineSetting.SCHEMA),
+        get(EngineSetting.SESSION_TIME_ZONE, String.class),
+        duration(EngineSetting.LOCK_TIMEOUT),
+        duration(EngineSetting.STATEMENT_TIMEOUT),
+        duration(EngineSetting.IDLE_IN_TRANSACTION_TIMEOUT));
+  }
+
+  /**
+   * Returns what the doctor compares with the broker and the database.
+   *
+   * @param databaseFlags the flags that select the database in suggested commands
+   */
+  public Needs needs(
+      String topic,
+      String consumerGroup,
+      BrokerConnection broker,
+      boolean isEmbedded,
+      String databaseFlags) {
+    return new Needs(
+        topic,
+        consumerGroup,
+        !tags().isEmpty(),
+        mode() == Mode.SIMPLE,
+        concurrency(),
+        PoolSizes.of(this),
+        maxAttempts(),
+        receiving(topic, consumerGroup).invisibleTime(),
+        duration(EngineSetting.LOCK_TIMEOUT),
+        duration(EngineSetting.STATEMENT_TIMEOUT),
+        find(EngineSetting.MIGRATE, Boolean.class).orElse(isEmbedded),
+        databaseFlags,
+        retention().map(checked -> duration(EngineSetting.REDELIVERY_HORIZON)),
+        nameServers(broker));
+  }
+
+  public int concurrency() {
+    return find(EngineSetting.CONCURRENCY, Integer.class).orElse(DEFAULT_CONCURRENCY);
+  }
+
+  public int maxAttempts() {
+    return get(EngineSetting.MAX_ATTEMPTS, Integer.class);
+  }
+
+  public Mode mode() {
+    return get(EngineSetting.MODE, Mode.class);
+  }
+
+  public Preflight preflight() {
+    return get(EngineSetting.PREFLIGHT, Preflight.class);
+  }
+
+  public OnLostCommits onLostCommits() {
+    return get(EngineSetting.ON_LOST_COMMITS, OnLostCommits.class);
+  }
+
+  public Duration duration(EngineSetting setting) {
+    return get(setting, Duration.class);
+  }
+
+  private void requireCount(Problems problems, EngineSetting setting, int max) {
+    int count = find(setting, Integer.class).orElse(1);
+    problems.require(count >= 1 && count <= max, setting.option() + " has to be from 1 to " + max);
+  }
+
+  private <T> T get(EngineSetting setting, Class<T> type) {
+    return find(setting, type).orElseThrow();
+  }
+
+  private <T> Optional<T> find(EngineSetting setting, Class<T> type) {
+    return Optional.ofNullable(values.get(setting))
+        .or(setting::defaultValue)
+        .map(setting::parse)
+        .map(type::cast);
+  }
+}

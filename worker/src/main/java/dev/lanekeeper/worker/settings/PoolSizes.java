@@ -1,0 +1,39 @@
+package dev.lanekeeper.worker.settings;
+
+import dev.lanekeeper.program.ExitCode;
+import dev.lanekeeper.program.ProgramException;
+import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.worker.store.Dialect;
+
+/** Relates the size of a connection pool to the number of handlers. Stateless. */
+public final class PoolSizes {
+  /** The connection for deferring, maintenance and recovery, which handlers never take. */
+  private static final int RESERVED_CONNECTIONS = 1;
+
+  private static final int MIN_SIZE = RESERVED_CONNECTIONS + 1;
+
+  /** The default number of additional connections, for held messages and maintenance. */
+  private static final int EXTRA_CONNECTIONS = 3;
+
+  private PoolSizes() {}
+
+  /** Returns the configured size, or the size that suits the concurrency. */
+  public static int of(ConsumerSettings settings) {
+    return settings.poolSize().orElse(settings.concurrency() + EXTRA_CONNECTIONS);
+  }
+
+  /** Returns how many handlers can run at once without waiting for a connection. */
+  public static int handlers(Engine engine, int concurrency, int connections) {
+    return Dialect.of(engine).hasOneTransactionAtATime()
+        ? 1
+        : Math.min(concurrency, connections - RESERVED_CONNECTIONS);
+  }
+
+  static int requireValid(int size) {
+    if (size < MIN_SIZE) {
+      throw new ProgramException(
+          ExitCode.USAGE, "--db-pool-size has to be at least " + MIN_SIZE + ", not " + size);
+    }
+    return size;
+  }
+}

@@ -1,0 +1,153 @@
+package dev.lanekeeper.worker.runtime;
+
+import static dev.lanekeeper.worker.testing.Messages.sequenced;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.worker.consumer.WorkerHealth;
+import dev.lanekeeper.worker.consumer.WorkerRow;
+import dev.lanekeeper.worker.process.OnExhausted;
+import dev.lanekeeper.worker.process.Outcome;
+import dev.lanekeeper.worker.process.ProcessingState;
+import dev.lanekeeper.worker.store.FirstSequence;
+import dev.lanekeeper.worker.testing.ProcessingFixture;
+import java.sql.SQLTransientConnectionException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class FinalMaintenanceTest {
+  private static final Duration LONG = Duration.ofSeconds(30);
+  private static final String TAKE_AWAY = "alter table attempt rename to attempt_elsewhere";
+  private static final String BRING_BACK = "alter table attempt_elsewhere rename to attempt";
+
+  private final ProcessingFixture fixture =
+      new ProcessingFixture(Engine.H2, OnExhausted.PARK, FirstSequence.ONE);
+  private final ExecutorService maintenance = Executors.newSingleThreadExecutor();
+  private final FinalMaintenance last =
+      new FinalMaintenance(
+          maintenance,
+          fixture.processing().pendingWrites(),
+          new Heartbeat(
+              fixture.database().jdbi(),
+              new WorkerRow.Identity("group", "topic", "host", 1, "1", "simple", List.of()),
+              () -> false,
+              () -> 0,
+              () -> WorkerHealth.GOOD,
+              System::nanoTime,
+              Duration.ZERO));
+  private final CountDownLatch running = new CountDownLatch(1);
+  private final CountDownLatch goOn = new CountDownLatch(1);
+  private final AtomicBoolean interrupted = new AtomicBoolean();
+  private final AtomicBoolean ended = new AtomicBoolean();
+
+  @AfterEach
+  void close() {
+    goOn.countDown();
+    maintenance.shutdownNow();
+    fixture.close();
+  }
+
+  @Test
+  void upkeepThatRunsEndsByItself() throws Exception {
+    startUpkeep();
+    Thread stop = new Thread(() -> runLast(LONG));
+    stop.start();
+    await().atMost(LONG).until(maintenance::isShutdown);
+    assertThat(ended).isFalse();
+    goOn.countDown();
+    stop.join(LONG.toMillis());
+    assertThat(ended).isTrue();
+    assertThat(interrupted).isFalse();
+  }
+
+  @Test
+  void upkeepThatTakesTooLongIsInterrupted() throws Exception {
+    startUpkeep();
+    last.run(Duration.ofMillis(50));
+    await().atMost(LONG).untilTrue(interrupted);
+  }
+
+  @Test
+  void attemptOwedFromAnOutageIsTakenOffWhenTheWorkerStops() throws Exception {
+    oweAnAttempt();
+    execute(BRING_BACK);
+    assertThat(fixture.query("select started from attempt")).containsExactly("1");
+    last.run(LONG);
+    assertThat(fixture.query("select started from attempt")).containsExactly("0");
+    assertThat(fixture.processing().pendingWrites().size()).isZero();
+  }
+
+  @Test
+  void attemptStaysOnRecordWhileTheDatabaseIsAway() throws Exception {
+    oweAnAttempt();
+    last.run(LONG);
+    assertThat(fixture.processing().pendingWrites().size()).isEqualTo(1);
+    execute(BRING_BACK);
+    assertThat(fixture.query("select started from attempt")).containsExactly("1");
+  }
+
+  @Test
+  void databaseThatDoesNotAnswerIsNotWaitedForBeyondTheLimit() throws Exception {
+    oweAnAttempt();
+    execute(BRING_BACK);
+    fixture
+        .database()
+        .jdbi()
+        .useTransaction(
+            holder -> {
+              holder.execute("update attempt set started = started");
+              long begun = System.nanoTime();
+              last.run(Duration.ofMillis(50));
+              assertThat(Duration.ofNanos(System.nanoTime() - begun))
+                  .isLessThan(Duration.ofSeconds(3)); // The lock time-out is 5 s.
+            });
+    assertThat(fixture.processing().pendingWrites().size()).isEqualTo(1);
+  }
+
+  /** A message is handed back whose attempt could not be taken off the record. */
+  private void oweAnAttempt() {
+    ProcessingState run = new ProcessingState(true);
+    fixture.handlerDoes(
+        (message, handle) -> {
+          fixture.database().reading().useHandle(other -> other.execute(TAKE_AWAY));
+          throw new SQLTransientConnectionException("no connection");
+        });
+    assertThat(fixture.process(sequenced("A", 1), run)).isInstanceOf(Outcome.TryAgain.class);
+    fixture.processing().processor().handBack(run);
+    assertThat(fixture.processing().pendingWrites().size()).isEqualTo(1);
+  }
+
+  private void execute(String sql) {
+    fixture.database().jdbi().useHandle(handle -> handle.execute(sql));
+  }
+
+  private void startUpkeep() throws InterruptedException {
+    maintenance.execute(
+        () -> {
+          running.countDown();
+          try {
+            goOn.await();
+            ended.set(true);
+          } catch (InterruptedException cutOff) {
+            interrupted.set(true);
+          }
+        });
+    assertThat(running.await(LONG.toSeconds(), TimeUnit.SECONDS)).isTrue();
+  }
+
+  private void runLast(Duration limit) {
+    try {
+      last.run(limit);
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

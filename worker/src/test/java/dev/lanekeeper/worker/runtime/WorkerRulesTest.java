@@ -1,0 +1,118 @@
+package dev.lanekeeper.worker.runtime;
+
+import static dev.lanekeeper.worker.testing.Messages.sequenced;
+import static dev.lanekeeper.worker.testing.Messages.unsequenced;
+import static dev.lanekeeper.worker.testing.Messages.with;
+import static dev.lanekeeper.worker.testing.ProcessingFixture.CONSUMER_GROUP;
+import static dev.lanekeeper.worker.testing.RecordedStream.plain;
+import static dev.lanekeeper.worker.testing.RecordedStream.rules;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import dev.lanekeeper.api.MessageHandler;
+import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.worker.cli.CommandRun;
+import dev.lanekeeper.worker.consumer.ConsumerRules;
+import dev.lanekeeper.worker.consumer.Rule;
+import dev.lanekeeper.worker.message.QueueGroup;
+import dev.lanekeeper.worker.process.OnExhausted;
+import dev.lanekeeper.worker.store.FirstSequence;
+import dev.lanekeeper.worker.testing.EachDatabase;
+import dev.lanekeeper.worker.testing.ProcessingFixture;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.slf4j.LoggerFactory;
+
+@ParameterizedClass
+@EachDatabase
+class WorkerRulesTest {
+  private final Logger logger = (Logger) LoggerFactory.getLogger("dev.lanekeeper.events");
+  private final ListAppender<ILoggingEvent> log = new ListAppender<>();
+  private final ProcessingFixture fixture;
+
+  WorkerRulesTest(Engine engine) {
+    fixture = new ProcessingFixture(engine, OnExhausted.PARK, FirstSequence.ONE);
+    log.start();
+    logger.addAppender(log);
+  }
+
+  @AfterEach
+  void close() {
+    logger.detachAppender(log);
+    fixture.close();
+  }
+
+  @Test
+  void newConsumerGroupKeepsQueueOrderAndSortsKeys() {
+    start("");
+    fixture.process(sequenced("A", 1));
+
+    assertThat(start("").values()).containsEntry(Rule.KEY_ORDER, "sorted");
+    assertThat(fixture.query("select setting from consumer_rule where name = 'group-key'"))
+        .containsExactly("queue");
+    assertThat(log.list).isEmpty();
+  }
+
+  @Test
+  void olderConsumerGroupWithOnlyGroupedMessagesGetsQueueOrderAndKeepsItsKeys() {
+    fixture.process(with(unsequenced("A", "1"), "lastinsequence", "true"));
+    start("");
+    ConsumerRules rules = start("");
+
+    assertThat(rules.get(Rule.GROUP_KEY)).isEqualTo("queue");
+    assertThat(rules.get(Rule.KEY_ORDER)).isEqualTo(Rule.KEYS_AS_SENT);
+    assertThat(log.list).isEmpty();
+  }
+
+  @Test
+  void consumerGroupThatProcessedMessagesByThemselvesKeepsThatUntilItIsChanged() {
+    fixture.uses(rules("--group-key message --dedup-key key"));
+    fixture.process(fixture.grouped(plain("1", "{}")));
+
+    assertThat(
+            Stream.of("", "", "--group-key queue", "")
+                .map(options -> start(options).get(Rule.GROUP_KEY)))
+        .containsExactly("message", "message", "queue", "queue");
+    assertThat(log.list)
+        .hasSize(3)
+        .first()
+        .asString()
+        .contains("WARN", "keeps --group-key message");
+  }
+
+  @Test
+  void changedRuleIsLoggedWithItsEffect() {
+    start("--dedup-key key");
+    start("--dedup-key json:/id");
+    start("--dedup-key json:/id");
+
+    assertThat(log.list)
+        .singleElement()
+        .asString()
+        .contains("--dedup-key", "was \"key\" and is \"json:/id\"", "applied twice");
+  }
+
+  @Test
+  void commandUsesTheRecordedRulesUnlessAnOptionNamesOthers() {
+    fixture.process(plain("k", "{}"));
+    start("--dedup-key key");
+    MessageHandler handler = (message, handle) -> Optional.empty();
+    String queue = QueueGroup.name("broker-a", 0);
+
+    CommandRun.of(
+        fixture, handler, "groups", "redrive", queue, "--reason=test", "--dedup-key=cloudevents");
+    assertThat(fixture.query("select event_id from inbox")).isEmpty();
+
+    CommandRun.of(fixture, handler, "groups", "redrive", queue, "--reason=test");
+    assertThat(fixture.query("select event_id from inbox")).containsExactly("k");
+  }
+
+  private ConsumerRules start(String options) {
+    return WorkerRules.adopt(fixture.database().jdbi(), CONSUMER_GROUP, rules(options));
+  }
+}
