@@ -117,7 +117,7 @@ class LayersTest {
           .should()
           .dependOnClassesThat()
           .haveNameMatching(
-              "dev\\.lanekeeper\\.(?!program\\.(jdbc\\.|database\\.Engine$|settings\\.Passwords$)).*");
+              "dev\\.lanekeeper\\.(?!program\\.(jdbc\\.|settings\\.Passwords$)).*");
 
   /** Workers load neither the console nor its libraries. */
   @ArchTest

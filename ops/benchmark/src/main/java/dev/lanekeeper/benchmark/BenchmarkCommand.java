@@ -4,7 +4,7 @@ import dev.lanekeeper.benchmark.consumer.Disturbance;
 import dev.lanekeeper.benchmark.consumer.Subject;
 import dev.lanekeeper.benchmark.environment.BenchmarkEnvironment;
 import dev.lanekeeper.benchmark.environment.Distribution;
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -7,7 +7,7 @@ import dev.lanekeeper.benchmark.consumer.Subject;
 import dev.lanekeeper.benchmark.environment.BenchmarkEnvironment;
 import dev.lanekeeper.benchmark.environment.DatabaseServer;
 import dev.lanekeeper.benchmark.environment.Distribution;
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

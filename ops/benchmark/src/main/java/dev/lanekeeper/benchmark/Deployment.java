@@ -1,7 +1,7 @@
 package dev.lanekeeper.benchmark;
 
 import dev.lanekeeper.benchmark.consumer.Subject;
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.program.output.CountText;
 
 /** A kind of consumer, with its database and its number of processes. Immutable. */

@@ -5,7 +5,7 @@ import static dev.lanekeeper.benchmark.Table.format;
 import dev.lanekeeper.benchmark.consumer.CommitLog;
 import dev.lanekeeper.benchmark.consumer.Subject;
 import dev.lanekeeper.benchmark.environment.BenchmarkEnvironment;
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import java.io.IOException;
 import java.util.List;
 

@@ -3,7 +3,7 @@ package dev.lanekeeper.benchmark;
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.benchmark.environment.Operation;
 import dev.lanekeeper.program.Listeners;
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.effect.OnUnknownEffect;
 import dev.lanekeeper.worker.failure.RetryPolicy;
 import dev.lanekeeper.worker.lane.Delivered;

@@ -7,7 +7,7 @@ import dev.lanekeeper.benchmark.environment.BenchmarkEnvironment;
 import dev.lanekeeper.benchmark.environment.LedgerDatabase;
 import dev.lanekeeper.benchmark.environment.Operation;
 import dev.lanekeeper.program.database.Database;
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.handler.ledger.LedgerHandler;
 import dev.lanekeeper.worker.retention.Purge;
 import dev.lanekeeper.worker.retention.Retention;

@@ -9,7 +9,7 @@ import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.MessageAttributes;
 import dev.lanekeeper.benchmark.environment.Operation;
 import dev.lanekeeper.producer.read.LedgerFile;
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.lane.Delivered;
 import dev.lanekeeper.worker.message.Decoder;
 import dev.lanekeeper.worker.message.KeyRules;

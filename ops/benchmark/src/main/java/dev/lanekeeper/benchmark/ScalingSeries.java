@@ -6,7 +6,7 @@ import static dev.lanekeeper.benchmark.Table.spread;
 import dev.lanekeeper.benchmark.consumer.Subject;
 import dev.lanekeeper.benchmark.environment.BenchmarkEnvironment;
 import dev.lanekeeper.benchmark.environment.Distribution;
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.program.output.CountText;
 import java.io.IOException;
 import java.time.Duration;

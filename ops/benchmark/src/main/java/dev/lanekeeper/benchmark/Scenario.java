@@ -1,7 +1,7 @@
 package dev.lanekeeper.benchmark;
 
 import dev.lanekeeper.benchmark.environment.Distribution;
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import java.time.Duration;
 
 /**

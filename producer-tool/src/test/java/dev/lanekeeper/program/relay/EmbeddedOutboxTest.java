@@ -10,7 +10,7 @@ import dev.lanekeeper.api.OutboxMessage;
 import dev.lanekeeper.api.Receipt;
 import dev.lanekeeper.program.broker.ClientStart;
 import dev.lanekeeper.program.broker.Endpoints;
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.program.send.EventMessage;
 import dev.lanekeeper.program.send.MessageSender;
 import dev.lanekeeper.program.send.SendPolicy;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.lanekeeper.producer.RecordingSender;
 import dev.lanekeeper.producer.cli.ReconnectingOutbox;
 import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -7,7 +7,7 @@ import dev.lanekeeper.producer.cli.ReconnectingOutbox;
 import dev.lanekeeper.program.StopSignal;
 import dev.lanekeeper.program.broker.ClientStart;
 import dev.lanekeeper.program.broker.Endpoints;
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.program.send.MessageLimits;
 import dev.lanekeeper.program.send.SendPolicy;
 import java.time.Duration;

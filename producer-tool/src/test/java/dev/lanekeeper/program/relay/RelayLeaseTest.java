@@ -3,7 +3,7 @@ package dev.lanekeeper.program.relay;
 import static dev.lanekeeper.program.relay.TestOutbox.TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;

@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.database;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.JarURLConnection;

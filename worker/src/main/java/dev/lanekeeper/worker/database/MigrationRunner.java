@@ -3,8 +3,8 @@ package dev.lanekeeper.worker.database;
 import static dev.lanekeeper.program.jdbc.PlainStatements.execute;
 import static dev.lanekeeper.program.jdbc.PlainStatements.query;
 
-import dev.lanekeeper.program.database.Engine;
 import dev.lanekeeper.program.jdbc.ConnectionChanges;
+import dev.lanekeeper.program.jdbc.Engine;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.database;
 
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.program.jdbc.SessionSettings;
 import dev.lanekeeper.program.output.CountText;
 import java.util.ArrayList;

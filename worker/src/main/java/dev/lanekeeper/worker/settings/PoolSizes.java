@@ -2,7 +2,7 @@ package dev.lanekeeper.worker.settings;
 
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.store.Dialect;
 
 /** Relates the size of a connection pool to the number of handlers. Stateless. */

@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.store;
 
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Arrays;

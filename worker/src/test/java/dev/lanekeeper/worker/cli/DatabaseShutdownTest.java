@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.cli;
 import static dev.lanekeeper.worker.testing.Messages.sequenced;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.process.Outcome;
 import dev.lanekeeper.worker.testing.EachDatabase;
 import dev.lanekeeper.worker.testing.ProcessingFixture;

@@ -7,7 +7,7 @@ import dev.lanekeeper.api.EffectHandler;
 import dev.lanekeeper.api.IdempotencyKey;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.Reconciliation;
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.effect.OnUnknownEffect;
 import dev.lanekeeper.worker.process.OnExhausted;
 import dev.lanekeeper.worker.store.FirstSequence;

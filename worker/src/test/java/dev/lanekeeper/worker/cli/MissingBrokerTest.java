@@ -2,7 +2,7 @@ package dev.lanekeeper.worker.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.backlog.BlockedQueues;
 import dev.lanekeeper.worker.backlog.QueueState;
 import dev.lanekeeper.worker.consumer.BrokerWatch;

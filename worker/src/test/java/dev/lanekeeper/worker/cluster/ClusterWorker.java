@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.example.steps.ArrivalsHandler;
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.testing.DoctorReport;
 import dev.lanekeeper.worker.testing.HealthWatch;
 import dev.lanekeeper.worker.testing.JavaProcess;

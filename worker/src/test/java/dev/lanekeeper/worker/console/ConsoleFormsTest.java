@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.console;
 import static dev.lanekeeper.worker.testing.ProcessingFixture.CONSUMER_GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.config.Login;
 import dev.lanekeeper.worker.operate.CommandHints;
 import dev.lanekeeper.worker.testing.TestRequests;

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.microsoft.playwright.Page;
 import dev.lanekeeper.api.RejectedMessageException;
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.config.Login;
 import dev.lanekeeper.worker.operate.ConsumerOperations;
 import dev.lanekeeper.worker.operate.GroupOperations;

@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.console;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.consumer.ReceivingPeriods;
 import dev.lanekeeper.worker.operate.CommandHints;
 import dev.lanekeeper.worker.testing.EachDatabase;

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.example.steps.StepsHandler;
 import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.api.ledger.OrderSource;
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.config.Login;
 import dev.lanekeeper.worker.effect.OnUnknownEffect;
 import dev.lanekeeper.worker.message.RawMessage;

@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.config.Login;
 import dev.lanekeeper.worker.effect.OnUnknownEffect;
 import dev.lanekeeper.worker.operate.CommandHints;

@@ -6,7 +6,7 @@ import static dev.lanekeeper.worker.testing.ProcessingFixture.key;
 
 import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.api.UnknownOutcomeException;
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.config.Login;
 import dev.lanekeeper.worker.consumer.WorkerHealth;
 import dev.lanekeeper.worker.consumer.WorkerRow;

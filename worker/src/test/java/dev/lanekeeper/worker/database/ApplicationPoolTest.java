@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.lanekeeper.program.database.Engine;
 import dev.lanekeeper.program.jdbc.ApplicationSql;
 import dev.lanekeeper.program.jdbc.ConnectionChanges;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.program.jdbc.PlainStatements;
 import dev.lanekeeper.program.jdbc.SessionSettings;
 import dev.lanekeeper.program.jdbc.SessionTimeZone;

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.DatabaseSettings;
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.program.jdbc.SqlFailures;
 import dev.lanekeeper.worker.testing.EachDatabase;
 import dev.lanekeeper.worker.testing.TestDatabase;

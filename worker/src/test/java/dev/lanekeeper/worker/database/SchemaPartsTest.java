@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.database;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.program.database.Database;
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.database.SchemaPart.Kind;
 import dev.lanekeeper.worker.testing.EachDatabase;
 import dev.lanekeeper.worker.testing.TestDatabase;

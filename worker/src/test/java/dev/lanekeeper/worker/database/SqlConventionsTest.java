@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.database;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.testing.EachDatabase;
 import java.io.IOException;
 import java.nio.file.Files;

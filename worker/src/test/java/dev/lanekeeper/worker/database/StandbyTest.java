@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.program.database.Database;
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.testing.TestDatabases;
 import java.time.Duration;
 import java.util.List;

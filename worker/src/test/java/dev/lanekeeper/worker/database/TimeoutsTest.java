@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.DatabaseSettings;
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.testing.TestDatabases;
 import java.io.IOException;
 import java.sql.Connection;

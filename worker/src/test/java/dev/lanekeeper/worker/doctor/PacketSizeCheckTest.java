@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.program.database.Database;
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.testing.TestDatabases;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.database.Database;
-import dev.lanekeeper.program.database.Engine;
 import dev.lanekeeper.program.jdbc.ApplicationSql;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.database.Schema;
 import dev.lanekeeper.worker.testing.EachDatabase;
 import dev.lanekeeper.worker.testing.TestDatabases;

@@ -9,7 +9,7 @@ import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.api.EnvironmentException;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.MessageBuilder;
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.failure.FailureClassifier;
 import dev.lanekeeper.worker.fault.FaultPoints;
 import dev.lanekeeper.worker.process.Outcome;

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lanekeeper.api.Reconciliation;
 import dev.lanekeeper.api.RejectedMessageException;
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.operate.GroupOperations;
 import dev.lanekeeper.worker.operate.NotPossibleException;
 import dev.lanekeeper.worker.operate.Operator;

@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.example.steps.ArrivalsHandler;
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.message.Decoder;
 import dev.lanekeeper.worker.message.QueueGroup;
 import dev.lanekeeper.worker.message.RawMessage;

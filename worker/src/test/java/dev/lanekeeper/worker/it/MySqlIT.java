@@ -5,7 +5,7 @@ import static dev.lanekeeper.worker.testing.Messages.unsequenced;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.database.Schema;
 import dev.lanekeeper.worker.doctor.InboxSize;
 import dev.lanekeeper.worker.process.Outcome;

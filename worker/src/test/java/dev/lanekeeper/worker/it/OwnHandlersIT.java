@@ -2,7 +2,7 @@ package dev.lanekeeper.worker.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.testing.BrokerExtension;
 import dev.lanekeeper.worker.testing.Jars;
 import dev.lanekeeper.worker.testing.JavaProcess;

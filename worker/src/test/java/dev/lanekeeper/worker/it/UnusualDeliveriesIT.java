@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.program.broker.NameServers;
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.backlog.RetryTopicReader;
 import dev.lanekeeper.worker.receive.SimpleReceiver;
 import dev.lanekeeper.worker.testing.BrokerExtension;

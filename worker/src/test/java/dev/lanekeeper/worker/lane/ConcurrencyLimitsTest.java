@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lanekeeper.api.EffectHandler;
 import dev.lanekeeper.api.IdempotencyKey;
 import dev.lanekeeper.api.Message;
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.effect.EffectOutcome;
 import dev.lanekeeper.worker.effect.OnUnknownEffect;
 import dev.lanekeeper.worker.message.RawMessage;

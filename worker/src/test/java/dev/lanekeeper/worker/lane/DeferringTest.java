@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.api.EnvironmentException;
 import dev.lanekeeper.api.TryAgainException;
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.message.RawMessage;
 import dev.lanekeeper.worker.process.OnExhausted;
 import dev.lanekeeper.worker.process.Outcome;

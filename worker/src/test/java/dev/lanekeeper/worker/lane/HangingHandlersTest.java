@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.api.Message;
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.process.HandlerWatchdog;
 import dev.lanekeeper.worker.process.OnExhausted;
 import dev.lanekeeper.worker.store.FirstSequence;

@@ -2,7 +2,7 @@ package dev.lanekeeper.worker.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.testing.LocalTestBroker;
 import dev.lanekeeper.worker.testing.RestartableServer;
 import java.nio.file.Files;

@@ -9,7 +9,7 @@ import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.Program;
 import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.database.Database;
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.cli.top.TopCommand;
 import dev.lanekeeper.worker.failure.FailureClassifier;
 import dev.lanekeeper.worker.lane.LaneView;

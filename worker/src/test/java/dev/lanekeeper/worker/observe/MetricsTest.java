@@ -4,7 +4,7 @@ import static dev.lanekeeper.worker.testing.Messages.sequenced;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.program.database.Database;
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.backlog.BlockedQueues;
 import dev.lanekeeper.worker.backlog.QueueState;
 import dev.lanekeeper.worker.failure.FailureClassifier;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lanekeeper.program.database.Database;
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.consumer.ConsumerPause;
 import dev.lanekeeper.worker.consumer.WorkerRow;
 import dev.lanekeeper.worker.consumer.WorkerRows;

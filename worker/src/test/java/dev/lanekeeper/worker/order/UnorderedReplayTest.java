@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.program.broker.ReceiptHandle;
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.lane.LaneScheduler;
 import dev.lanekeeper.worker.lane.LaneSettings;
 import dev.lanekeeper.worker.message.Decoder;

@@ -16,7 +16,7 @@ import static dev.lanekeeper.worker.testing.RecordedStream.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.api.Fingerprint;
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.consumer.Rule;
 import dev.lanekeeper.worker.message.QueueGroup;
 import dev.lanekeeper.worker.message.RawMessage;

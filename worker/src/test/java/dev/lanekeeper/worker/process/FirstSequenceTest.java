@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.process;
 import static dev.lanekeeper.worker.testing.Messages.sequenced;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.store.Fate;
 import dev.lanekeeper.worker.store.FirstSequence;
 import dev.lanekeeper.worker.store.Reason;

@@ -9,7 +9,7 @@ import static dev.lanekeeper.worker.testing.Messages.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.api.RejectedMessageException;
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.consumer.ConsumerRules;
 import dev.lanekeeper.worker.consumer.Rule;
 import dev.lanekeeper.worker.message.RawMessage;

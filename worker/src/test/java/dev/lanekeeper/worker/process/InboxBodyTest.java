@@ -5,7 +5,7 @@ import static dev.lanekeeper.worker.testing.Messages.unsequenced;
 import static dev.lanekeeper.worker.testing.ProcessingFixture.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.operate.GroupReport;
 import dev.lanekeeper.worker.store.FirstSequence;
 import dev.lanekeeper.worker.store.InboxBody;

@@ -2,7 +2,7 @@ package dev.lanekeeper.worker.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.handler.ledger.LedgerHandler;
 import dev.lanekeeper.worker.message.RawMessage;
 import dev.lanekeeper.worker.store.Fate;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.api.MessageHandler;
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.failure.FailureClassifier;
 import dev.lanekeeper.worker.message.RawMessage;
 import dev.lanekeeper.worker.store.FirstSequence;

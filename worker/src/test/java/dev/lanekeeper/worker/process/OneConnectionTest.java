@@ -7,7 +7,7 @@ import static dev.lanekeeper.worker.testing.ProcessingFixture.CONSUMER_GROUP;
 import static dev.lanekeeper.worker.testing.ProcessingFixture.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.failure.FailureClassifier;
 import dev.lanekeeper.worker.operate.GroupCounts;
 import dev.lanekeeper.worker.operate.GroupOperations;

@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.lanekeeper.api.EnvironmentException;
 import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.api.TryAgainException;
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.failure.FailureClassifier;
 import dev.lanekeeper.worker.message.RawMessage;
 import dev.lanekeeper.worker.store.Fate;

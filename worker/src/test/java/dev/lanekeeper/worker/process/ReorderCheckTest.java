@@ -2,7 +2,7 @@ package dev.lanekeeper.worker.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.consumer.ConsumerRules;
 import dev.lanekeeper.worker.message.Decoder;
 import dev.lanekeeper.worker.message.KeyRules;

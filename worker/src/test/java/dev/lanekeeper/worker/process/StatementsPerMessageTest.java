@@ -4,7 +4,7 @@ import static dev.lanekeeper.worker.testing.Messages.sequenced;
 import static dev.lanekeeper.worker.testing.Messages.unsequenced;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.message.RawMessage;
 import dev.lanekeeper.worker.store.Dialect;
 import dev.lanekeeper.worker.store.FirstSequence;

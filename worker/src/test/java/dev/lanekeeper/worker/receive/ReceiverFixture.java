@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 import dev.lanekeeper.program.Listeners;
 import dev.lanekeeper.program.broker.ClientStart;
 import dev.lanekeeper.program.broker.Endpoints;
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.lane.LaneScheduler;
 import dev.lanekeeper.worker.lane.LaneSettings;
 import dev.lanekeeper.worker.observe.OrderMonitor;

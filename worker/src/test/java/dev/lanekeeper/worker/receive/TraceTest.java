@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.program.Listeners;
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.program.tracing.SendSpan;
 import dev.lanekeeper.program.tracing.TracedMessage;
 import dev.lanekeeper.worker.lane.LaneScheduler;

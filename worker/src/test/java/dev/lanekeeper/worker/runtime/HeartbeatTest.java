@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.program.database.Database;
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.consumer.Condition;
 import dev.lanekeeper.worker.consumer.WorkerHealth;
 import dev.lanekeeper.worker.consumer.WorkerRow;

@@ -4,7 +4,7 @@ import static dev.lanekeeper.worker.testing.ProcessingFixture.CONSUMER_GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.program.database.Database;
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.observe.PurgeMetrics;
 import dev.lanekeeper.worker.receive.CircuitBreaker;
 import dev.lanekeeper.worker.retention.Purge;

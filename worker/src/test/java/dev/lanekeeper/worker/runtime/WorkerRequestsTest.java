@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.api.UnknownOutcomeException;
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.cli.CommandRun;
 import dev.lanekeeper.worker.consumer.WorkerRow;
 import dev.lanekeeper.worker.consumer.WorkerRows;

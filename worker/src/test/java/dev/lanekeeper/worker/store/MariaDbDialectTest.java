@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.program.database.Database;
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.testing.TestDatabases;
 import java.sql.SQLException;
 import java.util.List;

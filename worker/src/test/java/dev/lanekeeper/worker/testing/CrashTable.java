@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.testing;
 
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.fault.Step;
 import dev.lanekeeper.worker.testing.CrashCell.Way;
 import java.io.IOException;

@@ -6,7 +6,7 @@ import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.program.Listeners;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.DatabaseSettings;
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.consumer.ConsumerRules;
 import dev.lanekeeper.worker.effect.EffectOutcome;
 import dev.lanekeeper.worker.effect.OnUnknownEffect;

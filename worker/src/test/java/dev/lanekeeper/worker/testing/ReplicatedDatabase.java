@@ -2,7 +2,7 @@ package dev.lanekeeper.worker.testing;
 
 import static org.awaitility.Awaitility.await;
 
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.lanekeeper.worker.testing;
 
 import ch.vorburger.exec.ManagedProcessException;
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.program.testing.MariaDbProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;

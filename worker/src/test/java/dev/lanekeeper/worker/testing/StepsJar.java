@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.example.steps.StepsHandler;
 import dev.lanekeeper.api.HandlerProvider;
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

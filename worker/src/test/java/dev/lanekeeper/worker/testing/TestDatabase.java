@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.testing;
 import static java.util.stream.Collectors.joining;
 
 import dev.lanekeeper.program.database.Database;
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.program.testing.PostgresProcess;
 import dev.lanekeeper.worker.database.Schema;
 import java.nio.file.Path;

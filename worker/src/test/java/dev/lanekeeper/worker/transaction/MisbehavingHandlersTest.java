@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lanekeeper.api.EffectHandler;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.DatabaseSettings;
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.program.jdbc.SchemaName;
 import dev.lanekeeper.worker.database.Schema;
 import dev.lanekeeper.worker.effect.OnUnknownEffect;

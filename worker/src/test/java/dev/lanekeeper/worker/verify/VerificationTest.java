@@ -7,7 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.api.Receipt;
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.message.RawMessage;
 import dev.lanekeeper.worker.operate.DeadLetters;
 import dev.lanekeeper.worker.operate.GroupOperations;

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
 import org.apache.rocketmq.client.apis.ClientConfigurationBuilder;
+import org.apache.rocketmq.client.apis.SessionCredentialsProvider;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -139,5 +140,18 @@ public final class BrokerOptions implements BrokerConnection {
    */
   public static void checkCredentials(Map<String, String> environment) {
     CurrentCredentials.of(environment, System::nanoTime);
+  }
+
+  /**
+   * Combines the addresses of NameServers with the credentials that the variables define for the
+   * proxy.
+   *
+   * @throws ProgramException if the credentials are incomplete or unreadable
+   */
+  public static NameServers nameServers(Endpoints endpoints, Map<String, String> environment) {
+    return new NameServers(
+        endpoints,
+        CurrentCredentials.of(environment, System::nanoTime)
+            .map(SessionCredentialsProvider.class::cast));
   }
 }

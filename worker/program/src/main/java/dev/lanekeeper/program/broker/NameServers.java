@@ -1,6 +1,5 @@
 package dev.lanekeeper.program.broker;
 
-import java.util.Map;
 import java.util.Optional;
 import org.apache.rocketmq.client.apis.SessionCredentialsProvider;
 
@@ -15,17 +14,5 @@ public record NameServers(Endpoints endpoints, Optional<SessionCredentialsProvid
   /** Parses the addresses of a cluster without access control; see {@link Endpoints#parseHosts}. */
   public static NameServers parse(String addresses) {
     return new NameServers(Endpoints.parseHosts(addresses), Optional.empty());
-  }
-
-  /**
-   * Combines addresses with the credentials that environment variables define for the proxy.
-   *
-   * @throws dev.lanekeeper.program.ProgramException if the credentials are incomplete or unreadable
-   */
-  public static NameServers of(Endpoints endpoints, Map<String, String> environment) {
-    return new NameServers(
-        endpoints,
-        CurrentCredentials.of(environment, System::nanoTime)
-            .map(SessionCredentialsProvider.class::cast));
   }
 }

@@ -3,6 +3,7 @@ package dev.lanekeeper.program.database;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.lanekeeper.program.ProgramException;
+import dev.lanekeeper.program.jdbc.Engine;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.Optional;

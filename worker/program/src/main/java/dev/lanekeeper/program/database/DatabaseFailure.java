@@ -2,6 +2,7 @@ package dev.lanekeeper.program.database;
 
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.program.jdbc.SqlFailures;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,6 @@
 package dev.lanekeeper.program.database;
 
+import dev.lanekeeper.program.jdbc.Engine;
 import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.DriverManager;

@@ -1,5 +1,6 @@
 package dev.lanekeeper.program.database;
 
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.program.jdbc.PlainStatements;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -1,6 +1,7 @@
 package dev.lanekeeper.program.database;
 
 import dev.lanekeeper.program.ProgramException;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.program.jdbc.SessionSetup;
 import java.io.PrintWriter;
 import java.sql.Connection;

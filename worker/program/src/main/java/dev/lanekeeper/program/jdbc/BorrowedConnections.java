@@ -3,7 +3,6 @@ package dev.lanekeeper.program.jdbc;
 import static dev.lanekeeper.program.jdbc.Proxies.call;
 import static dev.lanekeeper.program.jdbc.Proxies.proxy;
 
-import dev.lanekeeper.program.database.Engine;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

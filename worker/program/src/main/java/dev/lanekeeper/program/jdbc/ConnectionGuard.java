@@ -5,7 +5,6 @@ import static dev.lanekeeper.program.jdbc.Proxies.proxy;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
-import dev.lanekeeper.program.database.Engine;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.sql.Connection;

@@ -2,7 +2,6 @@ package dev.lanekeeper.program.jdbc;
 
 import static dev.lanekeeper.program.jdbc.PlainStatements.execute;
 
-import dev.lanekeeper.program.database.Engine;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Locale;

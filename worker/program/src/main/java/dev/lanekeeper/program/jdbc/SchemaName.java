@@ -2,7 +2,6 @@ package dev.lanekeeper.program.jdbc;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.lanekeeper.program.database.Engine;
 import java.util.HexFormat;
 import java.util.Locale;
 

@@ -1,6 +1,5 @@
 package dev.lanekeeper.program.jdbc;
 
-import dev.lanekeeper.program.database.Engine;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;

@@ -1,6 +1,5 @@
 package dev.lanekeeper.program.jdbc;
 
-import dev.lanekeeper.program.database.Engine;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;

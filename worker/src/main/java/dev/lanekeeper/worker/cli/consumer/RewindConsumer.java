@@ -3,9 +3,9 @@ package dev.lanekeeper.worker.cli.consumer;
 import dev.lanekeeper.program.CommonOptions;
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
+import dev.lanekeeper.program.broker.BrokerOptions;
 import dev.lanekeeper.program.broker.Endpoints;
 import dev.lanekeeper.program.broker.EndpointsConverter;
-import dev.lanekeeper.program.broker.NameServers;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
@@ -111,7 +111,7 @@ public final class RewindConsumer implements Callable<Integer> {
     Rewind rewind =
         new Rewind(
             database.jdbi(),
-            NameServers.of(nameServers, System.getenv()),
+            BrokerOptions.nameServers(nameServers, System.getenv()),
             session.topic(),
             session.consumerGroup());
     try {

@@ -8,7 +8,7 @@ import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.api.IdempotencyKey;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.MessageBuilder;
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.effect.OnUnknownEffect;
 import dev.lanekeeper.worker.failure.FailureClassifier;
 import dev.lanekeeper.worker.process.OnExhausted;

@@ -10,7 +10,7 @@ import dev.lanekeeper.api.MessageAttributes;
 import dev.lanekeeper.api.MessageBuilder;
 import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.program.database.Database;
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.testing.EachDatabase;
 import dev.lanekeeper.worker.testing.TestDatabases;
 import java.math.BigDecimal;

@@ -11,7 +11,7 @@ import dev.lanekeeper.api.IdempotencyKey;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.api.UnknownOutcomeException;
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.effect.OnUnknownEffect;
 import dev.lanekeeper.worker.operate.WorkerSettings;
 import dev.lanekeeper.worker.process.OnExhausted;

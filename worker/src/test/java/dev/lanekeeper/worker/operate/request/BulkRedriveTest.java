@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.api.EnvironmentException;
 import dev.lanekeeper.api.RejectedMessageException;
-import dev.lanekeeper.program.database.Engine;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.operate.BlockedGroups;
 import dev.lanekeeper.worker.operate.Operator;
 import dev.lanekeeper.worker.operate.SelectedGroups;

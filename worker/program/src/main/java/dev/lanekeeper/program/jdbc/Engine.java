@@ -1,4 +1,4 @@
-package dev.lanekeeper.program.database;
+package dev.lanekeeper.program.jdbc;
 
 import java.util.Optional;
 

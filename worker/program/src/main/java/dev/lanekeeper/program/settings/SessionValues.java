@@ -1,11 +1,10 @@
-package dev.lanekeeper.program.database;
+package dev.lanekeeper.program.settings;
 
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.jdbc.SchemaName;
 import dev.lanekeeper.program.jdbc.SessionSettings;
 import dev.lanekeeper.program.jdbc.SessionTimeZone;
-import dev.lanekeeper.program.settings.Problems;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.ZoneId;
