@@ -11,6 +11,8 @@
 
   <modules>
     <module>worker/api</module>
+    <module>worker/common</module>
+    <module>worker/engine</module>
     <module>worker/program</module>
     <module>ops/local-broker</module>
     <module>producer-tool</module>
@@ -32,6 +34,8 @@
     <rocketmq.client.version>5.2.2</rocketmq.client.version>
     <rocketmq.server.version>5.5.0</rocketmq.server.version>
     <jackson.version>3.3.0</jackson.version>
+    <!-- Later versions fail with the annotations that Spring Boot 3.5 manages. -->
+    <jackson.libraries.version>3.1.8</jackson.libraries.version>
     <cloudevents.version>4.0.1</cloudevents.version>
     <picocli.version>4.7.7</picocli.version>
     <smallrye-config.version>3.17.2</smallrye-config.version>
@@ -83,6 +87,16 @@
       <dependency>
         <groupId>dev.lanekeeper</groupId>
         <artifactId>lanekeeper-api</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.lanekeeper</groupId>
+        <artifactId>lanekeeper-common</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.lanekeeper</groupId>
+        <artifactId>lanekeeper-engine</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -19,6 +19,10 @@
     </dependency>
     <dependency>
       <groupId>dev.lanekeeper</groupId>
+      <artifactId>lanekeeper-engine</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.lanekeeper</groupId>
       <artifactId>lanekeeper-program</artifactId>
     </dependency>
     <dependency>
@@ -242,18 +246,6 @@
   </dependencies>
   <build>
     <finalName>worker</finalName>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-      </resource>
-      <resource>
-        <directory>../sql</directory>
-        <targetPath>dev/lanekeeper/sql</targetPath>
-        <includes>
-          <include>*/*.sql</include>
-        </includes>
-      </resource>
-    </resources>
     <plugins>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>

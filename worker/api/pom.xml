@@ -10,6 +10,10 @@
   <artifactId>lanekeeper-api</artifactId>
   <name>Lanekeeper API</name>
   <description>What handlers and producers build against: message attributes, fingerprint, Message, MessageHandler.</description>
+  <properties>
+    <jackson.version>${jackson.libraries.version}</jackson.version>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>tools.jackson.core</groupId>

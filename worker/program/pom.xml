@@ -28,6 +28,10 @@
       <artifactId>lanekeeper-api</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.lanekeeper</groupId>
+      <artifactId>lanekeeper-common</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.cloudevents</groupId>
       <artifactId>cloudevents-core</artifactId>
     </dependency>

@@ -116,8 +116,7 @@ class LayersTest {
           .resideInAPackage("dev.lanekeeper.program.jdbc")
           .should()
           .dependOnClassesThat()
-          .haveNameMatching(
-              "dev\\.lanekeeper\\.(?!program\\.(jdbc\\.|settings\\.Passwords$)).*");
+          .haveNameMatching("dev\\.lanekeeper\\.(?!program\\.(jdbc\\.|settings\\.Passwords$)).*");
 
   /** Workers load neither the console nor its libraries. */
   @ArchTest

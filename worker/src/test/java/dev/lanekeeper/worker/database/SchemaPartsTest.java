@@ -23,9 +23,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** With {@code -Dschema.write=true} the lists of what the migrations make are written again. */
 class SchemaPartsTest {
-  private static final Path LISTS = Path.of("src/main/resources/dev/lanekeeper/worker/database");
+  private static final Path LISTS =
+      Path.of("engine/src/main/resources/dev/lanekeeper/worker/database");
   private static final Path TABLE_LIST =
-      Path.of("program/src/main/resources/dev/lanekeeper/program/jdbc/tables.txt");
+      Path.of("common/src/main/resources/dev/lanekeeper/program/jdbc/tables.txt");
 
   @ParameterizedTest
   @EachDatabase

@@ -67,7 +67,9 @@ class SqlConventionsTest {
     String table =
         SchemaParts.ofMigrations(Engine.H2).names().stream().collect(joining("|", "(", ")\\b"));
     Pattern commaJoin = Pattern.compile("(?m)^[^*/\\n]*\\b(from|using) \\w+( \\w+)?,\\s+" + table);
-    try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
+    try (Stream<Path> files =
+        Stream.concat(
+            Files.walk(Path.of("src/main/java")), Files.walk(Path.of("engine/src/main/java")))) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         String source = Files.readString(file);
         assertThat(source.contains(".setTemplateEngine("))

@@ -52,11 +52,7 @@ final class MigrationFiles {
   }
 
   private static URL resource(String path) {
-    URL packaged = MigrationFiles.class.getResource(ROOT + path);
-    // Builds without Maven copy the folder to the root of the class path.
-    return packaged != null
-        ? packaged
-        : requireNonNull(MigrationFiles.class.getResource("/sql/" + path), ROOT + path);
+    return requireNonNull(MigrationFiles.class.getResource(ROOT + path), ROOT + path);
   }
 
   private static List<String> list(URL folder) throws IOException, URISyntaxException {
