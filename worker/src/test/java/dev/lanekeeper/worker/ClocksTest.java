@@ -34,6 +34,8 @@ class ClocksTest {
           "a signature and the date of a Retry-After are compared with clocks of others",
           "dev.lanekeeper.worker.runtime.WorkerParts",
           "gives the metrics their clock",
+          "dev.lanekeeper.worker.runtime.OutboxRuntime",
+          "it passes the clock to the relay",
           "dev.lanekeeper.worker.runtime.BacklogParts",
           "the time for a manual offset reset is advice, and workers check the result",
           "dev.lanekeeper.worker.cli.consumer.PauseConsumer",

@@ -1,6 +1,5 @@
 package dev.lanekeeper.producer.cli;
 
-import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.broker.Names;
 import dev.lanekeeper.program.relay.RelaySettings;
@@ -13,9 +12,6 @@ import picocli.CommandLine.Option;
 
 /** A picocli mixin with the options of {@code relay}. */
 final class RelayOptions {
-  private static final int MAX_ROWS = 10_000;
-  private static final Duration MIN_LEASE = Duration.ofSeconds(2);
-  private static final Duration MAX_DURATION = Duration.ofDays(3650);
 
   @Option(
       names = "--topic",
@@ -93,32 +89,7 @@ final class RelayOptions {
     Problems names = new Problems();
     Names.requireTopic(names, "--topic", topic);
     names.throwIfAny();
-    require(batch >= 1 && batch <= MAX_ROWS, "--batch", "from 1 to " + MAX_ROWS);
-    require(poll.toMillis() >= 1 && poll.compareTo(MAX_DURATION) < 0, "--poll", "at least 1ms");
-    require(
-        lease.compareTo(MIN_LEASE) >= 0 && lease.compareTo(MAX_DURATION) < 0,
-        "--lease",
-        "at least 2s");
-    require(
-        lease.compareTo(poll.multipliedBy(2)) > 0,
-        "--lease",
-        "more than twice --poll, since it is prolonged that often");
-    require(
-        !retention.isNegative() && retention.compareTo(MAX_DURATION) < 0,
-        "--outbox-retention",
-        "from 0s to 3650d");
-    return new RelaySettings(
-        topic,
-        batch,
-        poll,
-        lease,
-        retention.isZero() ? Optional.empty() : Optional.of(retention),
-        Optional.ofNullable(untilIdle));
-  }
-
-  private static void require(boolean condition, String option, String bounds) {
-    if (!condition) {
-      throw new ProgramException(ExitCode.USAGE, option + " has to be " + bounds);
-    }
+    return RelaySettings.checked(
+        "--", topic, batch, poll, lease, retention, Optional.ofNullable(untilIdle));
   }
 }

@@ -1,6 +1,7 @@
 package dev.lanekeeper.engine;
 
 import dev.lanekeeper.api.MessageHandler;
+import dev.lanekeeper.api.Outbox;
 import dev.lanekeeper.worker.runtime.ApplicationHost;
 import dev.lanekeeper.worker.runtime.EngineBuilder;
 import dev.lanekeeper.worker.settings.EngineSetting;
@@ -74,6 +75,14 @@ public interface Lanekeeper extends AutoCloseable {
   @Override
   void close();
 
+  /**
+   * Returns the outbox, which works whether or not this object is started. Its messages are sent by
+   * the {@linkplain Builder#relay relay} of this or another process.
+   *
+   * @throws LanekeeperException if the database is unavailable at the first call
+   */
+  Outbox outbox();
+
   /** Returns the consumers in the order in which they were added. */
   List<LaneConsumer> consumers();
 
@@ -96,6 +105,14 @@ public interface Lanekeeper extends AutoCloseable {
 
     /** Adds a consumer. Each one needs a handler and a consumer group of its own. */
     Builder consumer(String topic, String consumerGroup, Consumer<ConsumerBuilder> configuration);
+
+    /**
+     * Sends the messages of the outbox between start and stop. If several processes relay a topic,
+     * one of them is active.
+     *
+     * @param topics the topics to send; none for all topics in the outbox
+     */
+    Builder relay(String... topics);
 
     /** Publishes metrics to this registry, with the tag {@code consumer_group}. */
     Builder meterRegistry(MeterRegistry registry);

@@ -1,5 +1,7 @@
 package dev.lanekeeper.program.relay;
 
+import dev.lanekeeper.program.ExitCode;
+import dev.lanekeeper.program.ProgramException;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -18,4 +20,53 @@ public record RelaySettings(
     Duration pollInterval,
     Duration lease,
     Optional<Duration> retention,
-    Optional<Duration> untilIdle) {}
+    Optional<Duration> untilIdle) {
+  private static final int MAX_ROWS = 10_000;
+  private static final Duration MIN_LEASE = Duration.ofSeconds(2);
+  private static final Duration MAX_DURATION = Duration.ofDays(3650);
+
+  /**
+   * Validates a user's values.
+   *
+   * @param prefix the start of the names of batch, poll and lease in errors
+   * @param retention zero for ever
+   * @throws ProgramException if a value is out of range
+   */
+  public static RelaySettings checked(
+      String prefix,
+      String topic,
+      int batch,
+      Duration poll,
+      Duration lease,
+      Duration retention,
+      Optional<Duration> untilIdle) {
+    require(batch >= 1 && batch <= MAX_ROWS, prefix + "batch", "from 1 to " + MAX_ROWS);
+    require(
+        poll.toMillis() >= 1 && poll.compareTo(MAX_DURATION) < 0, prefix + "poll", "at least 1ms");
+    require(
+        lease.compareTo(MIN_LEASE) >= 0 && lease.compareTo(MAX_DURATION) < 0,
+        prefix + "lease",
+        "at least 2s");
+    require(
+        lease.compareTo(poll.multipliedBy(2)) > 0,
+        prefix + "lease",
+        "more than twice " + prefix + "poll, since it is prolonged that often");
+    require(
+        !retention.isNegative() && retention.compareTo(MAX_DURATION) < 0,
+        "--outbox-retention",
+        "from 0s to 3650d");
+    return new RelaySettings(
+        topic,
+        batch,
+        poll,
+        lease,
+        retention.isZero() ? Optional.empty() : Optional.of(retention),
+        untilIdle);
+  }
+
+  private static void require(boolean condition, String option, String bounds) {
+    if (!condition) {
+      throw new ProgramException(ExitCode.USAGE, option + " has to be " + bounds);
+    }
+  }
+}

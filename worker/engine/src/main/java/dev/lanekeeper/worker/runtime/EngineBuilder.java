@@ -42,6 +42,7 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
   private final Host host;
   private final List<ConsumerScope> consumers = new ArrayList<>();
   private Optional<ClientConfiguration> client = Optional.empty();
+  private Optional<Set<String>> relayTopics = Optional.empty();
   private MeterRegistry registry = new SimpleMeterRegistry();
   private MessageSpans spans = MessageSpans.OFF;
   private Optional<TransactionProvider> transactions = Optional.empty();
@@ -70,6 +71,12 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
     ConsumerScope consumer = new ConsumerScope(topic, consumerGroup);
     configuration.accept(consumer);
     consumers.add(consumer);
+    return this;
+  }
+
+  @Override
+  public EngineBuilder relay(String... topics) {
+    relayTopics = Optional.of(Set.copyOf(List.of(topics)));
     return this;
   }
 
@@ -119,11 +126,14 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
         host,
         settings(entries),
         spelling,
+        new OutboxRuntime(context, settings(entries), relayTopics),
         consumers.stream().map(consumer -> new EngineConsumer(context, define(consumer))).toList());
   }
 
   private void validate(Duration requestTimeout) {
     Set<String> problems = new LinkedHashSet<>(problems(entries, ConsumerSettings::checkTypes));
+    relayTopics.ifPresent(
+        topics -> problems.addAll(problems(entries, settings -> settings.checkRelay(topics))));
     Set<String> groups = new HashSet<>();
     for (ConsumerScope consumer : consumers) {
       problems.addAll(

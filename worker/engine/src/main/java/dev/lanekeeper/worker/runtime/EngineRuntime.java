@@ -1,5 +1,6 @@
 package dev.lanekeeper.worker.runtime;
 
+import dev.lanekeeper.api.Outbox;
 import dev.lanekeeper.engine.LaneConsumer;
 import dev.lanekeeper.engine.Lanekeeper;
 import dev.lanekeeper.worker.database.Schema;
@@ -7,21 +8,24 @@ import dev.lanekeeper.worker.settings.ConsumerSettings;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** Starts and stops the consumers of one engine together. Thread-safe. */
+/** Starts and stops the consumers and the relay of one engine together. Thread-safe. */
 public final class EngineRuntime implements Lanekeeper {
   private final Host host;
   private final ConsumerSettings sharedSettings;
   private final UnaryOperator<String> spelling;
+  private final OutboxRuntime sending;
   private final List<EngineConsumer> consumers;
 
   EngineRuntime(
       Host host,
       ConsumerSettings sharedSettings,
       UnaryOperator<String> spelling,
+      OutboxRuntime sending,
       List<EngineConsumer> consumers) {
     this.host = host;
     this.sharedSettings = sharedSettings;
     this.spelling = spelling;
+    this.sending = sending;
     this.consumers = consumers;
   }
 
@@ -37,6 +41,7 @@ public final class EngineRuntime implements Lanekeeper {
     try {
       consumers.forEach(
           EngineConsumer::prepare); // No consumer receives unless all pass their checks.
+      ApiFailures.run(spelling, sending::start);
       consumers.forEach(EngineConsumer::start);
     } catch (RuntimeException | Error failure) {
       stop();
@@ -53,7 +58,13 @@ public final class EngineRuntime implements Lanekeeper {
     for (WorkerRuntime worker : workers) {
       drained &= worker.stop();
     }
+    sending.stop();
     return drained;
+  }
+
+  @Override
+  public Outbox outbox() {
+    return ApiFailures.call(spelling, sending::outbox);
   }
 
   @Override

@@ -9,6 +9,8 @@ import dev.lanekeeper.program.broker.NameServers;
 import dev.lanekeeper.program.broker.Names;
 import dev.lanekeeper.program.jdbc.SessionSettings;
 import dev.lanekeeper.program.output.DurationText;
+import dev.lanekeeper.program.relay.RelaySettings;
+import dev.lanekeeper.program.send.SendPolicy;
 import dev.lanekeeper.program.settings.Durations;
 import dev.lanekeeper.program.settings.Problems;
 import dev.lanekeeper.program.settings.SessionValues;
@@ -38,6 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.apache.rocketmq.client.apis.consumer.FilterExpression;
@@ -312,6 +315,31 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
     return delays;
   }
 
+  public RelaySettings relay(String topic) {
+    return RelaySettings.checked(
+        "--relay-",
+        topic,
+        get(EngineSetting.RELAY_BATCH, Integer.class),
+        duration(EngineSetting.RELAY_POLL),
+        duration(EngineSetting.RELAY_LEASE),
+        duration(EngineSetting.OUTBOX_RETENTION),
+        Optional.empty());
+  }
+
+  public SendPolicy sendPolicy() {
+    return SendPolicy.of(get(EngineSetting.RELAY_IN_FLIGHT, Integer.class));
+  }
+
+  /** Checks the relay's topics, and the settings of {@link #relay} and {@link #sendPolicy}. */
+  public void checkRelay(Set<String> topics) {
+    checkTypes();
+    Problems problems = new Problems();
+    topics.forEach(
+        topic -> Names.requireTopic(problems, "the relay's topic '" + topic + "'", topic));
+    requireCount(problems, EngineSetting.RELAY_IN_FLIGHT, MAX_THREADS);
+    problems.collect(() -> relay("any")).throwIfAny();
+  }
+
   public Optional<Integer> poolSize() {
     return find(EngineSetting.DB_POOL_SIZE, Integer.class).map(PoolSizes::requireValid);
   }
@@ -347,10 +375,15 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
         receiving(topic, consumerGroup).invisibleTime(),
         duration(EngineSetting.LOCK_TIMEOUT),
         duration(EngineSetting.STATEMENT_TIMEOUT),
-        find(EngineSetting.MIGRATE, Boolean.class).orElse(isEmbedded),
+        migrates(isEmbedded),
         databaseFlags,
         retention().map(checked -> duration(EngineSetting.REDELIVERY_HORIZON)),
         nameServers(broker));
+  }
+
+  /** Returns whether a start applies pending migrations. */
+  public boolean migrates(boolean isEmbedded) {
+    return find(EngineSetting.MIGRATE, Boolean.class).orElse(isEmbedded);
   }
 
   public int concurrency() {

@@ -18,7 +18,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The engine's settings. Each has an option of the same name in {@code worker.jar run}. */
+/**
+ * The engine's settings. Except for the relay's, each has an option of the same name in {@code
+ * worker.jar run}.
+ */
 public enum EngineSetting {
   CONCURRENCY(SettingValues::integer, null),
   MODE(SettingValues.oneOf(Mode.class), "simple"),
@@ -66,7 +69,13 @@ public enum EngineSetting {
   LOCK_TIMEOUT(Durations::parse, "5s"),
   STATEMENT_TIMEOUT(Durations::parse, "30s"),
   IDLE_IN_TRANSACTION_TIMEOUT(Durations::parse, "60s"),
-  SESSION_TIME_ZONE(text -> text, "keep");
+  SESSION_TIME_ZONE(text -> text, "keep"),
+
+  RELAY_POLL(Durations::parse, "500ms"),
+  RELAY_LEASE(Durations::parse, "30s"),
+  RELAY_BATCH(SettingValues::integer, "100"),
+  RELAY_IN_FLIGHT(SettingValues::integer, "16"),
+  OUTBOX_RETENTION(Durations::parse, "7d");
 
   @SuppressWarnings("ImmutableEnumChecker") // The parsers are stateless.
   private final Function<String, ?> parser;

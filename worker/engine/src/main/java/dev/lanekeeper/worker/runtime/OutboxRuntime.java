@@ -1,0 +1,80 @@
+package dev.lanekeeper.worker.runtime;
+
+import dev.lanekeeper.api.Outbox;
+import dev.lanekeeper.program.broker.BrokerConnection;
+import dev.lanekeeper.program.broker.ClientStart;
+import dev.lanekeeper.program.jdbc.SqlDatabase;
+import dev.lanekeeper.program.relay.EmbeddedRelay;
+import dev.lanekeeper.program.relay.JdbcOutbox;
+import dev.lanekeeper.program.send.RocketMqSender;
+import dev.lanekeeper.worker.database.Schema;
+import dev.lanekeeper.worker.settings.ConsumerSettings;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** An engine's outbox, and its relay while the engine runs. Thread-safe. */
+final class OutboxRuntime {
+  private final EngineContext context;
+  private final ConsumerSettings settings;
+  private final Optional<Set<String>> relayTopics;
+  private volatile Optional<EmbeddedRelay> relay = Optional.empty();
+  private volatile @Nullable Outbox outbox;
+
+  /**
+   * Creates an instance without opening a connection.
+   *
+   * @param relayTopics absent for no relay; an empty set for all topics
+   */
+  OutboxRuntime(
+      EngineContext context, ConsumerSettings settings, Optional<Set<String>> relayTopics) {
+    this.context = context;
+    this.settings = settings;
+    this.relayTopics = relayTopics;
+  }
+
+  /** Returns the outbox. Concurrent first calls may create several, which are interchangeable. */
+  Outbox outbox() {
+    Outbox current = outbox;
+    if (current == null) {
+      current =
+          new JdbcOutbox(
+              context.host().database(settings),
+              topic -> relay.ifPresent(running -> running.wake(topic)));
+      outbox = current;
+    }
+    return current;
+  }
+
+  synchronized void start() {
+    if (relayTopics.isEmpty() || relay.isPresent()) {
+      return;
+    }
+    BrokerConnection broker = context.requireBroker();
+    SqlDatabase database = context.host().database(settings);
+    Schema schema = new Schema(database);
+    if (settings.migrates(database.isEmbedded())) {
+      schema.migrate();
+    }
+    schema.requireCurrent();
+    relay =
+        Optional.of(
+            new EmbeddedRelay(
+                database, relayTopics.get(), topic -> connect(broker, topic), System::nanoTime));
+    relay.ifPresent(EmbeddedRelay::start);
+  }
+
+  private EmbeddedRelay.Destination connect(BrokerConnection broker, String topic) {
+    ClientStart start = ClientStart.ofProducer(broker, topic);
+    return new EmbeddedRelay.Destination(
+        RocketMqSender.start(broker.clientConfiguration(), start, context.spans()),
+        start,
+        settings.sendPolicy(),
+        settings.relay(topic));
+  }
+
+  synchronized void stop() {
+    relay.ifPresent(EmbeddedRelay::close);
+    relay = Optional.empty();
+  }
+}
