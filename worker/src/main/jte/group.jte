@@ -82,6 +82,7 @@
   @endif
   <section>
     <h2>History</h2>
+    <p><a href="${Links.find(detail.group().key().name())}">Show its messages</a></p>
     <ol class="history" reversed>
       @for(Timeline.Entry entry : Text.newestFirst(history.entries()))
         <li><time datetime="${Text.machine(entry.firstAt())}">${Text.time(entry.firstAt())}</time>

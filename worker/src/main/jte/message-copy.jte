@@ -21,7 +21,9 @@
     @if(!message.keys().isEmpty())<div><dt>Keys</dt><dd>${message.keys()}</dd></div>@endif
     <div><dt>RocketMQ message ID</dt><dd>${message.messageId()}</dd></div>
   </dl>
-  @if(message.state().equals("dead"))
+  @if(message.table() == FoundMessage.Table.DEFERRED)
+    <p>It waits in the database for its turn, so that it delays no other group. No action is needed.</p>
+  @elseif(message.state().equals("dead"))
     <p><a href="${consumer}${Links.deadLetter(message.group(), message.position())}">Replay or discard this dead letter</a></p>
   @endif
   @if(view.content().error().isPresent())

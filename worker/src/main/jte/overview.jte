@@ -1,11 +1,13 @@
 @import dev.lanekeeper.worker.console.BarChart
 @import dev.lanekeeper.worker.console.Frame
+@import dev.lanekeeper.worker.console.Links
 @import dev.lanekeeper.worker.console.Text
 @import dev.lanekeeper.worker.consumer.Condition
 @import dev.lanekeeper.worker.consumer.WorkerRow
 @import dev.lanekeeper.worker.operate.BlockedGroups
 @import dev.lanekeeper.worker.operate.ConsumerStatus
 @import dev.lanekeeper.worker.operate.GroupCounts
+@import dev.lanekeeper.worker.store.DeferredGroup
 @import dev.lanekeeper.worker.store.GroupState
 @import java.util.List
 @import java.util.Map
@@ -41,6 +43,24 @@
       @if(moreCauses > 0)
         <p><a href="failures">${moreCauses} more</a></p>
       @endif
+    </section>
+  @endif
+  @if(!status.deferred().isEmpty())
+    <section>
+      <h2>Deferred messages <span class="number">${Text.number(status.deferredMessages())}</span></h2>
+      <p class="more">These are normal work. They wait in the database, so that slow and busy groups delay no others.</p>
+      <table class="rows">
+        <thead><tr><th scope="col">Hot group</th><th scope="col" class="right">Deferred</th><th scope="col" class="right">Oldest</th></tr></thead>
+        <tbody>
+        @for(DeferredGroup group : status.hotGroups())
+          <tr>
+            <td data-label="Group"><a class="open name" href="${Links.group(group.key())}">${group.key().name()}</a> <small>${group.key().topic()}</small></td>
+            <td data-label="Deferred" class="right">${Text.number(group.messages())}</td>
+            <td data-label="Oldest" class="right">${Text.age(group.oldest())}</td>
+          </tr>
+        @endfor
+        </tbody>
+      </table>
     </section>
   @endif
   <div class="pair">

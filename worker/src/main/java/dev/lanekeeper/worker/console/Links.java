@@ -52,6 +52,11 @@ public record Links(String css, String script, String htmx, String root, boolean
     return "banner?page=" + encoded(visitor.page());
   }
 
+  /** Returns the URL of a search. */
+  public static String find(String text) {
+    return "find?q=" + encoded(text);
+  }
+
   /** Returns the page of one message. */
   public static String message(DedupKey key) {
     return "message?source=" + encoded(key.source()) + "&id=" + encoded(key.id());

@@ -2,7 +2,6 @@ package dev.lanekeeper.worker.console;
 
 import com.github.difflib.DiffUtils;
 import com.github.difflib.UnifiedDiffUtils;
-import com.github.difflib.algorithm.myers.MeyersDiffWithLinearSpace;
 import com.github.difflib.patch.Patch;
 import dev.lanekeeper.worker.operate.BodyText;
 import java.util.HexFormat;
@@ -50,8 +49,7 @@ public record PayloadText(Format format, String text, boolean isWhole) {
   /** Returns the changed lines and their neighbors, each with the prefix of a unified diff. */
   public List<String> differenceFrom(PayloadText original) {
     List<String> before = original.text.lines().toList();
-    Patch<String> patch =
-        DiffUtils.diff(before, text.lines().toList(), new MeyersDiffWithLinearSpace<>());
+    Patch<String> patch = DiffUtils.diff(before, text.lines().toList());
     return UnifiedDiffUtils.generateUnifiedDiff("", "", before, patch, CONTEXT_LINES).stream()
         .skip(DIFF_HEADER_LINES)
         .map(line -> line.startsWith("@@") ? " ..." : line)

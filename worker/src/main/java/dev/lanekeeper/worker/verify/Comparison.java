@@ -43,6 +43,13 @@ final class Comparison {
     }
     // Held rows sort before dead letters, because they may still be applied.
     Optional<HeldEntry> held = first.held();
+    if (held.isEmpty() && first.isDeferred()) {
+      return List.of(
+          new Finding(
+              Kind.DEFERRED,
+              receipt,
+              "the workers are still processing its group; verify again later"));
+    }
     if (held.isEmpty()) {
       return List.of(new Finding(Kind.MISSING, receipt, describeMissing(receipt, first)));
     }
@@ -133,7 +140,10 @@ final class Comparison {
     boolean isCorrected =
         records.stream()
             .flatMap(record -> record.held().stream())
-            .anyMatch(kept::isUntriedCorrectionOf);
+            .filter(kept::isUntriedCorrectionOf)
+            .findFirst()
+            .filter(attempted -> !attempted.fingerprint().equals(kept.fingerprint()))
+            .isPresent();
     if (isCorrected) {
       return new Finding(Kind.HELD, receipt, "corrected, and not processed since");
     }

@@ -24,6 +24,8 @@ public record Finding(Kind kind, Receipt receipt, String detail) {
     OTHER_CONTENT,
     /** The message is held in the database until its group continues. */
     HELD,
+    /** The message waits in the database for its turn. */
+    DEFERRED,
     /** The message is a dead letter. */
     DEAD_LETTERED,
     /** The message was a dead letter, and an operator discarded it. */

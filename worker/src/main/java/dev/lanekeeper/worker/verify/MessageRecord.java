@@ -17,7 +17,11 @@ import java.util.Optional;
  * @param group its message group
  */
 record MessageRecord(
-    int number, Optional<InboxEntry> inbox, Optional<HeldEntry> held, Optional<Group> group) {
+    int number,
+    Optional<InboxEntry> inbox,
+    Optional<HeldEntry> held,
+    Optional<Group> group,
+    boolean isDeferred) {
 
   /**
    * A row of the inbox.
@@ -66,7 +70,11 @@ record MessageRecord(
 
   static MessageRecord read(ResultSet row) throws SQLException {
     return new MessageRecord(
-        row.getInt("number"), readInboxEntry(row), readHeldEntry(row), group(row));
+        row.getInt("number"),
+        readInboxEntry(row),
+        readHeldEntry(row),
+        group(row),
+        row.getInt("deferred_copies") > 0);
   }
 
   private static Optional<InboxEntry> readInboxEntry(ResultSet row) throws SQLException {

@@ -41,6 +41,12 @@ final class ReceiptLookup {
                      held.attempts as held_attempts, held.message_id as held_message_id,
                      held.position,
                      its_group.state, its_group.last_sequence,
+                     case when known.fate is null then
+                       (select count(*) from deferred_message waiting
+                         where waiting.consumer_group = :consumer_group and waiting.topic = :topic
+                           and waiting.message_group = sent.message_group
+                           and waiting.source = sent.source and waiting.event_id = sent.event_id)
+                     end as deferred_copies,
                      (select count(*)
                         from inbox other
                        where other.consumer_group = known.consumer_group

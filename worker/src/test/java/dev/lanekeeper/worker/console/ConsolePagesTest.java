@@ -73,6 +73,9 @@ class ConsolePagesTest {
         .contains("dead-letters replay", "dead-letters discard");
     assertThat(get("find?q=key-order-7")).contains("applied", "test.v1", "12.50");
     assertThat(get("message?source=/test/order-101&id=2")).contains("held", "test.v1");
+    assertThat(get("")).containsSubsequence("Deferred messages", "normal work", ">busy<");
+    assertThat(get("group?topic=test&name=busy")).contains("It is not blocked");
+    assertThat(get("groups")).doesNotContain(">busy<");
     assertThat(get("livez")).isEqualTo("ok\n");
     assertThat(get("effects")).contains("The result of every call is known.");
     assertThat(get("log")).contains("skip head", "ada");

@@ -67,7 +67,7 @@ final class Looks {
   }
 
   /** Pictures for people: {@code -Dconsole.pictures=FOLDER}. */
-  private static void picture(Page page, String name) {
+  static void picture(Page page, String name) {
     String folder = System.getProperty("console.pictures");
     if (folder != null) {
       page.screenshot(

@@ -18,6 +18,7 @@ import dev.lanekeeper.worker.operate.GroupOperations;
 import dev.lanekeeper.worker.operate.Operator;
 import dev.lanekeeper.worker.process.OnExhausted;
 import dev.lanekeeper.worker.store.FirstSequence;
+import dev.lanekeeper.worker.testing.DeferredRows;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
 import dev.lanekeeper.worker.testing.TestRequests;
 import java.time.Duration;
@@ -53,6 +54,7 @@ final class StuckShop implements AutoCloseable {
     groups.skipHead(key("order-300"), ada);
     groups.pause(key("order-1"), ada);
     addWorker(CONSUMER_GROUP);
+    DeferredRows.add(fixture, sequenced("busy", 1), sequenced("busy", 2));
     console =
         new Console(
             new ConsoleSettings(

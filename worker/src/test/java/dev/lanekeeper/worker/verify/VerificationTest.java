@@ -15,6 +15,7 @@ import dev.lanekeeper.worker.operate.Operator;
 import dev.lanekeeper.worker.operate.Payload;
 import dev.lanekeeper.worker.process.OnExhausted;
 import dev.lanekeeper.worker.store.FirstSequence;
+import dev.lanekeeper.worker.testing.DeferredRows;
 import dev.lanekeeper.worker.testing.EachDatabase;
 import dev.lanekeeper.worker.testing.Messages;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
@@ -63,6 +64,17 @@ class VerificationTest {
     assertThat(findings).isEmpty();
     assertThat(tally).isEqualTo(new Tally(521, 520, 520, Map.of()));
     assertThat(tally.isRight()).isTrue();
+  }
+
+  @Test
+  void deferredMessageIsNeitherMissingNorHeld() {
+    RawMessage applied = sequenced("A", 1);
+    RawMessage waiting = sequenced("A", 2);
+    fixture.process(applied);
+    DeferredRows.add(fixture, applied, waiting);
+
+    assertThat(verify(applied, waiting))
+        .isEqualTo(new Tally(2, 2, 1, Map.of(Finding.Kind.DEFERRED, 1L)));
   }
 
   @Test

@@ -6,6 +6,7 @@ import dev.lanekeeper.worker.consumer.ConsumerPauses;
 import dev.lanekeeper.worker.consumer.WorkerRows;
 import dev.lanekeeper.worker.loss.Checkpoints;
 import dev.lanekeeper.worker.store.ConsumerGroups;
+import dev.lanekeeper.worker.store.DeferredMessages;
 import dev.lanekeeper.worker.store.Dialect;
 import dev.lanekeeper.worker.store.GroupKey;
 import java.time.Instant;
@@ -101,6 +102,7 @@ public final class ConsumerOperations {
                 workers.list(handle, consumerGroup),
                 new CommitLosses(consumerGroup).list(handle),
                 new ConsumerGroups().parkedGroups(handle, consumerGroup),
+                new DeferredMessages().groups(handle, consumerGroup),
                 Dialect.of(handle).now(handle)));
   }
 

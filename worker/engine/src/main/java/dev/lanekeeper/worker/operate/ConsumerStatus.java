@@ -6,6 +6,7 @@ import dev.lanekeeper.worker.consumer.Condition;
 import dev.lanekeeper.worker.consumer.ConsumerPause;
 import dev.lanekeeper.worker.consumer.WorkerRow;
 import dev.lanekeeper.worker.consumer.WorkerState;
+import dev.lanekeeper.worker.store.DeferredGroup;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -24,6 +25,7 @@ import java.util.stream.Stream;
  *
  * @param workers the workers that have not stopped cleanly, latest heartbeat first
  * @param parked the number of parked groups
+ * @param deferred the groups with deferred messages, which are normal work and cause no condition
  * @param now the database's time
  */
 public record ConsumerStatus(
@@ -32,6 +34,7 @@ public record ConsumerStatus(
     List<WorkerRow> workers,
     List<CommitLoss> losses,
     long parked,
+    List<DeferredGroup> deferred,
     Instant now) {
 
   /** Orders consumer groups by their most urgent condition. */
@@ -42,6 +45,8 @@ public record ConsumerStatus(
 
   /** Allows for two missed heartbeats. */
   private static final Duration MAX_HEARTBEAT_AGE = Duration.ofSeconds(20);
+
+  private static final int MAX_HOT_GROUPS = 5;
 
   private static final String UNKNOWN = "The state is unknown";
 
@@ -58,6 +63,18 @@ public record ConsumerStatus(
     Instant oldest = now.minus(MAX_HEARTBEAT_AGE);
     return workers.stream()
         .filter(worker -> worker.isAlive() && worker.heartbeatAt().isAfter(oldest))
+        .toList();
+  }
+
+  public long deferredMessages() {
+    return deferred.stream().mapToLong(DeferredGroup::messages).sum();
+  }
+
+  /** Returns the groups with the most deferred messages, in descending order. */
+  public List<DeferredGroup> hotGroups() {
+    return deferred.stream()
+        .sorted(Comparator.comparingInt(DeferredGroup::messages).reversed())
+        .limit(MAX_HOT_GROUPS)
         .toList();
   }
 

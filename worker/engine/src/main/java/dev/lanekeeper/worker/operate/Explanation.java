@@ -46,11 +46,13 @@ public final class Explanation {
   private Advice advice() {
     return switch (group.state()) {
       case OPEN ->
-          new Advice(
-              "It is not blocked: its last settled sequence is "
-                  + group.lastSequence()
-                  + ", and the next message is processed when it arrives. If messages are missing,"
-                  + " look at the producer and at the backlog of the topic.");
+          detail.deferred() > 0
+              ? busy()
+              : new Advice(
+                  "It is not blocked: its last settled sequence is "
+                      + group.lastSequence()
+                      + ", and the next message is processed when it arrives. If messages are missing,"
+                      + " look at the producer and at the backlog of the topic.");
       case WAITING -> new Advice(waiting());
       case PAUSED ->
           new Advice(
@@ -69,6 +71,14 @@ public final class Explanation {
               .option("To accept messages again:", commands.group("groups reopen", key));
       case PARKED -> withRevert(parked());
     };
+  }
+
+  private Advice busy() {
+    return new Advice(
+            "It is not blocked: the workers are processing its "
+                + CountText.of(detail.deferred(), "deferred message")
+                + " in order. Messages wait in the database while their group is slow, retries, or receives more than it can process.")
+        .option("To see their attempts and errors:", commands.group("find", key));
   }
 
   private String waiting() {
@@ -255,9 +265,11 @@ public final class Explanation {
   }
 
   private String heldMessages() {
-    return group.heldCount() == 1
-        ? "1 message is held."
-        : group.heldCount() + " messages are held.";
+    String held =
+        group.heldCount() == 1 ? "1 message is held" : group.heldCount() + " messages are held";
+    return detail.deferred() == 0
+        ? held + "."
+        : held + ", followed by " + CountText.of(detail.deferred(), "deferred message") + ".";
   }
 
   private String because() {

@@ -3,6 +3,8 @@ package dev.lanekeeper.worker.operate;
 import dev.lanekeeper.worker.message.ProducerHints;
 import dev.lanekeeper.worker.operate.blocked.GroupHeads;
 import dev.lanekeeper.worker.store.Columns;
+import dev.lanekeeper.worker.store.DeferredMessages;
+import dev.lanekeeper.worker.store.Dialect;
 import dev.lanekeeper.worker.store.GroupKey;
 import dev.lanekeeper.worker.store.GroupState;
 import dev.lanekeeper.worker.store.HeldKeys;
@@ -94,6 +96,7 @@ public final class GroupReport {
   /**
    * A group with its stored messages and latest actions. Immutable.
    *
+   * @param deferred the number of deferred messages
    * @param firstMessage the head, with its payload
    * @param originalPayload the payload with which the head arrived, if it was corrected
    * @param hint settings that can read the head, if it is undecodable
@@ -103,6 +106,7 @@ public final class GroupReport {
   public record Detail(
       Group group,
       List<HeldSummary> held,
+      int deferred,
       Optional<HeldMessage> firstMessage,
       Optional<byte[]> originalPayload,
       Optional<ProducerHints.Hint> hint,
@@ -153,14 +157,30 @@ public final class GroupReport {
   /** Returns the details of a group; empty if the group is unknown. */
   public Optional<Detail> show(GroupKey key) {
     return jdbi.inTransaction(
-        handle ->
-            Columns.bindGroup(handle.createQuery(ONE), key)
-                .map((row, context) -> group(row))
-                .findOne()
-                .map(group -> detail(handle, group)));
+        handle -> {
+          int deferred = new DeferredMessages().count(handle, key);
+          return Columns.bindGroup(handle.createQuery(ONE), key)
+              .map((row, context) -> group(row))
+              .findOne()
+              .or(() -> deferred > 0 ? Optional.of(newGroup(handle, key)) : Optional.empty())
+              .map(group -> detail(handle, group, deferred));
+        });
   }
 
-  private Detail detail(Handle handle, Group group) {
+  /** Describes a group whose row is not committed, because its first message is still running. */
+  private static Group newGroup(Handle handle, GroupKey key) {
+    return new Group(
+        key,
+        GroupState.OPEN,
+        0,
+        0,
+        Optional.empty(),
+        "worker",
+        Dialect.of(handle).now(handle),
+        OptionalLong.empty());
+  }
+
+  private Detail detail(Handle handle, Group group, int deferred) {
     Optional<HeldMessage> head =
         group.heldCount() > 0
             ? heads.head(handle, group.key(), group.reason().orElse("")).map(HeldRow::message)
@@ -175,6 +195,7 @@ public final class GroupReport {
     return new Detail(
         group,
         HeldSummary.current(rows),
+        deferred,
         head,
         head.flatMap(message -> new OriginalPayloads().find(handle, group.key(), message)),
         head.flatMap(message -> hint(handle, group.key(), message)),

@@ -87,6 +87,7 @@ public final class MessageSearch {
       TimeRange scanned = isExhaustive ? requested : lookups.narrow(requested, rows);
       skipsHeld |= !isExhaustive && lookups.holdsMoreThan(rows);
       completeAfter = Collections.max(List.of(completeAfter, scanned.after()));
+      found.addAll(lookups.deferred(text, requested));
       found.addAll(lookups.held(text, requested, rows));
       found.addAll(lookups.settled(text, scanned));
       found.addAll(lookups.byGroupOrKeyRule(text));

@@ -12,10 +12,11 @@ import java.util.OptionalLong;
  * A stored message that a search has found, without its content. Immutable.
  *
  * @param position the row among those of its group; 0 in the inbox
- * @param state a fate, a held status, or {@code replaced} for the original of a corrected message
+ * @param state a fate, a held status, {@code deferred}, or {@code replaced} for the original of a
+ *     corrected message
  * @param type the event type; empty if it is unknown
  * @param keys the RocketMQ keys; empty if they are not stored
- * @param storedAt when the message was settled or held
+ * @param storedAt when the message was settled, held or deferred
  */
 public record FoundMessage(
     Table table,
@@ -31,10 +32,14 @@ public record FoundMessage(
     Instant receivedAt,
     Instant storedAt) {
 
-  /** The tables that contain messages. */
+  /**
+   * The tables that a message can pass through. Reading them in this order misses no message that
+   * moves.
+   */
   public enum Table {
-    INBOX,
-    HELD
+    DEFERRED,
+    HELD,
+    INBOX
   }
 
   /**

@@ -32,6 +32,20 @@ public final class MessageLookups {
        where consumer_group = :consumer_group
       """;
 
+  /** Deferred messages are stored undecoded, so they have neither a type nor a sequence number. */
+  private static final String DEFERRED =
+      """
+      select consumer_group, topic, message_group, position, source, event_id, 'deferred' as state,
+             null as type, null as sequence, message_keys, message_id,
+             coalesce((select started from attempt tried
+                        where tried.consumer_group = waiting.consumer_group
+                          and tried.source = waiting.source and tried.event_id = waiting.event_id),
+                      0) as attempts,
+             received_at, received_at as stored_at
+        from deferred_message waiting
+       where consumer_group = :consumer_group
+      """;
+
   private static final String HAS_DEDUP_KEY = " and source = :source and event_id = :event_id";
 
   /** RocketMQ separates the keys of a message with spaces. */
@@ -93,6 +107,16 @@ public final class MessageLookups {
   private static final String HELD_CONTENT =
       "select body, null as result, last_error from held_message\n" + HeldMessages.AT_POSITION;
 
+  private static final String DEFERRED_CONTENT =
+      """
+      select body, null as result,
+             (select last_error from attempt tried
+               where tried.consumer_group = waiting.consumer_group
+                 and tried.source = waiting.source and tried.event_id = waiting.event_id) as last_error
+        from deferred_message waiting
+      """
+          + HeldMessages.AT_POSITION;
+
   /** Messages with other fates also have a row among the held messages. */
   private static final List<Fate> INBOX_ONLY_FATES =
       List.of(Fate.APPLIED, Fate.IGNORED, Fate.STALE);
@@ -123,6 +147,7 @@ public final class MessageLookups {
           switch (table) {
             case INBOX -> INBOX;
             case HELD -> HELD;
+            case DEFERRED -> DEFERRED;
           };
       found.addAll(
           list(
@@ -159,6 +184,15 @@ public final class MessageLookups {
   public List<FoundMessage> held(String text, TimeRange range, int scanned) {
     return list(
         FoundMessage.Table.HELD, bind(query(AMONG_HELD, text), range).bind("scanned", scanned));
+  }
+
+  /** Compares the text with all deferred messages, whose number the workers limit. */
+  public List<FoundMessage> deferred(String text, TimeRange range) {
+    return list(
+        FoundMessage.Table.DEFERRED,
+        bind(
+            query(DEFERRED + " and received_at <= :until" + MATCHES_TEXT + NEWEST_ROWS, text),
+            range));
   }
 
   /** Returns whether there are more held messages and dead letters than this. */
@@ -198,9 +232,8 @@ public final class MessageLookups {
                   handle.createQuery(INBOX_CONTENT),
                   message.group().consumerGroup(),
                   message.dedupKey());
-          case HELD ->
-              Columns.bindGroup(handle.createQuery(HELD_CONTENT), message.group())
-                  .bind("position", message.position());
+          case HELD -> atPosition(handle.createQuery(HELD_CONTENT), message);
+          case DEFERRED -> atPosition(handle.createQuery(DEFERRED_CONTENT), message);
         };
     return query
         .map(
@@ -210,6 +243,10 @@ public final class MessageLookups {
                     Optional.ofNullable(row.getString("result")),
                     Optional.ofNullable(row.getString("last_error"))))
         .findOne();
+  }
+
+  private static Query atPosition(Query query, FoundMessage message) {
+    return Columns.bindGroup(query, message.group()).bind("position", message.position());
   }
 
   private Query query(String sql) {

@@ -11,8 +11,10 @@ import dev.lanekeeper.worker.operate.BodyText;
 import dev.lanekeeper.worker.operate.ConsumerStatus;
 import dev.lanekeeper.worker.operate.request.Request;
 import dev.lanekeeper.worker.operate.request.RequestProgress;
+import dev.lanekeeper.worker.store.DeferredGroup;
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.stream.Collectors;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -39,6 +41,7 @@ final class StatusView {
     status
         .backlog()
         .ifPresent(backlog -> out.println("backlog: " + CountText.of(backlog, "message")));
+    printDeferred(out);
     printWorkers(out);
     if (!requests.isEmpty()) {
       out.println();
@@ -86,6 +89,21 @@ final class StatusView {
       return "stopping";
     }
     return progress.owner().isPresent() ? "running" : "waiting";
+  }
+
+  private void printDeferred(PrintWriter out) {
+    if (status.deferred().isEmpty()) {
+      return;
+    }
+    out.println(
+        "deferred: "
+            + CountText.of(status.deferredMessages(), "message")
+            + " in "
+            + CountText.of(status.deferred().size(), "group")
+            + "; most in "
+            + status.hotGroups().stream()
+                .map(group -> BodyText.escape(group.key().name()) + " (" + group.messages() + ")")
+                .collect(Collectors.joining(", ")));
   }
 
   private void printWorkers(PrintWriter out) {
@@ -151,6 +169,16 @@ final class StatusView {
           .put("evidence", loss.evidence())
           .put("detected", loss.detectedAt().toString())
           .put("reset_to", loss.resetTo().toString());
+    }
+    json.put("deferred", status.deferredMessages());
+    ArrayNode hotGroups = json.putArray("hot_groups");
+    for (DeferredGroup group : status.hotGroups()) {
+      hotGroups
+          .addObject()
+          .put("topic", group.key().topic())
+          .put("group", group.key().name())
+          .put("deferred", group.messages())
+          .put("waited_seconds", group.oldest().toSeconds());
     }
     ArrayNode workers = json.putArray("workers");
     for (WorkerRow worker : status.workers()) {

@@ -28,6 +28,7 @@ final class GroupJson {
     json.put("last_sequence", group.lastSequence());
     group.missingSequence().ifPresent(missing -> json.put("missing", missing));
     json.put("held", group.heldCount());
+    json.put("deferred", detail.deferred());
     json.put("explanation", explanation);
     detail
         .contradicted()

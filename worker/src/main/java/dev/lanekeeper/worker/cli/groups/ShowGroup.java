@@ -55,6 +55,7 @@ final class ShowGroup implements Callable<Integer> {
     out.printf(Locale.ROOT, "since          %s, by %s%n", group.changedAt(), group.changedBy());
     out.printf(Locale.ROOT, "last sequence  %d%n", group.lastSequence());
     out.printf(Locale.ROOT, "held           %d%n", group.heldCount());
+    out.printf(Locale.ROOT, "deferred       %d%n", detail.deferred());
     detail
         .firstMessage()
         .ifPresent(
