@@ -3,6 +3,7 @@ package dev.lanekeeper.producer.cli;
 import dev.lanekeeper.producer.check.CheckResult;
 import dev.lanekeeper.producer.send.BatchSender;
 import dev.lanekeeper.producer.send.OutageLoggingSender;
+import dev.lanekeeper.producer.send.SendFailures;
 import dev.lanekeeper.producer.send.SendResult;
 import dev.lanekeeper.producer.send.SendResult.Failure;
 import dev.lanekeeper.program.CommonOptions;
@@ -115,7 +116,7 @@ final class BatchCommand implements Callable<Integer> {
   }
 
   private static ProgramException explain(Failure failure, SendResult result, ClientStart start) {
-    ProgramException cause = start.explain(failure.cause());
+    ProgramException cause = SendFailures.explain(start, failure.cause());
     return new ProgramException(
         result.sent() == 0 ? cause.exitCode() : ExitCode.TEMPORARY,
         String.format(

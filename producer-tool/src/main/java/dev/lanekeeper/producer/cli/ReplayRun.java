@@ -6,6 +6,7 @@ import dev.lanekeeper.producer.send.IncompleteOrders;
 import dev.lanekeeper.producer.send.IncompleteOrders.IncompleteOrder;
 import dev.lanekeeper.producer.send.LedgerSender;
 import dev.lanekeeper.producer.send.Progress;
+import dev.lanekeeper.producer.send.SendFailures;
 import dev.lanekeeper.producer.send.SendResult;
 import dev.lanekeeper.producer.send.SendResult.Failure;
 import dev.lanekeeper.program.ExitCode;
@@ -93,7 +94,7 @@ record ReplayRun(
   }
 
   private ProgramException unconfirmed(SendResult result, Failure failure, ClientStart start) {
-    ProgramException cause = start.explain(failure.cause());
+    ProgramException cause = SendFailures.explain(start, failure.cause());
     String record =
         String.format(
             Locale.ROOT,

@@ -45,7 +45,9 @@ public final class OutageLoggingSender implements MessageSender {
     long now = nanoTime.getAsLong();
     if (now - nextLine >= 0) {
       nextLine = now + LOG_INTERVAL.toNanos();
-      log.warn("sending failed; waiting for a failover: {}", start.explain(failure).getMessage());
+      log.warn(
+          "sending failed; waiting for a failover: {}",
+          SendFailures.explain(start, failure).getMessage());
     }
   }
 }

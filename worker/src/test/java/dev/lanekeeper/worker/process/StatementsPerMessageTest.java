@@ -9,6 +9,7 @@ import dev.lanekeeper.worker.message.RawMessage;
 import dev.lanekeeper.worker.store.Dialect;
 import dev.lanekeeper.worker.store.FirstSequence;
 import dev.lanekeeper.worker.testing.EachDatabase;
+import dev.lanekeeper.worker.testing.Messages;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
 import dev.lanekeeper.worker.testing.TestDatabase;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -57,6 +58,15 @@ class StatementsPerMessageTest {
     assertThat(statementsOf(sequenced("A", 2))).isEqualTo(usual);
     assertThat(statementsOf(unsequenced("B", "x"))).isBetween(usual, usual + 1);
     assertThat(statementsOf(unsequenced("B", "y"))).isEqualTo(usual);
+  }
+
+  @Test
+  void checkForReorderedMessagesAddsNoStatement() {
+    int usual = TestDatabase.of(engine).statementsPerMessage();
+    fixture.process(Messages.sentTo("a/0", 1, unsequenced("A", "x")));
+
+    assertThat(statementsOf(Messages.sentTo("a/0", 2, unsequenced("A", "y")))).isEqualTo(usual);
+    assertThat(statementsOf(Messages.sentTo("b/0", 3, unsequenced("A", "z")))).isEqualTo(usual);
   }
 
   private int statementsOf(RawMessage message) {

@@ -1,0 +1,31 @@
+package dev.lanekeeper.producer.send;
+
+import dev.lanekeeper.program.ExitCode;
+import dev.lanekeeper.program.ProgramException;
+import dev.lanekeeper.program.broker.ClientFailure;
+import dev.lanekeeper.program.broker.ClientStart;
+import dev.lanekeeper.program.broker.Mqadmin;
+import java.util.Locale;
+
+/** Explains the failure of a send call, after the client has connected. */
+public final class SendFailures {
+  private SendFailures() {}
+
+  /**
+   * Returns the error for the user. Unlike at the start, a timeout can be the fault of a broker.
+   */
+  public static ProgramException explain(ClientStart start, Throwable failure) {
+    if (ClientFailure.of(failure) != ClientFailure.TIMED_OUT) {
+      return start.explain(failure);
+    }
+    return new ProgramException(
+        ExitCode.UNAVAILABLE,
+        String.format(
+            Locale.ROOT,
+            "a broker of topic '%s', or the proxy %s, does not answer in time; to find the broker: %s",
+            start.topic(),
+            start.endpoints(),
+            Mqadmin.versions()),
+        failure);
+  }
+}
