@@ -39,6 +39,12 @@
       <version>3.1.8</version>
     </dependency>
     <dependency>
+      <groupId>dev.lanekeeper</groupId>
+      <artifactId>lanekeeper-test-kit</artifactId>
+      <version>${lanekeeper.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>com.h2database</groupId>
       <artifactId>h2</artifactId>
       <version>2.5.252</version>

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
+import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.program.jdbc.SqlDatabase;
 import dev.lanekeeper.program.jdbc.SqlFailures;
 import dev.lanekeeper.worker.settings.ConsumerSettings;
@@ -12,6 +13,9 @@ import javax.sql.DataSource;
 
 /** An application, from whose pool the engine borrows connections. Thread-safe. */
 public record ApplicationHost(DataSource dataSource) implements Host {
+  private static final String H2_MODE =
+      "select setting_value from information_schema.settings where setting_name = 'MODE'";
+
   public ApplicationHost {
     requireNonNull(dataSource, "dataSource");
   }
@@ -19,7 +23,9 @@ public record ApplicationHost(DataSource dataSource) implements Host {
   @Override
   public SqlDatabase database(ConsumerSettings settings) {
     try {
-      return SqlDatabase.borrowing(dataSource, settings.session());
+      SqlDatabase database = SqlDatabase.borrowing(dataSource, settings.session());
+      requirePostgresMode(database);
+      return database;
     } catch (IllegalArgumentException unsupported) {
       throw new ProgramException(
           ExitCode.CONFIGURATION, String.valueOf(unsupported.getMessage()), unsupported);
@@ -45,5 +51,17 @@ public record ApplicationHost(DataSource dataSource) implements Host {
   @Override
   public boolean stopsWhenIdle() {
     return false;
+  }
+
+  private static void requirePostgresMode(SqlDatabase database) {
+    if (database.engine() == Engine.H2
+        && !database
+            .reading()
+            .withHandle(handle -> handle.select(H2_MODE).mapTo(String.class).one())
+            .equalsIgnoreCase("PostgreSQL")) {
+      throw new ProgramException(
+          ExitCode.CONFIGURATION,
+          "H2 has to accept PostgreSQL's syntax; add ;MODE=PostgreSQL to its JDBC URL");
+    }
   }
 }

@@ -1,15 +1,17 @@
 package com.example.mirror;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lanekeeper.api.DedupKey;
-import dev.lanekeeper.api.MessageBuilder;
 import dev.lanekeeper.api.RejectedMessageException;
+import dev.lanekeeper.engine.Lanekeeper;
+import dev.lanekeeper.testkit.TestConsumer;
+import dev.lanekeeper.testkit.TestMessage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.UUID;
+import org.h2.jdbcx.JdbcDataSource;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.AfterEach;
@@ -17,7 +19,16 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class MirrorHandlerTest {
-  private final Handle handle = Jdbi.open("jdbc:h2:mem:");
+  private final JdbcDataSource dataSource = newDatabase();
+  private final Handle handle = Jdbi.open(dataSource);
+  private final TestConsumer consumer =
+      TestConsumer.of(
+          Lanekeeper.builder(dataSource)
+              .set("dedup-key", "message-id")
+              .set("on-exhausted", "skip")
+              .consumer("changes", "mirror", builder -> builder.handler(new MirrorHandler()))
+              .build(),
+          "mirror");
 
   @BeforeEach
   void createTable() throws IOException {
@@ -63,11 +74,12 @@ class MirrorHandlerTest {
 
   @Test
   void truncationAndInvalidChangesAreRejected() {
-    assertThatThrownBy(() -> canal("TRUNCATE", "'data':null"))
-        .isInstanceOf(RejectedMessageException.class);
-    assertThatThrownBy(() -> canal("INSERT", "'data':[{'id':'x','qty':'5'}]"))
-        .isInstanceOf(RejectedMessageException.class);
-    assertThatThrownBy(() -> apply("{}")).isInstanceOf(RejectedMessageException.class);
+    canal("TRUNCATE", "'data':null");
+    canal("INSERT", "'data':[{'id':'x','qty':'5'}]");
+    apply("{}");
+    assertThat(consumer.failures())
+        .hasSize(3)
+        .hasOnlyElementsOfType(RejectedMessageException.class);
   }
 
   private void canal(String type, String rows) {
@@ -75,12 +87,7 @@ class MirrorHandlerTest {
   }
 
   private void apply(String json) {
-    new MirrorHandler()
-        .handle(
-            new MessageBuilder("group", new DedupKey("test", "1"), "")
-                .json(json.replace('\'', '"'))
-                .build(),
-            handle);
+    consumer.deliver(TestMessage.plain("", "", json.replace('\'', '"')));
   }
 
   private List<String> rows() {
@@ -88,5 +95,11 @@ class MirrorHandlerTest {
         .select("select concat(id, '=', qty) from stock_copy order by id")
         .mapTo(String.class)
         .list();
+  }
+
+  private static JdbcDataSource newDatabase() {
+    JdbcDataSource source = new JdbcDataSource();
+    source.setURL("jdbc:h2:mem:" + UUID.randomUUID() + ";MODE=PostgreSQL");
+    return source;
   }
 }

@@ -1,27 +1,29 @@
 package com.example.points;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.api.HandlerProvider;
-import dev.lanekeeper.api.Message;
-import dev.lanekeeper.api.MessageBuilder;
 import dev.lanekeeper.api.RejectedMessageException;
+import dev.lanekeeper.testkit.DeliveryResult;
+import dev.lanekeeper.testkit.TestConsumer;
+import dev.lanekeeper.testkit.TestMessage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ServiceLoader;
+import java.util.UUID;
+import org.h2.jdbcx.JdbcDataSource;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests the handler with a real database, without worker and broker. */
+/** Tests the handler in the real engine, on an in-memory database and without a broker. */
 class PointsHandlerTest {
-  private final PointsHandler handler = new PointsHandler();
-  private final Handle database = Jdbi.open("jdbc:h2:mem:");
+  private final JdbcDataSource dataSource = newDatabase();
+  private final Handle database = Jdbi.open(dataSource);
+  private final TestConsumer consumer = TestConsumer.of(dataSource, new PointsHandler());
 
   @BeforeEach
   void createTable() throws IOException {
@@ -35,40 +37,44 @@ class PointsHandlerTest {
 
   @Test
   void purchasesAddUpAndRefundsTakeAway() {
-    assertThat(handler.handle(message(1, PointsHandler.COMPLETED, "12.90"), database))
-        .contains("12");
-    assertThat(handler.handle(message(2, PointsHandler.COMPLETED, "30"), database)).contains("42");
-    assertThat(handler.handle(message(3, PointsHandler.REFUNDED, "12.90"), database))
-        .contains("30");
+    consumer.deliver(message(PointsHandler.COMPLETED, "12.90"));
+    consumer.deliver(message(PointsHandler.COMPLETED, "30"));
+    assertThat(points()).isEqualTo(42);
+    consumer.deliver(message(PointsHandler.REFUNDED, "12.90"));
+    assertThat(points()).isEqualTo(30);
   }
 
   @Test
-  void refundBelowZeroIsRejected() {
-    assertThatThrownBy(() -> handler.handle(message(1, PointsHandler.REFUNDED, "1.00"), database))
-        .isInstanceOf(RejectedMessageException.class)
-        .hasMessage("customer c-7 has 0 points, 1 are to be taken away");
+  void purchaseCountsOnceDespiteAFailureAndARedelivery() {
+    TestMessage purchase = message(PointsHandler.COMPLETED, "30");
+    consumer.failBeforeCommit(purchase);
+    assertThat(consumer.deliver(purchase)).isEqualTo(DeliveryResult.APPLIED);
+    assertThat(consumer.deliver(purchase)).isEqualTo(DeliveryResult.DUPLICATE);
+    assertThat(points()).isEqualTo(30);
+  }
+
+  @Test
+  void refundBelowZeroWaitsForACorrection() {
+    consumer.deliver(message(PointsHandler.COMPLETED, "1"));
+    assertRejected(message(PointsHandler.REFUNDED, "5"), "customer c-7 has 1 points");
+    database.execute("update points_account set points = 7");
+    assertThat(consumer.redrive("c-7")).isTrue();
+    assertThat(points()).isEqualTo(2);
   }
 
   @Test
   void unknownTypeIsRejected() {
-    assertThatThrownBy(() -> handler.handle(message(1, "shop.purchase.returned.v1", "5"), database))
-        .isInstanceOf(RejectedMessageException.class)
-        .hasMessage("unknown type shop.purchase.returned.v1");
+    assertRejected(message("shop.purchase.returned.v1", "5"), "unknown type");
   }
 
   @Test
   void bodyThatIsNoPurchaseIsRejected() {
-    assertThatThrownBy(() -> handler.messageGroupOf(message(1, PointsHandler.COMPLETED, "1,5")))
-        .isInstanceOf(RejectedMessageException.class)
-        .hasMessageContaining("no purchase");
+    assertRejected(message(PointsHandler.COMPLETED, "1,5"), "no purchase");
   }
 
   @Test
   void amountBeyondAllBoundsIsRejected() {
-    assertThatThrownBy(
-            () -> handler.messageGroupOf(message(1, PointsHandler.COMPLETED, "1e999999999")))
-        .isInstanceOf(RejectedMessageException.class)
-        .hasMessageContaining("too large");
+    assertRejected(message(PointsHandler.COMPLETED, "1e999999999"), "too large");
   }
 
   @Test
@@ -78,10 +84,24 @@ class PointsHandlerTest {
         .containsExactly("points");
   }
 
-  private static Message message(long sequence, String type, String amount) {
-    return new MessageBuilder("c-7", new DedupKey("/shop", Long.toString(sequence)), type)
-        .sequence(sequence)
-        .json("{\"customer\":\"c-7\",\"amount\":\"" + amount + "\"}")
-        .build();
+  private void assertRejected(TestMessage message, String reason) {
+    assertThat(consumer.deliver(message)).isEqualTo(DeliveryResult.PARKED);
+    assertThat(consumer.failures().get(0))
+        .isInstanceOf(RejectedMessageException.class)
+        .hasMessageContaining(reason);
+  }
+
+  private long points() {
+    return database.select("select points from points_account").mapTo(long.class).one();
+  }
+
+  private static TestMessage message(String type, String amount) {
+    return TestMessage.event("c-7", type, "{\"customer\":\"c-7\",\"amount\":\"" + amount + "\"}");
+  }
+
+  private static JdbcDataSource newDatabase() {
+    JdbcDataSource source = new JdbcDataSource();
+    source.setURL("jdbc:h2:mem:" + UUID.randomUUID() + ";MODE=PostgreSQL");
+    return source;
   }
 }

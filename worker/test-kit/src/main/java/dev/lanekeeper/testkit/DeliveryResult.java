@@ -1,0 +1,17 @@
+package dev.lanekeeper.testkit;
+
+/** What became of a delivered message. */
+public enum DeliveryResult {
+  /** The handler's changes are committed. */
+  APPLIED,
+  /** The message was known, so the handler did not run. */
+  DUPLICATE,
+  /** The message is stored, because it is early or its group is blocked. */
+  HELD,
+  /** The message has failed or conflicts with another one, and its group waits for an operator. */
+  PARKED,
+  /** The message is a dead letter. */
+  DEAD_LETTERED,
+  /** The message is stale or of an ignored type, so the handler did not run. */
+  SKIPPED
+}

@@ -1,0 +1,236 @@
+package dev.lanekeeper.testkit;
+
+import static java.util.Objects.requireNonNullElse;
+
+import dev.lanekeeper.api.EffectHandler;
+import dev.lanekeeper.api.EnvironmentException;
+import dev.lanekeeper.api.MessageHandler;
+import dev.lanekeeper.engine.Lanekeeper;
+import dev.lanekeeper.program.Listeners;
+import dev.lanekeeper.program.jdbc.Proxies;
+import dev.lanekeeper.worker.failure.FailureClassifier;
+import dev.lanekeeper.worker.process.MessageProcessor;
+import dev.lanekeeper.worker.process.Outcome;
+import dev.lanekeeper.worker.process.ProcessListener;
+import dev.lanekeeper.worker.process.Processing;
+import dev.lanekeeper.worker.process.ProcessingState;
+import dev.lanekeeper.worker.runtime.EngineConsumer;
+import dev.lanekeeper.worker.store.GroupKey;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import javax.sql.DataSource;
+
+/**
+ * Runs a consumer in the test's thread, with the engine's own transactions, inbox and ordering. It
+ * needs a database, but no broker. Retries happen at once. Not thread-safe.
+ */
+public final class TestConsumer {
+  /** Failures of the environment use no attempts, so a worker would retry them forever. */
+  private static final int MAX_TRIES = 100;
+
+  private static final String DEFAULT_NAME = "test";
+  private static final Set<String> TRANSACTIONAL_METHODS = Set.of("handle", "settle");
+  private static final String SENT =
+      """
+      select message_group, sequence, type, body
+        from outbox
+       where topic = :topic
+       order by number
+      """;
+
+  private final EngineConsumer consumer;
+  private final Processing processing;
+  private final List<Throwable> failures = new ArrayList<>();
+  private final Map<TestMessage, ProcessingState> rolledBack = new HashMap<>();
+  private boolean failsBeforeCommit;
+
+  private TestConsumer(EngineConsumer consumer) {
+    this.consumer = consumer;
+    ProcessListener listener =
+        new ProcessListener() {
+          @Override
+          public void failed(FailureClassifier.Kind kind, Throwable cause) {
+            if (kind != FailureClassifier.Kind.ENVIRONMENT) {
+              failures.add(cause);
+            }
+          }
+        };
+    this.processing =
+        consumer.pipeline(this::withInjectedFailure, Listeners.of(listener)).processing();
+  }
+
+  /**
+   * Creates the tables, and returns a consumer with the default settings. Its topic and consumer
+   * group are {@code test}.
+   */
+  public static TestConsumer of(DataSource dataSource, MessageHandler handler) {
+    return of(
+        Lanekeeper.builder(dataSource)
+            .consumer(DEFAULT_NAME, DEFAULT_NAME, consumer -> consumer.handler(handler))
+            .build(),
+        DEFAULT_NAME);
+  }
+
+  /**
+   * Creates the tables, and returns a consumer with the application's own settings, interceptors
+   * and transactions.
+   *
+   * @param keeper an instance that is not started
+   */
+  public static TestConsumer of(Lanekeeper keeper, String consumerGroup) {
+    EngineConsumer consumer = (EngineConsumer) keeper.consumer(consumerGroup);
+    consumer.migrate();
+    return new TestConsumer(consumer);
+  }
+
+  /**
+   * Processes a message with all its attempts, and then the held messages that can follow.
+   *
+   * @throws IllegalStateException if a worker would keep waiting for the database or a service
+   */
+  public DeliveryResult deliver(TestMessage message) {
+    ProcessingState state = takeState(message);
+    Outcome outcome = retry(() -> attempt(message, state));
+    drain();
+    return resultOf(outcome);
+  }
+
+  /**
+   * Runs the handler, and fails the transaction just before its commit. This uses no attempt. Call
+   * {@link #deliver} afterwards to check that the handler has left nothing behind.
+   *
+   * @throws IllegalStateException if the handler did not run to its end
+   */
+  public void failBeforeCommit(TestMessage message) {
+    ProcessingState state = takeState(message);
+    failsBeforeCommit = true;
+    try {
+      Outcome outcome = attempt(message, state);
+      if (failsBeforeCommit) {
+        throw new IllegalStateException("the handler did not reach the commit: " + outcome);
+      }
+      rolledBack.put(message, state);
+    } finally {
+      failsBeforeCommit = false;
+    }
+  }
+
+  /**
+   * Gives each held message of a parked group one attempt, until one fails.
+   *
+   * @return false if the group is still parked
+   * @throws IllegalStateException if the group is not parked
+   */
+  public boolean redrive(String messageGroup) {
+    if (!parkedGroups().contains(messageGroup)) {
+      throw new IllegalStateException("message group " + messageGroup + " is not parked");
+    }
+    GroupKey key = new GroupKey(consumer.consumerGroup(), consumer.topic(), messageGroup);
+    Outcome outcome;
+    do {
+      outcome = retry(() -> processing.heldMessages().redriveNext(key, DEFAULT_NAME));
+    } while (outcome instanceof Outcome.Settled settled && settled.moreMayFollow());
+    return !parkedGroups().contains(messageGroup);
+  }
+
+  /** Processes the held messages that can move, for example after an operator's action. */
+  public void drain() {
+    processing.gapTimeout().resumeClosedGaps();
+    for (GroupKey key : processing.heldMessages().groupsToDrain()) {
+      Outcome outcome;
+      do {
+        ProcessingState state = new ProcessingState(false);
+        outcome = retry(() -> processing.heldMessages().drainNext(key, state));
+      } while (outcome instanceof Outcome.Settled settled && settled.moreMayFollow());
+    }
+  }
+
+  /** Returns the names of the parked message groups. */
+  public List<String> parkedGroups() {
+    return consumer.parkedGroups();
+  }
+
+  /** Returns the exception of each failed attempt, oldest first. */
+  public List<Throwable> failures() {
+    return List.copyOf(failures);
+  }
+
+  /** Returns the messages that were committed to the outbox for a topic, oldest first. */
+  public List<SentMessage> sent(String topic) {
+    return consumer
+        .database()
+        .reading()
+        .withHandle(
+            handle ->
+                handle
+                    .createQuery(SENT)
+                    .bind("topic", topic)
+                    .map(
+                        (row, context) ->
+                            new SentMessage(
+                                row.getString("message_group"),
+                                row.getLong("sequence"),
+                                row.getString("type"),
+                                row.getBytes("body")))
+                    .list());
+  }
+
+  private ProcessingState takeState(TestMessage message) {
+    return requireNonNullElse(rolledBack.remove(message), new ProcessingState(false));
+  }
+
+  private Outcome attempt(TestMessage message, ProcessingState state) {
+    MessageProcessor processor = processing.processor();
+    return processor.process(processor.grouped(message.toRaw(consumer.topic())), state);
+  }
+
+  private static Outcome retry(Supplier<Outcome> attempt) {
+    for (int tries = 1; ; tries++) {
+      Outcome outcome = attempt.get();
+      if (!(outcome instanceof Outcome.TryAgain again)) {
+        return outcome;
+      }
+      if (tries == MAX_TRIES) {
+        throw new IllegalStateException(
+            "the message is not settled after " + tries + " tries; a worker would keep retrying",
+            again.cause());
+      }
+    }
+  }
+
+  private static DeliveryResult resultOf(Outcome outcome) {
+    if (!(outcome instanceof Outcome.Settled settled)) {
+      throw new IllegalStateException(
+          "a running consumer uses this database; stop it for the test");
+    }
+    if (settled instanceof Outcome.Parked) {
+      return DeliveryResult.PARKED;
+    }
+    return switch (settled.fate()) {
+      case APPLIED -> DeliveryResult.APPLIED;
+      case DUPLICATE -> DeliveryResult.DUPLICATE;
+      case HELD -> DeliveryResult.HELD;
+      case CONFLICT, REJECTED, DEAD_LETTERED -> DeliveryResult.DEAD_LETTERED;
+      case STALE, IGNORED -> DeliveryResult.SKIPPED;
+    };
+  }
+
+  /** Wraps the engine's own wrapper of the handler, which is always an {@link EffectHandler}. */
+  private MessageHandler withInjectedFailure(MessageHandler handler) {
+    return Proxies.proxy(
+        EffectHandler.class,
+        (proxy, method, arguments) -> {
+          Object result = Proxies.call(handler, method, arguments);
+          if (failsBeforeCommit && TRANSACTIONAL_METHODS.contains(method.getName())) {
+            failsBeforeCommit = false;
+            throw new EnvironmentException("the test fails the transaction", Duration.ZERO, null);
+          }
+          return result;
+        });
+  }
+}
