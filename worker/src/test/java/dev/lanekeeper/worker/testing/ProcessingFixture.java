@@ -7,6 +7,7 @@ import dev.lanekeeper.program.Listeners;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.DatabaseSettings;
 import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.SqlDatabase;
 import dev.lanekeeper.worker.consumer.ConsumerRules;
 import dev.lanekeeper.worker.effect.EffectOutcome;
 import dev.lanekeeper.worker.effect.OnUnknownEffect;
@@ -30,6 +31,8 @@ import dev.lanekeeper.worker.store.GroupState;
 import dev.lanekeeper.worker.store.InboxBody;
 import dev.lanekeeper.worker.store.SequencePolicy;
 import dev.lanekeeper.worker.trace.MessageTraces;
+import dev.lanekeeper.worker.transaction.ProvidedTransaction;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,6 +40,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.Jdbi;
 
 /** Processing over a real database, with a handler that writes down what it does. */
 public final class ProcessingFixture implements AutoCloseable {
@@ -49,6 +53,9 @@ public final class ProcessingFixture implements AutoCloseable {
 
   private final String url;
   private final Database database;
+  private Jdbi jdbi;
+  private Jdbi handlerJdbi;
+  private final List<ApplicationPool> pools = new ArrayList<>();
   private final Engine engine;
   private final OnExhausted onExhausted;
   private final List<String> reordered = new CopyOnWriteArrayList<>();
@@ -110,7 +117,32 @@ public final class ProcessingFixture implements AutoCloseable {
                 handle.execute(
                     "create table if not exists effect_log (number serial,"
                         + " message_group varchar(255), event_id varchar(255))"));
+    this.jdbi = database.jdbi();
+    this.handlerJdbi = jdbi;
     this.processing = wire();
+    String pool = System.getProperty("application.pool");
+    if (pool != null) {
+      borrowFrom(ApplicationPool.Kind.valueOf(pool), false);
+    }
+  }
+
+  /**
+   * Processes messages on an application's pool from now on.
+   *
+   * @param providesTransactions whether handlers run in the transactions of a provider
+   */
+  public void borrowFrom(ApplicationPool.Kind kind, boolean providesTransactions) {
+    ApplicationPool pool = ApplicationPool.open(kind, url, database.poolSize());
+    pools.add(pool);
+    try {
+      SqlDatabase borrowed = SqlDatabase.borrowing(pool.dataSource(), database.sessionSettings());
+      jdbi = borrowed.jdbi();
+      handlerJdbi =
+          providesTransactions ? ProvidedTransaction.jdbi(borrowed, pool.transactions()) : jdbi;
+    } catch (SQLException failure) {
+      throw new IllegalStateException(failure);
+    }
+    processing = wire();
   }
 
   /** Returns the components of another worker process on the same database. */
@@ -120,8 +152,8 @@ public final class ProcessingFixture implements AutoCloseable {
 
   private Processing wire() {
     return Processing.of(
-        database.jdbi(),
-        database.jdbi(),
+        jdbi,
+        handlerJdbi,
         Dialect.of(engine),
         new Decoder(CONSUMER_GROUP, keyRules),
         outside.<MessageHandler>map(handler -> handler).orElseGet(Handler::new),
@@ -421,6 +453,7 @@ public final class ProcessingFixture implements AutoCloseable {
 
   @Override
   public void close() {
+    pools.forEach(ApplicationPool::close);
     database.close();
   }
 

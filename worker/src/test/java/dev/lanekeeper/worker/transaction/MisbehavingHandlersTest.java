@@ -17,6 +17,7 @@ import dev.lanekeeper.worker.handler.Handlers;
 import dev.lanekeeper.worker.message.RawMessage;
 import dev.lanekeeper.worker.process.ProcessingState;
 import dev.lanekeeper.worker.process.SharedTransaction;
+import dev.lanekeeper.worker.testing.ApplicationPool;
 import dev.lanekeeper.worker.testing.Messages;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
 import dev.lanekeeper.worker.testing.StepsJar;
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -96,12 +98,31 @@ class MisbehavingHandlersTest {
   @ParameterizedTest(name = "{0}, own schema: {1}")
   @CsvSource({"H2,false", "POSTGRESQL,false", "POSTGRESQL,true", "MARIADB,false", "MARIADB,true"})
   void eachMessageIsAppliedOnceOrHeld(Engine engine, boolean ownSchema) throws Exception {
+    check(engine, ownSchema, worker -> {});
+  }
+
+  /** Each pool has one connection, so a leak would stop the next message. */
+  @ParameterizedTest(name = "{0}, {1}, provided transactions: {2}")
+  @CsvSource({
+    "POSTGRESQL,HIKARI_WITHOUT_AUTO_COMMIT,false",
+    "MARIADB,DRUID,false",
+    "POSTGRESQL,DRUID,true",
+    "MARIADB,HIKARI,true"
+  })
+  void eachMessageIsAppliedOnceOrHeldOnAnApplicationsPool(
+      Engine engine, ApplicationPool.Kind pool, boolean provided) throws Exception {
+    check(engine, false, worker -> worker.borrowFrom(pool, provided));
+  }
+
+  private void check(Engine engine, boolean ownSchema, Consumer<ProcessingFixture> setUp)
+      throws Exception {
     String url = TestDatabases.newUrl(engine);
     try (Handlers handlers =
             new Handlers(List.of(), List.of(StepsJar.build(folder)), List.of("steps"));
         Database application = Database.open(TestDatabases.settings(url));
         ProcessingFixture worker = worker(engine, url, ownSchema)) {
       StepsJar.createTables(engine, application.jdbi());
+      setUp.accept(worker);
       worker.callsOutside((EffectHandler) handlers.handler(), OnUnknownEffect.AUTO);
       for (int i = 0; i < 2 * ROUNDS * HARMFUL.size(); i++) {
         boolean shared = i % 2 == 1;

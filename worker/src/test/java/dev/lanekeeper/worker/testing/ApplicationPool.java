@@ -1,0 +1,88 @@
+package dev.lanekeeper.worker.testing;
+
+import com.alibaba.druid.pool.DruidDataSource;
+import com.zaxxer.hikari.HikariConfig;
+import com.zaxxer.hikari.HikariDataSource;
+import dev.lanekeeper.engine.TransactionProvider;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.function.IntSupplier;
+import javax.sql.DataSource;
+
+/** A connection pool as an application configures it. */
+public record ApplicationPool(DataSource dataSource, IntSupplier activeConnections, Runnable closer)
+    implements AutoCloseable {
+  /** The pools on which the engine is tested. */
+  public enum Kind {
+    HIKARI,
+    HIKARI_WITHOUT_AUTO_COMMIT,
+    DRUID
+  }
+
+  public static ApplicationPool open(Kind kind, String url, int size) {
+    String fullUrl = url.startsWith("jdbc:h2:") ? url + ";MODE=PostgreSQL" : url;
+    if (kind == Kind.DRUID) {
+      DruidDataSource pool = new DruidDataSource();
+      pool.setUrl(fullUrl);
+      pool.setMaxActive(size);
+      pool.setMaxWait(5000);
+      pool.setValidationQuery("select 1");
+      return new ApplicationPool(pool, pool::getActiveCount, pool::close);
+    }
+    HikariConfig config = new HikariConfig();
+    config.setJdbcUrl(fullUrl);
+    config.setMaximumPoolSize(size);
+    config.setConnectionTimeout(5000);
+    config.setAutoCommit(kind == Kind.HIKARI);
+    HikariDataSource pool = new HikariDataSource(config);
+    return new ApplicationPool(pool, pool.getHikariPoolMXBean()::getActiveConnections, pool::close);
+  }
+
+  /**
+   * Returns a provider that, like a framework, releases the connection when the transaction ends.
+   */
+  public TransactionProvider transactions() {
+    return callbacks -> {
+      Connection connection = dataSource.getConnection();
+      try {
+        connection.setAutoCommit(false);
+      } catch (SQLException failure) {
+        try (connection) {
+          throw failure;
+        }
+      }
+      return new JdbcTransaction(connection, callbacks);
+    };
+  }
+
+  @Override
+  public void close() {
+    closer.run();
+  }
+
+  private record JdbcTransaction(Connection connection, TransactionProvider.Callbacks callbacks)
+      implements TransactionProvider.Transaction {
+    @Override
+    public void commit() throws SQLException {
+      try {
+        callbacks.beforeCommit();
+      } catch (RuntimeException failure) {
+        callbacks.beforeCompletion();
+        rollback();
+        throw failure;
+      }
+      try (connection) {
+        callbacks.beforeCompletion();
+        connection.commit();
+      }
+    }
+
+    @Override
+    public void rollback() throws SQLException {
+      try (connection) {
+        connection.setAutoCommit(false);
+        connection.rollback();
+      }
+    }
+  }
+}
