@@ -248,10 +248,66 @@ class DeferringTest {
     assertThat(fixture.shared()).containsOnly(true);
   }
 
+  @Test
+  void totalLimitKeepsFurtherGroupsInTheBroker() throws Exception {
+    fixture.handlerDoes(
+        (message, handle) -> {
+          throw new TryAgainException("later", ProcessingFixture.LONGEST_ASKED_FOR);
+        });
+    first.receive(
+        IntStream.range(0, 20 * LaneWorker.MAX_DEFERRED)
+            .mapToObj(i -> unsequenced("A", "" + i))
+            .toArray(RawMessage[]::new));
+    second.lanes.continueDeferred();
+
+    assertThat(second.submit(unsequenced("B", "1")).await(SEVERAL_DEFER_TIMES)).isFalse();
+  }
+
+  @Test
+  void otherWorkerContinuesAGroupWhoseWorkerHasNoIdleHandler() throws Exception {
+    blockOnSlow();
+    first.receive(unsequenced("A", "retried"), unsequenced("A", "2"));
+    first.submit(unsequenced("B", "slow"), unsequenced("C", "slow"));
+
+    await()
+        .atMost(LaneWorker.TIMEOUT)
+        .until(
+            () -> {
+              execute("update deferred_claim set renewed_at = timestamp '2020-01-01 00:00:00'");
+              first.lanes.continueDeferred();
+              second.lanes.continueDeferred();
+              return fixture.effects("A").size() == 2;
+            });
+    release.countDown();
+
+    awaitCaughtUp();
+    assertThat(fixture.effects("A")).containsExactly("retried", "2");
+    assertThat(fixture.attempts()).as("settled messages").hasSize(4);
+  }
+
+  @Test
+  void slowHandlerSuspendsSharing() throws Exception {
+    blockOnSlow();
+    fixture.shares(4);
+    try (LaneWorker sharing = new LaneWorker(fixture, 1)) {
+      Batch slow = sharing.submit(unsequenced("A", "slow"));
+      started.await();
+      assertThat(slow.await(Duration.ofMillis(1100))).isFalse();
+      release.countDown();
+
+      sharing.receive(unsequenced("B", "1"), unsequenced("C", "1"));
+    }
+
+    assertThat(fixture.shared()).isEmpty();
+  }
+
   private void blockOnSlow() {
     assumeThat(engine).as("H2 runs one transaction at a time").isNotEqualTo(Engine.H2);
     fixture.handlerDoes(
         (message, handle) -> {
+          if (message.dedupKey().id().equals("retried") && message.attempt() == 1) {
+            throw new TryAgainException("later", Duration.ofMillis(500));
+          }
           if (message.dedupKey().id().equals("slow")) {
             started.countDown();
             release.await();
