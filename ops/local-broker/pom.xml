@@ -116,7 +116,7 @@
     <!-- For the commands in its messages only: its libraries are others than the servers'. -->
     <dependency>
       <groupId>dev.lanekeeper</groupId>
-      <artifactId>lanekeeper-program</artifactId>
+      <artifactId>lanekeeper-common</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>
       <exclusions>
