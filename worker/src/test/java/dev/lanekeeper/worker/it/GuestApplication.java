@@ -32,9 +32,12 @@ import org.jdbi.v3.core.Handle;
 final class GuestApplication {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-  /** The threads of the application's pool and driver, and those that the JDK shares. */
+  /**
+   * The threads of the application's pool and driver, those that the JDK shares, and the JVM-wide
+   * log writer of the RocketMQ client.
+   */
   private static final String FOREIGN_THREADS =
-      "(HikariPool|PostgreSQL|awaitility|CompletableFutureDelayScheduler|ForkJoinPool).*";
+      "(HikariPool|PostgreSQL|awaitility|CompletableFutureDelayScheduler|ForkJoinPool|AsyncAppender).*";
 
   private final MeterRegistry registry = new SimpleMeterRegistry();
   private final CompletableFuture<Throwable> fatalError = new CompletableFuture<>();
@@ -87,7 +90,11 @@ final class GuestApplication {
       operations.resume();
 
       assertThat(keeper.stop()).isTrue();
-      assertThat(registry.getMeters()).noneMatch(Gauge.class::isInstance);
+      assertThat(registry.getMeters())
+          .filteredOn(Gauge.class::isInstance)
+          .map(gauge -> gauge.getId().getName())
+          .as("only the buckets of timers remain")
+          .allMatch(name -> name.endsWith(".histogram"));
       fault = () -> {};
       keeper.start();
       assertThat(operations.redrive("order")).isTrue();

@@ -51,6 +51,8 @@ public final class ProcessingFixture implements AutoCloseable {
   private static final int MOST_PASSES = 100;
   public static final Duration GAP_TIMEOUT = Duration.ofHours(1);
 
+  private static final int MAX_TRIES = 1000;
+
   private final String url;
   private final Database database;
   private Jdbi jdbi;
@@ -333,7 +335,10 @@ public final class ProcessingFixture implements AutoCloseable {
   public Outcome processToTheEnd(RawMessage message) {
     ProcessingState run = new ProcessingState(message.deliveryAttempt() > 1);
     Outcome outcome = process(message, run);
-    while (outcome instanceof Outcome.TryAgain) {
+    for (int tries = 1; outcome instanceof Outcome.TryAgain again; tries++) {
+      if (tries == MAX_TRIES) {
+        throw new AssertionError(message + " is retried forever", again.cause());
+      }
       outcome = process(message, run);
     }
     return outcome;

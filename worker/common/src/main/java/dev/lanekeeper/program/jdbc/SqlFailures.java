@@ -4,7 +4,9 @@ import dev.lanekeeper.program.settings.Passwords;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Interprets the exceptions of drivers and pools. Stateless. */
@@ -51,5 +53,13 @@ public final class SqlFailures {
       }
     }
     return new SQLTransientConnectionException(failure.getMessage(), failure);
+  }
+
+  /** Returns whether a connection failed, or PostgreSQL terminated its session. */
+  public static boolean isConnectionFailure(Throwable failure) {
+    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+        .filter(SQLException.class::isInstance)
+        .map(sql -> String.valueOf(((SQLException) sql).getSQLState()))
+        .anyMatch(state -> state.startsWith("08") || state.equals("57P01"));
   }
 }

@@ -3,6 +3,7 @@ package dev.lanekeeper.worker.failure;
 import dev.lanekeeper.api.EnvironmentException;
 import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.api.TryAgainException;
+import dev.lanekeeper.program.jdbc.SqlFailures;
 import dev.lanekeeper.worker.store.Dialect;
 import dev.lanekeeper.worker.store.EnvironmentFailure;
 import java.sql.SQLException;
@@ -126,9 +127,7 @@ public final class FailureClassifier {
 
   /** Returns whether a connection failed, or PostgreSQL terminated its session. */
   public boolean isConnectionFailure(Throwable failure) {
-    return sqlCauses(failure)
-        .map(sql -> String.valueOf(sql.getSQLState()))
-        .anyMatch(state -> state.startsWith("08") || state.equals("57P01"));
+    return SqlFailures.isConnectionFailure(failure);
   }
 
   /** Returns whether a statement was too large. The drivers have no common code for this. */

@@ -36,6 +36,7 @@ public final class ProvidedTransaction implements InvocationHandler, Transaction
   private @Nullable ConnectionChanges changes;
   private Runnable verification = () -> {};
   private boolean verified;
+  private boolean lostAtCommit;
   private @Nullable RuntimeException verificationFailure;
 
   private ProvidedTransaction(SqlDatabase database, TransactionProvider provider) {
@@ -134,11 +135,12 @@ public final class ProvidedTransaction implements InvocationHandler, Transaction
     transaction = null;
     try {
       ending.commit();
-    } catch (RuntimeException failure) {
-      throw requireNonNullElse(verificationFailure, failure);
     } catch (Exception | LinkageError | AssertionError failure) {
-      throw requireNonNullElse(
-          verificationFailure, new TransactionException("the transaction cannot commit", failure));
+      Throwable first = requireNonNullElse(verificationFailure, failure);
+      lostAtCommit = SqlFailures.isConnectionFailure(first);
+      throw first instanceof RuntimeException unchecked
+          ? unchecked
+          : new TransactionException("the transaction cannot commit", first);
     } finally {
       connection = null;
     }
@@ -149,7 +151,14 @@ public final class ProvidedTransaction implements InvocationHandler, Transaction
     }
   }
 
+  /**
+   * Fails on a lost connection, as a driver does, because that reveals a message that always loses
+   * it.
+   */
   private void rollback() throws SQLException {
+    if (lostAtCommit) {
+      throw new SQLException("the connection was lost at the commit", NO_CONNECTION);
+    }
     TransactionProvider.Transaction ending = transaction;
     if (ending == null || !owner.equals(Thread.currentThread())) {
       return;
