@@ -21,6 +21,13 @@ class IdleTimerTest {
   }
 
   @Test
+  void workerIsNotIdleBeforeItsFirstReceiveHasReturned() {
+    timer.receiveStarted();
+    now.addAndGet(IDLE.multipliedBy(2).toNanos());
+    assertThat(timer.isIdleFor(IDLE)).isFalse();
+  }
+
+  @Test
   void longPollFromBeforeTheLastAcknowledgementIsNoIdleTime() {
     timer.receiveStarted();
     timer.acknowledged(Acknowledgement.ACCEPTED);

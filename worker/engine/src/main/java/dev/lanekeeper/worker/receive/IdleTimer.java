@@ -13,6 +13,7 @@ public final class IdleTimer implements ReceiveListener {
   private final Duration invisibleTime;
   private final LongSupplier nanoTime;
   private long lockedUntil;
+  private boolean hasReceived;
   private OptionalLong idleSince = OptionalLong.empty();
 
   /**
@@ -27,7 +28,8 @@ public final class IdleTimer implements ReceiveListener {
   }
 
   public synchronized boolean isIdleFor(Duration duration) {
-    return idleSince.isPresent()
+    return hasReceived
+        && idleSince.isPresent()
         && nanoTime.getAsLong() - idleSince.getAsLong() > duration.toNanos();
   }
 
@@ -49,7 +51,8 @@ public final class IdleTimer implements ReceiveListener {
   }
 
   @Override
-  public void received(int messages) {
+  public synchronized void received(int messages) {
+    hasReceived = true;
     if (messages > 0) {
       queueMayBeLocked(Duration.ZERO);
     }
