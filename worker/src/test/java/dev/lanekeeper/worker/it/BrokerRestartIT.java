@@ -32,6 +32,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 class BrokerRestartIT {
   private static final Duration SOON = Duration.ofMinutes(2);
+
+  /** The slow message must still be unacknowledged when the broker loses its lock. */
   private static final String[] OPTIONS = {
     "--receive-loops",
     "4",
@@ -40,7 +42,9 @@ class BrokerRestartIT {
     "--outage-threshold",
     "2s",
     "--max-attempts",
-    "3"
+    "3",
+    "--defer-after",
+    "off"
   };
 
   @TempDir Path folder = Path.of("");

@@ -121,6 +121,8 @@ class StoppedCallerIT {
           Optional.empty(),
           "--on-unknown-effect",
           "again",
+          "--defer-after", // The broker delivers no deferred message again.
+          "off",
           "--receive-loops",
           "1",
           "--invisible-time",
