@@ -15,6 +15,7 @@ import dev.lanekeeper.worker.store.DeferredMessages;
 import dev.lanekeeper.worker.store.GroupKey;
 import dev.lanekeeper.worker.store.HeldMessages;
 import dev.lanekeeper.worker.store.Inbox;
+import dev.lanekeeper.worker.store.IncomingMessage;
 import dev.lanekeeper.worker.store.KnownMessage;
 import dev.lanekeeper.worker.transaction.MessageTransaction;
 import java.time.Duration;
@@ -188,12 +189,13 @@ public final class Deferrals {
   }
 
   /** Asks the database, because a failover may have lost the commit that this process remembers. */
-  private static boolean hasResult(Handle handle, GroupKey key, DeferredMessage message) {
+  private boolean hasResult(Handle handle, GroupKey key, DeferredMessage message) {
+    IncomingMessage incoming = IncomingMessage.of(decoder.decode(message.raw()), message.age());
     return Stream.concat(
             new Inbox().find(handle, key.consumerGroup(), message.dedupKey()).stream(),
             new HeldMessages()
                 .find(handle, key, message.dedupKey()).stream().map(KnownMessage::held))
-        .anyMatch(known -> known.messageId().equals(message.raw().messageId()));
+        .anyMatch(known -> known.isSame(incoming));
   }
 
   /** Records the time of a retry, for the case that another worker makes it. */
