@@ -44,7 +44,7 @@ class CrashMatrixIT {
 
   /** More than the lives of a worker here, so that no crash uses up the attempts of a message. */
   private static final String[] ARGUMENTS = {
-    "--receive-loops",
+    "--concurrency",
     "1",
     "--invisible-time",
     "10s",

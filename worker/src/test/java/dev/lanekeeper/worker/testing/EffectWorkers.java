@@ -151,7 +151,7 @@ public final class EffectWorkers {
 
   private static List<String> receiving() {
     return List.of(
-        "--receive-loops",
+        "--concurrency",
         "1",
         "--receive-batch",
         "1",
