@@ -78,8 +78,10 @@ class ProgramTest {
   @Test
   void helpAndVersionGoToStandardOutput() {
     assertThat(run("show", "--help").out()).startsWith("Usage: sample show");
-    assertThat(run("show", "--version")).isEqualTo(new RunOfProgram(0, "sample development\n", ""));
-    assertThat(run("--version").out()).isEqualTo("sample development\n");
+    // The package has a version if its first class was loaded from the jar of the common module.
+    String version = run("--version").out();
+    assertThat(version).matches("sample (development|\\d+\\.\\d+\\.\\S+)\n");
+    assertThat(run("show", "--version")).isEqualTo(new RunOfProgram(0, version, ""));
   }
 
   @Test
