@@ -35,6 +35,7 @@ final class MigrateCommand implements Callable<Integer> {
 
   @Option(
       names = "--print",
+      fallbackValue = "true",
       description =
           "Write the pending SQL to standard output and change nothing. An administrator can apply it with psql or mysql.")
   private boolean print;

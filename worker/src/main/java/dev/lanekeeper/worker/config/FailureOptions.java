@@ -33,7 +33,7 @@ final class FailureOptions {
 
   @Option(
       names = "--on-reordered",
-      paramLabel = "POLICY",
+      paramLabel = "REACTION",
       defaultValue = "apply",
       description =
           "What to do with a message without a sequence number that a later one has overtaken in another queue, as after a broker failure: apply or park. Both report it. With park, its message group waits for an operator. Default: ${DEFAULT-VALUE}.")

@@ -74,7 +74,7 @@ public final class ReceiveOptions {
 
   @Option(
       names = "--on-lost-commits",
-      paramLabel = "ACTION",
+      paramLabel = "RECOVERY",
       defaultValue = "pause",
       description =
           "What to do if the database has lost commits in a restore or a failover: pause or rewind. With pause, the consumer group waits for an operator. With rewind, the workers receive the lost messages again and continue; this needs --admin-endpoint. Default: ${DEFAULT-VALUE}.")
