@@ -10,13 +10,15 @@ import dev.lanekeeper.worker.backlog.QueueState;
 import dev.lanekeeper.worker.failure.FailureClassifier;
 import dev.lanekeeper.worker.loss.OnLostCommits;
 import dev.lanekeeper.worker.order.QueueOrder;
+import dev.lanekeeper.worker.process.OnExhausted;
 import dev.lanekeeper.worker.process.Outcome;
 import dev.lanekeeper.worker.receive.CircuitBreaker;
 import dev.lanekeeper.worker.store.Fate;
+import dev.lanekeeper.worker.store.FirstSequence;
 import dev.lanekeeper.worker.store.GroupKey;
 import dev.lanekeeper.worker.store.GroupState;
 import dev.lanekeeper.worker.store.Reason;
-import dev.lanekeeper.worker.testing.TestDatabases;
+import dev.lanekeeper.worker.testing.ProcessingFixture;
 import dev.lanekeeper.worker.testing.Tool;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.nio.file.Files;
@@ -42,7 +44,9 @@ class MetricsTest {
   private static final Pattern SERIES = Pattern.compile("(lanekeeper_\\w+)(?:\\{(.*)})? \\S+");
   private static final Pattern LABEL = Pattern.compile("(\\w+)=\"[^\"]*\"");
 
-  private final Database database = TestDatabases.create(Engine.H2);
+  private final ProcessingFixture fixture =
+      new ProcessingFixture(Engine.H2, OnExhausted.PARK, FirstSequence.ONE);
+  private final Database database = fixture.database();
   private final PrometheusMeterRegistry registry =
       Registry.create(database.dataSource(), "1.2.3", "simple");
   private final WorkerMetrics metrics =
@@ -60,6 +64,7 @@ class MetricsTest {
     BacklogMetrics.show(registry, queues, () -> OptionalLong.of(0), () -> false, "group", "topic");
     new BrokerMonitor(registry, "topic");
     new GroupMetrics(registry);
+    new LaneMonitor(registry).show(fixture.processing());
     new PurgeMetrics(registry);
     OrderMonitor order = new OrderMonitor(registry, System::nanoTime);
     order.show(new QueueOrder(database, "group", "topic", order));

@@ -72,6 +72,7 @@ class ReceiveLoopTest {
     goOn.countDown();
     unanswered.forEach(receive -> receive.complete(List.of()));
     receiver.close(Duration.ZERO, SOON);
+    assertThat(lanes.awaitIdle(SOON)).isTrue();
     threads.shutdownNow();
     timer.shutdownNow();
     fixture.close();
