@@ -72,7 +72,7 @@ public final class DatabaseOptions {
       names = "--session-time-zone",
       paramLabel = "ZONE",
       description =
-          "The time zone in which the SQL of handlers runs: an offset such as +08:00, a name such as Asia/Shanghai, or 'keep' for the zone that server and driver choose. Lanekeeper's own times are always in UTC. Default: UTC.")
+          "The time zone in which your own SQL runs: an offset such as +08:00, a name such as Asia/Shanghai, or 'keep' for the zone that server and driver choose. Lanekeeper's own times are always in UTC. Default: UTC.")
   @InSection(Section.RARE)
   private @Nullable String timeZone;
 
