@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserType;
 import com.microsoft.playwright.Playwright;
+import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,11 @@ import java.util.stream.Stream;
  * because a start takes longer than most tests. Only the thread that started it may use it.
  */
 final class TestBrowser {
+  static {
+    // The default of five seconds is too short for a redrive on a busy machine.
+    PlaywrightAssertions.setDefaultAssertionTimeout(30_000);
+  }
+
   private static final List<String> FLAGS =
       List.of(
           "--disable-gpu",

@@ -57,7 +57,7 @@ class BrokerRestartIT {
             .add("create", "slow", "t1", 1, 100, "wait:go-on")
             .add("add", "slow", "t2", 2, 1, "")
             .add("add", "slow", "t3", 3, 1, "");
-    TestLedger load = TestLedger.interleaved(60, 4, 8).withNote("pause:60"); // Some seconds.
+    TestLedger load = TestLedger.interleaved(60, 4, 8).withNote("pause:250"); // Some seconds.
     TestLedger later = TestLedger.interleaved(60, 4, 8).withSuffix("-later");
 
     try (LocalTestBroker broker = LocalTestBroker.start()) {
