@@ -77,7 +77,7 @@ public final class ConnectionChanges implements AutoCloseable {
       undos.clear();
       try {
         connection.abort(Runnable::run);
-        connection.rollback(); // Fails, which tells a pool that the connection is closed.
+        connection.rollback(); // The failure makes the pool evict the connection.
       } catch (SQLException | RuntimeException closed) {
         log.debug("discarded a connection whose settings could not be restored", failure);
       }

@@ -153,7 +153,7 @@ public final class HandlerWatchdog {
   }
 
   /**
-   * Returns whether so many handlers have ignored their timeout that the process needs a restart.
+   * Returns whether the number of threads that are stuck in timed-out handlers requires a restart.
    */
   public boolean hasLostTooManyThreads() {
     return running.stream().filter(RunningHandler::hasTimedOut).count() >= MAX_LOST_THREADS;
