@@ -111,9 +111,7 @@ final class MariaDbServer {
     if (oldest != null
         && query(SESSIONS, oldest).equals(NONE)
         && new HashSet<>(query(PARTS, oldest)).containsAll(parts)) {
-      query(TABLES, oldest).stream()
-          .skip(1)
-          .forEach(table -> run("delete from " + oldest + "." + table));
+      query(TABLES, oldest).stream().skip(1).forEach(table -> empty(oldest, table));
       used.add(oldest);
       return urls.apply(oldest);
     }
@@ -125,6 +123,14 @@ final class MariaDbServer {
     run("insert into " + name + history + " select * from " + MIGRATED + history);
     used.add(name);
     return urls.apply(name);
+  }
+
+  /**
+   * Deletes the rows of a table. The inbox is truncated, although that is slower: tests repeat the
+   * same keys, and inserting a deleted key that InnoDB has not purged yet locks the gaps around it.
+   */
+  private void empty(String database, String table) {
+    run((table.equals("inbox") ? "truncate " : "delete from ") + database + "." + table);
   }
 
   private void run(String sql) {
