@@ -1,0 +1,26 @@
+package dev.lanekeeper.spring;
+
+import dev.lanekeeper.api.Message;
+import dev.lanekeeper.api.MessageHandler;
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Marks a {@code void} method of a {@link LaneListener} that applies messages. It runs in a Spring
+ * transaction, which also records the message. {@link MessageHandler#handle} describes the effect
+ * of exceptions.
+ *
+ * <p>The method may take a {@link Message} and one payload, in any order. A {@code byte[]} or
+ * {@code String} payload is the body as it was sent. The {@link PayloadConverter} reads other
+ * types. An unreadable body is not retried.
+ */
+@Target(ElementType.METHOD)
+@Retention(RetentionPolicy.RUNTIME)
+@Documented
+public @interface LaneHandler {
+  /** The {@linkplain Message#type types} to handle; empty for all types without another method. */
+  String[] value() default {};
+}

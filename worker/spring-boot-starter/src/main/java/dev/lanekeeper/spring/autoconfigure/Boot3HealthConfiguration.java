@@ -1,0 +1,25 @@
+package dev.lanekeeper.spring.autoconfigure;
+
+import dev.lanekeeper.engine.Lanekeeper;
+import org.springframework.boot.actuate.autoconfigure.health.ConditionalOnEnabledHealthIndicator;
+import org.springframework.boot.actuate.health.Health;
+import org.springframework.boot.actuate.health.HealthIndicator;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** The health indicator for the actuator of Spring Boot 3. */
+@Configuration(proxyBeanMethods = false)
+@ConditionalOnClass(HealthIndicator.class)
+class Boot3HealthConfiguration {
+  @Bean
+  @ConditionalOnMissingBean(name = "lanekeeperHealthIndicator")
+  @ConditionalOnEnabledHealthIndicator("lanekeeper")
+  HealthIndicator lanekeeperHealthIndicator(Lanekeeper engine) {
+    return () -> {
+      HealthReport report = HealthReport.of(engine);
+      return Health.status(report.status()).withDetails(report.details()).build();
+    };
+  }
+}

@@ -1,0 +1,104 @@
+package dev.lanekeeper.spring.autoconfigure;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import dev.lanekeeper.api.Message;
+import dev.lanekeeper.api.RejectedMessageException;
+import dev.lanekeeper.spring.LaneHandler;
+import dev.lanekeeper.spring.PayloadConverter;
+import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Type;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.core.GenericTypeResolver;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
+import org.springframework.transaction.interceptor.TransactionAttribute;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/** A {@link LaneHandler} method, which is called through the bean's proxy. Immutable. */
+final class HandlerMethod {
+  private static final Set<Integer> SEPARATE_PROPAGATIONS =
+      Set.of(
+          TransactionDefinition.PROPAGATION_REQUIRES_NEW,
+          TransactionDefinition.PROPAGATION_NOT_SUPPORTED,
+          TransactionDefinition.PROPAGATION_NEVER);
+
+  private final Object bean;
+  private final Method method;
+  private final List<Type> parameters;
+  private final PayloadConverter converter;
+
+  /** Throws a {@link SetupException} if the method cannot apply messages. */
+  HandlerMethod(Object bean, Method declared, PayloadConverter converter) {
+    Class<?> beanClass = AopProxyUtils.ultimateTargetClass(bean);
+    this.bean = bean;
+    this.method = AopUtils.selectInvocableMethod(declared, bean.getClass());
+    this.parameters =
+        Stream.of(declared.getGenericParameterTypes())
+            .map(type -> GenericTypeResolver.resolveType(type, beanClass))
+            .toList();
+    this.converter = converter;
+    if (declared.getReturnType() != void.class
+        || parameters.stream().filter(type -> !type.equals(Message.class)).count() > 1) {
+      throw new SetupException(
+          "The signature of " + this + " is not supported.",
+          "Return void, and take at most one payload besides " + Message.class.getName() + ".");
+    }
+    if (leavesTransaction(declared, beanClass)) {
+      throw new SetupException(
+          this
+              + " would run outside the message's transaction, so its work could be repeated or lost.",
+          "Remove @Async, and use the default propagation of @Transactional.");
+    }
+    ReflectionUtils.makeAccessible(method);
+  }
+
+  private static boolean leavesTransaction(Method method, Class<?> beanClass) {
+    TransactionAttribute attribute =
+        new AnnotationTransactionAttributeSource(false).getTransactionAttribute(method, beanClass);
+    return (attribute != null && SEPARATE_PROPAGATIONS.contains(attribute.getPropagationBehavior()))
+        || AnnotatedElementUtils.hasAnnotation(method, Async.class)
+        || AnnotatedElementUtils.hasAnnotation(beanClass, Async.class);
+  }
+
+  void invoke(Message message) throws Exception {
+    try {
+      method.invoke(bean, parameters.stream().map(type -> argument(type, message)).toArray());
+    } catch (InvocationTargetException failure) {
+      ReflectionUtils.rethrowException(failure.getTargetException());
+    }
+  }
+
+  private Object argument(Type type, Message message) {
+    if (type.equals(Message.class)) {
+      return message;
+    }
+    if (type.equals(byte[].class)) {
+      return message.body().clone();
+    }
+    if (type.equals(String.class)) {
+      return new String(message.body(), UTF_8);
+    }
+    try {
+      return requireNonNull(converter.read(message.body(), type), "its value is null");
+    } catch (IOException | RuntimeException failure) {
+      throw new RejectedMessageException(
+          "the body is not a valid " + type.getTypeName() + ": " + failure.getMessage(), failure);
+    }
+  }
+
+  @Override
+  public String toString() {
+    return ClassUtils.getQualifiedMethodName(method);
+  }
+}

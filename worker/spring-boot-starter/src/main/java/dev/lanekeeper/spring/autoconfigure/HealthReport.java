@@ -1,0 +1,42 @@
+package dev.lanekeeper.spring.autoconfigure;
+
+import dev.lanekeeper.engine.ConsumerHealth;
+import dev.lanekeeper.engine.LaneConsumer;
+import dev.lanekeeper.engine.Lanekeeper;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The engine's health, independent of the version of Spring Boot. Parked groups are only a detail,
+ * because other groups continue. Immutable.
+ */
+record HealthReport(String status, Map<String, Object> details) {
+  static HealthReport of(Lanekeeper engine) {
+    Map<String, Object> details = new TreeMap<>();
+    boolean down = false;
+    boolean ready = true;
+    for (LaneConsumer consumer : engine.consumers()) {
+      ConsumerHealth health = consumer.health();
+      down |= !health.isAlive() || health.state() == ConsumerHealth.State.OUTAGE;
+      ready &= health.isReady();
+      details.put(
+          consumer.consumerGroup(),
+          new TreeMap<>(
+              Map.of(
+                  "topic",
+                  consumer.topic(),
+                  "state",
+                  health.state(),
+                  "parkedGroups",
+                  health.parkedGroups(),
+                  "heldMessages",
+                  health.heldMessages(),
+                  "deadLetters",
+                  health.deadLetters())));
+    }
+    if (down) {
+      return new HealthReport("DOWN", details);
+    }
+    return new HealthReport(ready ? "UP" : "UNKNOWN", details);
+  }
+}

@@ -1,0 +1,122 @@
+package dev.lanekeeper.spring.autoconfigure;
+
+import dev.lanekeeper.engine.Lanekeeper;
+import dev.lanekeeper.engine.MessageInterceptor;
+import dev.lanekeeper.spring.LanekeeperCustomizer;
+import dev.lanekeeper.spring.OutboxTemplate;
+import dev.lanekeeper.spring.PayloadConverter;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.List;
+import javax.sql.DataSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.jdbc.EmbeddedDatabaseConnection;
+import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
+import org.springframework.transaction.PlatformTransactionManager;
+
+/**
+ * Builds the engine from the application's listeners, properties, data source and transaction
+ * manager.
+ */
+@AutoConfiguration
+@ConditionalOnProperty(name = "lanekeeper.enabled", matchIfMissing = true)
+@Import({Boot3HealthConfiguration.class, Boot4HealthConfiguration.class})
+public final class LanekeeperAutoConfiguration {
+  private static final Logger log = LoggerFactory.getLogger(LanekeeperAutoConfiguration.class);
+
+  private final ApplicationContext context;
+  private final LanekeeperProperties properties;
+
+  LanekeeperAutoConfiguration(ApplicationContext context) {
+    this.context = context;
+    this.properties = new LanekeeperProperties(context.getEnvironment());
+  }
+
+  @Bean
+  @ConditionalOnMissingBean
+  PayloadConverter lanekeeperPayloadConverter() {
+    return JacksonConverters.of(context);
+  }
+
+  @Bean
+  @ConditionalOnMissingBean
+  OutboxTemplate outboxTemplate(ObjectProvider<Lanekeeper> engine, PayloadConverter converter) {
+    return new OutboxTemplate(
+        () -> engine.getObject().outbox(), SetupChecks.dataSource(context), converter);
+  }
+
+  /**
+   * Runs after the application's own migrations, because Flyway refuses to begin in a schema with
+   * tables.
+   */
+  @Bean
+  @ConditionalOnMissingBean
+  @DependsOnDatabaseInitialization
+  Lanekeeper lanekeeper(
+      PayloadConverter converter,
+      ObjectProvider<MeterRegistry> registry,
+      ObjectProvider<MessageInterceptor> interceptors,
+      ObjectProvider<LanekeeperCustomizer> customizers) {
+    SetupChecks.checkClassPath();
+    DataSource dataSource = SetupChecks.dataSource(context);
+    PlatformTransactionManager manager =
+        SetupChecks.unique(context, PlatformTransactionManager.class);
+    SetupChecks.checkTransactions(context, manager, dataSource);
+
+    Lanekeeper.Builder builder =
+        Lanekeeper.builder(dataSource)
+            .broker(properties.broker())
+            .transactions(SpringTransaction.provider(manager, dataSource))
+            .settingNames(name -> LanekeeperProperties.PREFIX + name);
+    properties.configure(builder);
+    if (properties.find("relay-enabled", Boolean.class).orElse(true)) {
+      builder.relay(properties.find("relay-topics", String[].class).orElse(new String[0]));
+    }
+    registry.ifUnique(builder::meterRegistry);
+    interceptors.orderedStream().forEach(builder::interceptor);
+    addListeners(builder, converter);
+    customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
+
+    Lanekeeper engine = builder.build();
+    // Runners and web requests may use the outbox before the engine starts.
+    if (properties
+        .find("migrate", Boolean.class)
+        .orElseGet(() -> EmbeddedDatabaseConnection.isEmbedded(dataSource))) {
+      engine.migrate();
+    }
+    engine.outbox(); // The first call borrows a connection, so it should not be in a transaction.
+    return engine;
+  }
+
+  private void addListeners(Lanekeeper.Builder builder, PayloadConverter converter) {
+    List<ListenerBean> listeners = ListenerBean.findAll(context);
+    for (ListenerBean listener : listeners) {
+      builder.consumer(
+          listener.topic(),
+          listener.consumerGroup(),
+          consumer -> {
+            listener.configure(consumer, converter);
+            properties.configure(consumer, listener.consumerGroup());
+            consumer.interceptor(SpringTransaction::flushAfter);
+          });
+    }
+    // This is no error, because a profile may have switched the listener off.
+    List<String> groups = listeners.stream().map(ListenerBean::consumerGroup).toList();
+    for (String property : properties.ofOtherConsumers(groups)) {
+      log.warn("{} has no effect, because the listeners' consumer groups are {}", property, groups);
+    }
+  }
+
+  @Bean
+  LanekeeperLifecycle lanekeeperLifecycle(Lanekeeper engine) {
+    return new LanekeeperLifecycle(
+        engine, context, properties.find("auto-startup", Boolean.class).orElse(true));
+  }
+}

@@ -1,0 +1,63 @@
+package dev.lanekeeper.spring.autoconfigure;
+
+import dev.lanekeeper.engine.Lanekeeper;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.SmartLifecycle;
+
+/**
+ * Starts the engine when the application is ready, and stops it before any bean is destroyed.
+ * Thread-safe.
+ */
+final class LanekeeperLifecycle
+    implements SmartLifecycle, ApplicationListener<ApplicationReadyEvent> {
+  private final Lanekeeper engine;
+  private final ApplicationContext context;
+  private final boolean startsEngine;
+  private boolean ready;
+  private volatile boolean running;
+
+  LanekeeperLifecycle(Lanekeeper engine, ApplicationContext context, boolean startsEngine) {
+    this.engine = engine;
+    this.context = context;
+    this.startsEngine = startsEngine;
+  }
+
+  @Override
+  public synchronized void onApplicationEvent(ApplicationReadyEvent event) {
+    if (event.getApplicationContext().equals(context)) {
+      ready = true;
+      startEngineIfDue();
+    }
+  }
+
+  /** Returns false, so that a failed start reaches {@code SpringApplication}. */
+  @Override
+  public boolean supportsAsyncExecution() {
+    return false;
+  }
+
+  @Override
+  public synchronized void start() {
+    running = true;
+    startEngineIfDue();
+  }
+
+  private void startEngineIfDue() {
+    if (startsEngine && ready && running) {
+      engine.start();
+    }
+  }
+
+  @Override
+  public synchronized void stop() {
+    running = false;
+    engine.stop();
+  }
+
+  @Override
+  public boolean isRunning() {
+    return running;
+  }
+}

@@ -1,0 +1,153 @@
+package dev.lanekeeper.spring.autoconfigure;
+
+import dev.lanekeeper.engine.Configurable;
+import dev.lanekeeper.engine.Lanekeeper;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.rocketmq.client.apis.ClientConfiguration;
+import org.apache.rocketmq.client.apis.ClientConfigurationBuilder;
+import org.apache.rocketmq.client.apis.StaticSessionCredentialsProvider;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.ConfigurationProperty;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
+import org.springframework.boot.context.properties.source.UnboundElementsSourceFilter;
+import org.springframework.boot.origin.PropertySourceOrigin;
+import org.springframework.core.env.Environment;
+
+/**
+ * Reads {@code lanekeeper.*}. The engine's settings are passed on as text, so that their defaults
+ * and checks exist only in the engine. Thread-safe.
+ */
+final class LanekeeperProperties {
+  static final String PREFIX = "lanekeeper.";
+
+  /** The properties that the starter reads itself. */
+  static final Set<String> STARTER_NAMES =
+      Set.of(
+          "enabled",
+          "auto-startup",
+          "endpoints",
+          "namespace",
+          "tls",
+          "request-timeout",
+          "access-key",
+          "secret-key",
+          "relay-enabled",
+          "relay-topics");
+
+  /** The settings with the value {@code off}, which YAML reads as {@code false}. */
+  private static final Set<String> NAMES_WITH_OFF = Set.of("defer-after", "preflight");
+
+  private static final ConfigurationPropertyName ROOT = ConfigurationPropertyName.of("lanekeeper");
+  private static final ConfigurationPropertyName CONSUMERS = ROOT.append("consumers");
+
+  private final Binder binder;
+  private final Iterable<ConfigurationPropertySource> sources;
+
+  LanekeeperProperties(Environment environment) {
+    this.binder = Binder.get(environment);
+    this.sources = ConfigurationPropertySources.get(environment);
+  }
+
+  <T> Optional<T> find(String name, Class<T> type) {
+    return Optional.ofNullable(binder.bind(PREFIX + name, type).orElse(null));
+  }
+
+  ClientConfiguration broker() {
+    ClientConfigurationBuilder client =
+        ClientConfiguration.newBuilder()
+            .setEndpoints(find("endpoints", String.class).orElse("127.0.0.1:8081"))
+            .enableSsl(find("tls", Boolean.class).orElse(false));
+    find("namespace", String.class).ifPresent(client::setNamespace);
+    find("request-timeout", Duration.class).ifPresent(client::setRequestTimeout);
+    String accessKey = find("access-key", String.class).orElse("");
+    String secretKey = find("secret-key", String.class).orElse("");
+    if (accessKey.isEmpty() != secretKey.isEmpty()) {
+      throw new SetupException(
+          "The broker's credentials are incomplete.",
+          "Set both lanekeeper.access-key and lanekeeper.secret-key.");
+    }
+    if (!accessKey.isEmpty()) {
+      client.setCredentialProvider(new StaticSessionCredentialsProvider(accessKey, secretKey));
+    }
+    return client.build();
+  }
+
+  /** Applies the settings for all consumers. */
+  void configure(Lanekeeper.Builder builder) {
+    apply(builder, ROOT, Stream.concat(STARTER_NAMES.stream(), Stream.of("consumers")));
+  }
+
+  /** Applies {@code lanekeeper.consumers.GROUP.*}. */
+  void configure(Lanekeeper.ConsumerBuilder consumer, String consumerGroup) {
+    apply(consumer, scopeOf(consumerGroup), Stream.empty());
+  }
+
+  /** Returns the properties for consumer groups other than these. */
+  List<String> ofOtherConsumers(List<String> consumerGroups) {
+    return unknown(CONSUMERS, consumerGroups.stream().map(LanekeeperProperties::scopeOf).toList())
+        .stream()
+        .map(this::spelling)
+        .toList();
+  }
+
+  private static ConfigurationPropertyName scopeOf(String consumerGroup) {
+    return ConfigurationPropertyName.adapt(CONSUMERS + "." + consumerGroup.replace('_', '-'), '.');
+  }
+
+  private void apply(
+      Configurable<?> target, ConfigurationPropertyName scope, Stream<String> otherNames) {
+    Set<String> settings = Lanekeeper.settings().keySet();
+    for (String setting : settings) {
+      ConfigurationPropertyName name = scope.append(setting);
+      binder
+          .bind(name, Bindable.listOf(String.class))
+          .map(values -> String.join(",", values))
+          .map(value -> NAMES_WITH_OFF.contains(setting) && value.equals("false") ? "off" : value)
+          .ifBound(value -> target.set(setting, value, spelling(name)));
+    }
+    // The engine reports these, and suggests the nearest names.
+    for (ConfigurationPropertyName name :
+        unknown(scope, Stream.concat(settings.stream(), otherNames).map(scope::append).toList())) {
+      target.set(name.subName(scope.getNumberOfElements()).toString(), "", spelling(name));
+    }
+  }
+
+  private List<ConfigurationPropertyName> unknown(
+      ConfigurationPropertyName scope, List<ConfigurationPropertyName> known) {
+    // Variables and system properties may be meant for other programs, such as worker.jar.
+    UnboundElementsSourceFilter isApplicationSource = new UnboundElementsSourceFilter();
+    List<ConfigurationPropertyName> unknown = new ArrayList<>();
+    for (ConfigurationPropertySource source : sources) {
+      if (source instanceof IterableConfigurationPropertySource names
+          && isApplicationSource.apply(source)) {
+        names.stream()
+            .filter(scope::isAncestorOf)
+            .filter(
+                name ->
+                    known.stream().noneMatch(each -> each.equals(name) || each.isAncestorOf(name)))
+            .forEach(unknown::add);
+      }
+    }
+    return unknown;
+  }
+
+  /** Returns a name as the user wrote it, such as {@code LANEKEEPER_MAX_ATTEMPTS}. */
+  private String spelling(ConfigurationPropertyName name) {
+    for (ConfigurationPropertySource source : sources) {
+      ConfigurationProperty property = source.getConfigurationProperty(name);
+      if (property != null && property.getOrigin() instanceof PropertySourceOrigin origin) {
+        return origin.getPropertyName();
+      }
+    }
+    return name.toString();
+  }
+}

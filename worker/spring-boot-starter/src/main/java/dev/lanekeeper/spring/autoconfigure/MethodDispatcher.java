@@ -1,0 +1,78 @@
+package dev.lanekeeper.spring.autoconfigure;
+
+import dev.lanekeeper.api.Message;
+import dev.lanekeeper.api.MessageHandler;
+import dev.lanekeeper.api.RejectedMessageException;
+import dev.lanekeeper.spring.LaneHandler;
+import dev.lanekeeper.spring.PayloadConverter;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jdbi.v3.core.Handle;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.core.MethodIntrospector;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.env.Environment;
+
+/** Passes each message to the {@link LaneHandler} method for its type. Thread-safe. */
+final class MethodDispatcher implements MessageHandler {
+  private static final String OTHER_TYPES = "*";
+
+  private final Map<String, HandlerMethod> methods;
+
+  private MethodDispatcher(Map<String, HandlerMethod> methods) {
+    this.methods = methods;
+  }
+
+  /**
+   * Returns a dispatcher for the methods of a listener, or the listener if it is a handler itself.
+   */
+  static MessageHandler handlerOf(
+      Object bean, PayloadConverter converter, Environment environment) {
+    Class<?> beanClass = AopProxyUtils.ultimateTargetClass(bean);
+    MethodIntrospector.MetadataLookup<LaneHandler> lookup =
+        method -> AnnotatedElementUtils.findMergedAnnotation(method, LaneHandler.class);
+    Map<String, HandlerMethod> methods = new TreeMap<>();
+    MethodIntrospector.selectMethods(beanClass, lookup)
+        .forEach(
+            (method, annotation) -> {
+              HandlerMethod handler = new HandlerMethod(bean, method, converter);
+              for (String type :
+                  annotation.value().length == 0
+                      ? List.of(OTHER_TYPES)
+                      : List.of(annotation.value())) {
+                HandlerMethod other =
+                    methods.put(environment.resolveRequiredPlaceholders(type), handler);
+                if (other != null) {
+                  throw new SetupException(
+                      other + " and " + handler + " both handle the type '" + type + "'.",
+                      "Give each type one @LaneHandler method.");
+                }
+              }
+            });
+    if (methods.isEmpty() != (bean instanceof MessageHandler)) {
+      throw new SetupException(
+          "The listener "
+              + beanClass.getName()
+              + (methods.isEmpty() ? " has no handler." : " has two kinds of handler."),
+          "Either annotate methods with @LaneHandler, or implement MessageHandler.");
+    }
+    return bean instanceof MessageHandler handler ? handler : new MethodDispatcher(methods);
+  }
+
+  @Override
+  public Optional<String> handle(Message message, Handle handle) throws Exception {
+    HandlerMethod method = methods.getOrDefault(message.type(), methods.get(OTHER_TYPES));
+    if (method == null) {
+      throw new RejectedMessageException(
+          "no @LaneHandler method handles the type '"
+              + message.type()
+              + "', only "
+              + methods.keySet()
+              + "; add a method, or list the type in lanekeeper.ignore-types");
+    }
+    method.invoke(message);
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,100 @@
+package dev.lanekeeper.spring.autoconfigure;
+
+import static java.util.Objects.requireNonNull;
+
+import apache.rocketmq.v2.Resource;
+import jakarta.persistence.EntityManagerFactory;
+import java.util.List;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationContext;
+import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
+import org.springframework.orm.jpa.EntityManagerFactoryInfo;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Finds the beans that the engine needs, and throws a {@link SetupException} for unsafe set-ups.
+ * Stateless.
+ */
+final class SetupChecks {
+  private SetupChecks() {}
+
+  /** Returns the pool itself, because the engine's own statements must not join a transaction. */
+  static DataSource dataSource(ApplicationContext context) {
+    return requireNonNull(unwrap(unique(context, DataSource.class)));
+  }
+
+  private static @Nullable DataSource unwrap(@Nullable DataSource dataSource) {
+    return dataSource instanceof TransactionAwareDataSourceProxy proxy
+        ? proxy.getTargetDataSource()
+        : dataSource;
+  }
+
+  static <T> T unique(ApplicationContext context, Class<T> type) {
+    T bean = context.getBeanProvider(type).getIfUnique();
+    if (bean == null) {
+      throw new SetupException(
+          "Lanekeeper needs one "
+              + type.getSimpleName()
+              + " bean, but found "
+              + List.of(context.getBeanNamesForType(type))
+              + ".",
+          "Define the one that your listeners use, and mark it @Primary.");
+    }
+    return bean;
+  }
+
+  /** Begins a transaction, and verifies that it covers the data source and its JPA entities. */
+  static void checkTransactions(
+      ApplicationContext context, PlatformTransactionManager manager, DataSource dataSource) {
+    String name = manager.getClass().getSimpleName();
+    new TransactionTemplate(manager, SpringTransaction.definition())
+        .executeWithoutResult(
+            status -> {
+              if (!TransactionSynchronizationManager.hasResource(dataSource)
+                  || !TransactionSynchronizationManager.isSynchronizationActive()) {
+                throw new SetupException(
+                    "The "
+                        + name
+                        + " does not manage the primary DataSource, so a listener's work would not commit together with the inbox.",
+                    "Make a JdbcTransactionManager or JpaTransactionManager for that DataSource @Primary, with transaction synchronization.");
+              }
+              if (ClassUtils.isPresent(
+                      "org.springframework.orm.jpa.EntityManagerFactoryInfo",
+                      context.getClassLoader())
+                  && ClassUtils.isPresent(
+                      "jakarta.persistence.EntityManagerFactory", context.getClassLoader())
+                  && Jpa.isOutsideTransaction(context, dataSource)) {
+                throw new SetupException(
+                    "The application uses JPA, but the "
+                        + name
+                        + " does not manage its entities, so their changes could be lost.",
+                    "Make a JpaTransactionManager @Primary. It covers MyBatis and JdbcTemplate too.");
+              }
+            });
+  }
+
+  /** Verifies that rocketmq-proto does not hide the client's own, shaded protocol classes. */
+  static void checkClassPath() {
+    if (Resource.class.getSuperclass().getName().startsWith("com.google.protobuf.")) {
+      throw new SetupException(
+          "rocketmq-proto hides classes of rocketmq-client-java, which Lanekeeper uses.",
+          "Declare lanekeeper-spring-boot-starter before rocketmq-spring-boot-starter, or exclude org.apache.rocketmq:rocketmq-proto.");
+    }
+  }
+
+  /** Loaded only if JPA is on the class path. */
+  private static final class Jpa {
+    static boolean isOutsideTransaction(ApplicationContext context, DataSource dataSource) {
+      return context.getBeanProvider(EntityManagerFactory.class).stream()
+          .filter(
+              factory ->
+                  factory instanceof EntityManagerFactoryInfo info
+                      && dataSource.equals(unwrap(info.getDataSource())))
+          .anyMatch(factory -> !TransactionSynchronizationManager.hasResource(factory));
+    }
+  }
+}

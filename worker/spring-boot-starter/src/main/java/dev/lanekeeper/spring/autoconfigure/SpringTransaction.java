@@ -1,0 +1,173 @@
+package dev.lanekeeper.spring.autoconfigure;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.lanekeeper.api.Message;
+import dev.lanekeeper.engine.MessageInterceptor;
+import dev.lanekeeper.engine.TransactionProvider;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.TransactionException;
+import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.support.DefaultTransactionDefinition;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.ReflectionUtils;
+
+/** A message's transaction in the application's transaction manager. Confined to one thread. */
+final class SpringTransaction
+    implements TransactionProvider.Transaction, TransactionSynchronization {
+  private static final Logger log = LoggerFactory.getLogger(SpringTransaction.class);
+
+  private final PlatformTransactionManager manager;
+  private final DataSource dataSource;
+  private final TransactionStatus status;
+  private final TransactionProvider.Callbacks callbacks;
+  private @Nullable Throwable firstFailure;
+  private boolean committed;
+
+  private SpringTransaction(
+      PlatformTransactionManager manager,
+      DataSource dataSource,
+      TransactionProvider.Callbacks callbacks) {
+    this.manager = manager;
+    this.dataSource = dataSource;
+    this.callbacks = callbacks;
+    this.status = manager.getTransaction(definition());
+  }
+
+  /** Returns a provider for a manager that has passed {@link SetupChecks#checkTransactions}. */
+  static TransactionProvider provider(PlatformTransactionManager manager, DataSource dataSource) {
+    return callbacks -> {
+      SpringTransaction transaction = new SpringTransaction(manager, dataSource, callbacks);
+      TransactionSynchronizationManager.registerSynchronization(transaction);
+      return transaction;
+    };
+  }
+
+  static TransactionDefinition definition() {
+    DefaultTransactionDefinition definition =
+        new DefaultTransactionDefinition(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+    definition.setName("lanekeeper");
+    // With REPEATABLE READ, MySQL's gap locks make new message groups deadlock.
+    definition.setIsolationLevel(TransactionDefinition.ISOLATION_READ_COMMITTED);
+    return definition;
+  }
+
+  /**
+   * Runs a handler and writes its JPA changes, while outer interceptors still provide their
+   * context.
+   */
+  static void flushAfter(Message message, MessageInterceptor.Invocation handler) throws Exception {
+    handler.proceed();
+    if (TransactionSynchronizationManager.isSynchronizationActive()) {
+      for (TransactionSynchronization synchronization :
+          TransactionSynchronizationManager.getSynchronizations()) {
+        if (synchronization instanceof SpringTransaction transaction) {
+          transaction.flushChanges();
+        }
+      }
+    }
+  }
+
+  private void flushChanges() {
+    if (status.isRollbackOnly()) {
+      throw new IllegalStateException(
+          "the transaction is marked rollback-only, usually because the handler caught an exception from a @Transactional method or from JPA; let it propagate, or declare noRollbackFor");
+    }
+    status.flush();
+  }
+
+  @Override
+  public Connection connection() {
+    return ((ConnectionHolder)
+            requireNonNull(TransactionSynchronizationManager.getResource(dataSource)))
+        .getConnection();
+  }
+
+  @Override
+  public void commit() throws Exception {
+    guardSynchronizations();
+    try {
+      manager.commit(status);
+    } catch (RuntimeException | LinkageError | AssertionError failure) {
+      if (!committed) {
+        // Spring replaces the first failure if the rollback fails too.
+        ReflectionUtils.rethrowException(Objects.requireNonNullElse(firstFailure, failure));
+      }
+      log.warn("an after-commit action failed; its transaction is committed", failure);
+    }
+    if (!committed) {
+      throw new IllegalStateException("the transaction manager rolled back instead of committing");
+    }
+  }
+
+  /** Registers all synchronizations again with {@link #guard}, and this one after the others. */
+  private void guardSynchronizations() {
+    List<TransactionSynchronization> all =
+        new ArrayList<>(TransactionSynchronizationManager.getSynchronizations());
+    all.remove(this);
+    all.add(this);
+    TransactionSynchronizationManager.clearSynchronization();
+    TransactionSynchronizationManager.initSynchronization();
+    all.forEach(each -> TransactionSynchronizationManager.registerSynchronization(guard(each)));
+  }
+
+  /**
+   * Records and wraps a failure of {@code beforeCommit}. Spring would take a {@link
+   * TransactionException} for a failed commit and skip the rollback. JPA then leaks the connection,
+   * and JDBC commits when it restores auto-commit.
+   */
+  private TransactionSynchronization guard(TransactionSynchronization target) {
+    InvocationHandler handler =
+        (proxy, method, arguments) -> {
+          try {
+            return method.invoke(target, arguments);
+          } catch (InvocationTargetException failure) {
+            if (!method.getName().equals("beforeCommit")) {
+              throw failure.getTargetException();
+            }
+            firstFailure = failure.getTargetException();
+            throw new IllegalStateException("a before-commit action failed", firstFailure);
+          }
+        };
+    return (TransactionSynchronization)
+        Proxy.newProxyInstance(
+            getClass().getClassLoader(),
+            new Class<?>[] {TransactionSynchronization.class},
+            handler);
+  }
+
+  @Override
+  public void rollback() {
+    manager.rollback(status);
+  }
+
+  @Override
+  public void beforeCommit(boolean readOnly) {
+    flushChanges();
+    callbacks.beforeCommit();
+  }
+
+  @Override
+  public void beforeCompletion() {
+    callbacks.beforeCompletion();
+  }
+
+  @Override
+  public void afterCompletion(int result) {
+    committed = result == STATUS_COMMITTED;
+  }
+}
