@@ -1,0 +1,24 @@
+package com.example.shop;
+
+import dev.lanekeeper.spring.LaneHandler;
+import dev.lanekeeper.spring.LaneListener;
+
+/** Gives one point per euro. Messages from the outbox carry their keys, so none are configured. */
+@LaneListener(topic = "${shop.topic}", consumerGroup = "points")
+class Points {
+  private final Accounts accounts;
+
+  Points(Accounts accounts) {
+    this.accounts = accounts;
+  }
+
+  @LaneHandler("purchase")
+  void credit(Order order) {
+    accounts.add(order.customer(), order.euros());
+  }
+
+  @LaneHandler("refund")
+  void debit(Order order) {
+    accounts.add(order.customer(), -order.euros());
+  }
+}
