@@ -181,6 +181,32 @@
       </exclusions>
     </dependency>
     <dependency>
+      <groupId>com.example</groupId>
+      <artifactId>spring-test-service-boot3</artifactId>
+      <version>1.0.0-SNAPSHOT</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>com.example</groupId>
+      <artifactId>spring-test-service-boot4</artifactId>
+      <version>1.0.0-SNAPSHOT</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <groupId>org.testcontainers</groupId>
       <artifactId>testcontainers</artifactId>
       <scope>test</scope>
@@ -314,6 +340,8 @@
             <lanekeeper.jar.points-handler>${project.basedir}/samples/points/target/points-handler.jar</lanekeeper.jar.points-handler>
             <lanekeeper.jar.mirror-handler>${project.basedir}/samples/mirror/target/mirror-handler.jar</lanekeeper.jar.mirror-handler>
             <lanekeeper.jar.spring-test-producer>${project.basedir}/spring-test-producer/target/spring-test-producer.jar</lanekeeper.jar.spring-test-producer>
+            <lanekeeper.jar.spring-test-service-boot3>${project.basedir}/spring-test-service/boot3/target/service.jar</lanekeeper.jar.spring-test-service-boot3>
+            <lanekeeper.jar.spring-test-service-boot4>${project.basedir}/spring-test-service/boot4/target/service.jar</lanekeeper.jar.spring-test-service-boot4>
             <lanekeeper.maven>offline ${settings.offline}</lanekeeper.maven>
             <lanekeeper.image.rocketmq>${lanekeeper.image.rocketmq}</lanekeeper.image.rocketmq>
             <!-- The model check sends by itself; the client would write to the terminal and to $HOME/logs. -->

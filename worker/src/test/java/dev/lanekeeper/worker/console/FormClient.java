@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Sends forms as a browser does, and keeps the cookie of its session. */
-final class FormClient {
+public final class FormClient {
   private final HttpClient client =
       HttpClient.newBuilder().cookieHandler(new CookieManager()).build();
   private final String url;
@@ -21,7 +21,7 @@ final class FormClient {
   /**
    * @param url of the console
    */
-  FormClient(String url) {
+  public FormClient(String url) {
     this.url = url;
   }
 
@@ -30,12 +30,12 @@ final class FormClient {
     return url.replaceFirst("/$", "");
   }
 
-  HttpResponse<String> signIn(String token) throws IOException, InterruptedException {
+  public HttpResponse<String> signIn(String token) throws IOException, InterruptedException {
     return send("sign-in", Map.of("name", "grace", "token", token));
   }
 
   /** The body of a page. */
-  String get(String path) throws IOException, InterruptedException {
+  public String get(String path) throws IOException, InterruptedException {
     URI page = URI.create(url).resolve(path);
     return client
         .send(HttpRequest.newBuilder(page).build(), HttpResponse.BodyHandlers.ofString())
@@ -43,7 +43,7 @@ final class FormClient {
   }
 
   /** Sends a form of the console itself. */
-  HttpResponse<String> send(String path, Map<String, String> form)
+  public HttpResponse<String> send(String path, Map<String, String> form)
       throws IOException, InterruptedException {
     return send(path, form, origin());
   }
@@ -54,7 +54,8 @@ final class FormClient {
    * @param origin the site that it comes from; empty if the browser does not say
    * @param headers names and values in turn
    */
-  HttpResponse<String> send(String path, Map<String, String> form, String origin, String... headers)
+  public HttpResponse<String> send(
+      String path, Map<String, String> form, String origin, String... headers)
       throws IOException, InterruptedException {
     String body =
         form.entrySet().stream()

@@ -34,6 +34,11 @@ public final class Jars {
     return jar("spring-test-producer");
   }
 
+  /** Returns the service that uses the starter, packaged with this major version of Spring Boot. */
+  public static Path springService(int bootVersion) {
+    return jar("spring-test-service-boot" + bootVersion);
+  }
+
   /** Where this module's test classes are. */
   public static Path testClasses() {
     return Path.of(Jars.class.getProtectionDomain().getCodeSource().getLocation().getPath());

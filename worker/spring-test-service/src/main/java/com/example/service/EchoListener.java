@@ -1,0 +1,21 @@
+package com.example.service;
+
+import dev.lanekeeper.spring.LaneHandler;
+import dev.lanekeeper.spring.LaneListener;
+import org.springframework.context.annotation.Profile;
+
+/** Records the steps that went through the outbox. */
+@Profile("steps")
+@LaneListener(topic = "${topic}-echo", consumerGroup = "${topic}-echo")
+class EchoListener {
+  private final StepMapper mapper;
+
+  EchoListener(StepMapper mapper) {
+    this.mapper = mapper;
+  }
+
+  @LaneHandler("echo")
+  void on(Step step) {
+    mapper.insert("outbox", step, TestService.PID);
+  }
+}

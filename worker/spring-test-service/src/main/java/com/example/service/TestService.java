@@ -1,0 +1,42 @@
+package com.example.service;
+
+import org.apache.rocketmq.client.producer.DefaultMQProducer;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.autoconfigure.SpringBootApplication;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+
+/** A service with MyBatis, JPA and rocketmq-spring. Its profiles select a test or a benchmark. */
+@SpringBootApplication(proxyBeanMethods = false)
+public class TestService {
+  static final long PID = ProcessHandle.current().pid();
+
+  public static void main(String[] arguments) throws Exception {
+    ConfigurableApplicationContext context = SpringApplication.run(TestService.class, arguments);
+    Benchmark benchmark = context.getBeanProvider(Benchmark.class).getIfAvailable();
+    if (benchmark != null) {
+      System.out.println(benchmark.measure());
+    } else {
+      // The indicator's interface is in another package in each version of Spring Boot.
+      Object indicator = context.getBean("lanekeeperHealthIndicator");
+      System.out.println(
+          "health: "
+              + indicator.getClass().getInterfaces()[0].getMethod("health").invoke(indicator));
+    }
+  }
+
+  /** Extends the timeout of route requests. Its default is too short for a busy build machine. */
+  @Bean
+  static BeanPostProcessor routeTimeout() {
+    return new BeanPostProcessor() {
+      @Override
+      public Object postProcessBeforeInitialization(Object bean, String name) {
+        if (bean instanceof DefaultMQProducer producer) {
+          producer.setMqClientApiTimeout(producer.getSendMsgTimeout());
+        }
+        return bean;
+      }
+    };
+  }
+}

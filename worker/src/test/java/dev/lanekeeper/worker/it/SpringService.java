@@ -1,0 +1,97 @@
+package dev.lanekeeper.worker.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.lanekeeper.worker.testing.Jars;
+import dev.lanekeeper.worker.testing.JavaProcess;
+import dev.lanekeeper.worker.testing.LocalTestBroker;
+import dev.lanekeeper.worker.testing.TestBroker;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.jar.JarFile;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jdbi.v3.core.Jdbi;
+
+/** The instances of a packaged Spring Boot service, with their own topic. Not thread-safe. */
+final class SpringService implements AutoCloseable {
+  static final Duration TIMEOUT = Duration.ofMinutes(4);
+  private static final Path TABLES =
+      Path.of("spring-test-service/src/main/resources/db/migration/V1__steps.sql");
+
+  private final String topic = "spring-" + UUID.randomUUID();
+  private final List<JavaProcess> instances = new ArrayList<>();
+  private final Path folder;
+  private final Path jar;
+  private final LocalTestBroker broker;
+  private final String url;
+
+  SpringService(Path folder, int bootVersion, TestBroker broker, int queues, String url)
+      throws IOException {
+    assumeTrue(broker instanceof LocalTestBroker, "the producer needs the NameServer's port");
+    this.folder = folder;
+    this.jar = Jars.springService(bootVersion);
+    this.broker = (LocalTestBroker) broker;
+    this.url = url;
+    broker.createNormalTopic(topic);
+    broker.changeQueues(topic, queues);
+    broker.createGroup(topic, true);
+    try (JarFile content = new JarFile(jar.toFile())) {
+      if (content.stream().noneMatch(entry -> entry.getName().contains("flyway-core"))) {
+        Jdbi.create(url)
+            .useHandle(handle -> handle.createScript(Files.readString(TABLES)).execute());
+      }
+    }
+  }
+
+  /** Returns the name of both the topic and the consumer group. */
+  String topic() {
+    return topic;
+  }
+
+  JavaProcess start(List<String> jvmOptions, List<String> properties) {
+    List<String> arguments = new ArrayList<>(jvmOptions);
+    arguments.addAll(
+        List.of(
+            "-Duser.home=" + folder,
+            "-jar",
+            jar.toString(),
+            "--topic=" + topic,
+            "--spring.datasource.url=" + url,
+            "--rocketmq.name-server=" + broker.nameServer(),
+            "--lanekeeper.endpoints=" + broker.endpoints()));
+    properties.forEach(property -> arguments.add("--" + property));
+    JavaProcess instance = JavaProcess.start(folder, Map.of(), arguments);
+    instances.add(instance);
+    return instance;
+  }
+
+  List<JavaProcess> running() {
+    return instances.stream().filter(JavaProcess::isAlive).toList();
+  }
+
+  /** Waits until a process prints a match, and fails with its output if it ends without one. */
+  static Matcher awaitOutput(JavaProcess process, String regex) {
+    Pattern pattern = Pattern.compile(regex);
+    await()
+        .atMost(TIMEOUT)
+        .pollInterval(Duration.ofMillis(250))
+        .until(() -> !process.isAlive() || pattern.matcher(process.stdout()).find());
+    Matcher match = pattern.matcher(process.stdout());
+    assertThat(match.find()).as("%s%s", process.stdout(), process.stderr()).isTrue();
+    return match;
+  }
+
+  @Override
+  public void close() {
+    instances.forEach(JavaProcess::close);
+  }
+}
