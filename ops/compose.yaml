@@ -1,8 +1,8 @@
-# A whole Lanekeeper on one machine, to look at: RocketMQ, PostgreSQL, two workers, Prometheus, Grafana.
+# A complete demo installation on one machine: RocketMQ, PostgreSQL, two workers, Prometheus, Grafana.
 #   mvn -B -Dmaven.test.skip package
 #   DB_PASSWORD_FILE="$PWD/password" docker compose -f ops/compose.yaml up --build
 #   java -jar producer-tool/target/producer-tool.jar replay producer-tool/samples/orders-1000.csv --endpoints 127.0.0.1:8081
-# The password's file is made by you, and is the database's and the workers': users of containers have to be able to read it
+# Create the password file first. The database and the workers share it, so the users in the containers must be able to read it
 # (chmod a+r). Ports are open on loopback only.
 name: lanekeeper
 
@@ -72,8 +72,8 @@ services:
     depends_on:
       topics: {condition: service_completed_successfully}
 
-  # The topic FIFO, the consumer group orderly, before anything is sent. Proxies broadcast their clients to each other in
-  # the last group (-d true), which the broker does not create by itself.
+  # Creates the FIFO topic and the orderly consumer group before anything is sent. Proxies broadcast their clients to
+  # each other in the last group (-d true), which the broker does not create by itself.
   topics:
     image: apache/rocketmq:5.5.0
     command:

@@ -141,7 +141,7 @@
             </goals>
             <configuration>
               <filters>
-                <!-- Of the SDK that the client has renamed in itself, but for these classes. -->
+                <!-- The client relocates its copy of the OpenTelemetry SDK, except for these classes. -->
                 <filter>
                   <artifact>org.apache.rocketmq:rocketmq-client-java</artifact>
                   <excludes>

@@ -84,7 +84,7 @@
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
     </dependency>
-    <!-- The web console: only its command loads classes of these. -->
+    <!-- For the web console. Only the console command loads these libraries. -->
     <dependency>
       <groupId>io.javalin</groupId>
       <artifactId>javalin</artifactId>
@@ -101,7 +101,7 @@
       <groupId>io.github.java-diff-utils</groupId>
       <artifactId>java-diff-utils</artifactId>
     </dependency>
-    <!-- No classes of these: the integration tests run their jars, which have to be built before. -->
+    <!-- Declared only for the build order: the integration tests run the jars of these modules. -->
     <dependency>
       <groupId>dev.lanekeeper</groupId>
       <artifactId>lanekeeper-local-broker</artifactId>
@@ -236,7 +236,7 @@
       <artifactId>jackson-dataformat-yaml</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Makes the man pages. -->
+    <!-- Generates the man pages. -->
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli-codegen</artifactId>
@@ -321,7 +321,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <systemPropertyVariables>
-            <!-- As HttpEndpoints sets them; the JDK reads them once, for whichever server comes first. -->
+            <!-- The same values as in HttpEndpoints. The JDK reads them only once, when the first server starts. -->
             <sun.net.httpserver.maxReqTime>2</sun.net.httpserver.maxReqTime>
             <sun.net.httpserver.maxReqHeaderSize>16384</sun.net.httpserver.maxReqHeaderSize>
           </systemPropertyVariables>
@@ -331,7 +331,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <!-- One JVM, and so one broker and one server of each database for all classes. -->
+          <!-- With one JVM, all test classes share one broker and one server of each database. -->
           <forkCount>1</forkCount>
           <systemPropertyVariables>
             <lanekeeper.jar.worker>${project.build.directory}/worker.jar</lanekeeper.jar.worker>
@@ -344,11 +344,11 @@
             <lanekeeper.jar.spring-test-service-boot4>${project.basedir}/spring-test-service/boot4/target/service.jar</lanekeeper.jar.spring-test-service-boot4>
             <lanekeeper.maven>offline ${settings.offline}</lanekeeper.maven>
             <lanekeeper.image.rocketmq>${lanekeeper.image.rocketmq}</lanekeeper.image.rocketmq>
-            <!-- The model check sends by itself; the client would write to the terminal and to $HOME/logs. -->
+            <!-- The model check uses the RocketMQ client directly, which would log to the terminal and to $HOME/logs. -->
             <rocketmq.logback.configurationFile>dev/lanekeeper/program/broker/client-log-off.xml</rocketmq.logback.configurationFile>
           </systemPropertyVariables>
           <properties>
-            <!-- More than cores, since these tests wait for leases, long polls and stops. -->
+            <!-- More threads than cores, since these tests wait for leases, long polls and stops. -->
             <configurationParameters>
               junit.jupiter.execution.parallel.enabled = true
               junit.jupiter.execution.parallel.mode.classes.default = concurrent
@@ -360,7 +360,7 @@
           </properties>
         </configuration>
         <executions>
-          <!-- The same suite twice: on the local broker, and on a container where there is a Docker engine. -->
+          <!-- Runs the suite twice: on the local broker, and in a container if Docker is available. -->
           <execution>
             <id>local-broker</id>
             <goals>

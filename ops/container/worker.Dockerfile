@@ -20,12 +20,12 @@ RUN --mount=type=tmpfs,target=/tmp \
     test -s /opt/lanekeeper/worker.jsa
 USER 10001:10001
 WORKDIR /tmp
-# Loopback would be the container's own; whoever runs it says who may reach the port.
+# Loopback is unreachable from outside the container. Restrict access when you publish the port.
 ENV LANEKEEPER_HTTP_HOST=0.0.0.0 \
     LANEKEEPER_LOG_FORMAT=json
 EXPOSE 9464
 STOPSIGNAL SIGTERM
-# The exec form: the JVM is process 1 and gets the signal. It says nothing if the archive does not fit, and starts without.
+# With the exec form, the JVM is process 1 and receives signals. It silently ignores an incompatible class archive.
 ENTRYPOINT ["java", "-XX:MaxRAMPercentage=70", "-XX:+ExitOnOutOfMemoryError", \
   "-Xlog:cds=off", "-Xlog:cds+dynamic=off", "-XX:SharedArchiveFile=/opt/lanekeeper/worker.jsa", \
   "-DZstdNativePath=/opt/lanekeeper/libzstd-jni.so", \

@@ -34,7 +34,7 @@ spec:
     spec:
       automountServiceAccountToken: false
       enableServiceLinks: false
-      # Above --drain-timeout, which is 30 s.
+      # Must exceed --drain-timeout, which is 30 s.
       terminationGracePeriodSeconds: 45
       securityContext:
         runAsNonRoot: true

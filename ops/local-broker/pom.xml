@@ -11,7 +11,7 @@
   <name>Lanekeeper local broker</name>
   <description>NameServer, broker and proxy in one process on loopback, for development, demos and tests.</description>
 
-  <!-- The servers' own poms disagree with one another; of each the newest version that one of them asks for. -->
+  <!-- The servers' poms declare conflicting versions. These are the newest ones that any of them requires. -->
   <dependencyManagement>
     <dependencies>
       <dependency>
@@ -113,7 +113,7 @@
       <artifactId>rocketmq-client-java</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- For the commands in its messages only: its libraries are others than the servers'. -->
+    <!-- Tests need only the mqadmin commands of its error messages. Its dependencies conflict with the servers'. -->
     <dependency>
       <groupId>dev.lanekeeper</groupId>
       <artifactId>lanekeeper-common</artifactId>
@@ -188,9 +188,9 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <!-- All classes at once, since they mostly wait. -->
+          <!-- Runs all test classes in parallel, because they mostly wait. -->
           <forkCount>4</forkCount>
-          <!-- The client of the tests carries these classes too, built against other libraries. -->
+          <!-- The RocketMQ client that the tests use also contains these classes, built against other libraries. -->
           <classpathDependencyExcludes>
             <classpathDependencyExclude>org.apache.rocketmq:rocketmq-proto</classpathDependencyExclude>
           </classpathDependencyExcludes>
@@ -198,7 +198,7 @@
             <local-broker.jar>${project.build.directory}/local-broker.jar</local-broker.jar>
             <rocketmq.log.root>${project.build.directory}/client-logs</rocketmq.log.root>
             <rocketmq.log.level>ERROR</rocketmq.log.level>
-            <!-- For mqadmin, which logs as the servers do. -->
+            <!-- mqadmin uses the same logging system as the servers. -->
             <rmq.logback.configurationFile>dev/lanekeeper/localbroker/rocketmq-logback.xml</rmq.logback.configurationFile>
             <lanekeeper.broker.logs>${project.build.directory}/mqadmin-logs</lanekeeper.broker.logs>
             <lanekeeper.broker.log.level>ERROR</lanekeeper.broker.log.level>

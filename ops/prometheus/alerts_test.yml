@@ -1,4 +1,4 @@
-# One case for each alert: what sets it off, and beside it what is close and must not.
+# One test for each alert, with input that fires it and similar input that must not.
 rule_files: [alerts.yml]
 evaluation_interval: 1m
 tests:

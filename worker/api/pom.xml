@@ -42,7 +42,7 @@
   </dependencies>
   <build>
     <plugins>
-      <!-- An IDE shows them to whoever writes a handler. -->
+      <!-- Attaches the sources, so that an IDE can show them to authors of handlers. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-source-plugin</artifactId>

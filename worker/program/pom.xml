@@ -10,7 +10,7 @@
   <artifactId>lanekeeper-program</artifactId>
   <name>Lanekeeper program</name>
   <description>What both executables share: running a command, its settings, and the ways to the broker and the database.</description>
-  <!-- Not in the parent, since the servers in ops/local-broker come with an older one. -->
+  <!-- Not managed in the parent, because the servers in ops/local-broker use an older version. -->
   <dependencyManagement>
     <dependencies>
       <dependency>
@@ -87,7 +87,7 @@
       <groupId>io.opentelemetry</groupId>
       <artifactId>opentelemetry-exporter-otlp</artifactId>
       <exclusions>
-        <!-- It comes with Kotlin; the JDK's client sends as well. -->
+        <!-- This sender depends on Kotlin. The JDK's HTTP client is used instead. -->
         <exclusion>
           <groupId>io.opentelemetry</groupId>
           <artifactId>opentelemetry-exporter-sender-okhttp</artifactId>

@@ -13,7 +13,7 @@
     <lanekeeper.version>0.1.0-SNAPSHOT</lanekeeper.version>
   </properties>
   <dependencies>
-    <!-- What the worker shares: compiled against, and not packed. -->
+    <!-- The worker provides these libraries, so the jar does not contain them. -->
     <dependency>
       <groupId>dev.lanekeeper</groupId>
       <artifactId>lanekeeper-api</artifactId>
@@ -32,7 +32,7 @@
       <version>2.0.20</version>
       <scope>provided</scope>
     </dependency>
-    <!-- What is the handler's own: packed into its jar, in whichever version; the worker has another. -->
+    <!-- The jar contains the handler's own libraries. Their versions may differ from the worker's. -->
     <dependency>
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>

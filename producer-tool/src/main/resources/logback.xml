@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Standard output is for data. What goes wrong is told by the commands themselves; those that run on log what changes. -->
+<!-- Standard output is for data. Commands report their own errors, and long-running commands log state changes. -->
 <configuration>
   <statusListener class="ch.qos.logback.core.status.NopStatusListener"/>
   <appender name="stderr" class="ch.qos.logback.core.ConsoleAppender">
@@ -9,7 +9,7 @@
     </encoder>
   </appender>
   <logger name="dev.lanekeeper" level="info"/>
-  <!-- Tells of a database that cannot be opened, with the URL; that is one line of our own, without passwords. -->
+  <!-- HikariCP logs connection failures with the URL. The command reports them itself, with passwords masked. -->
   <logger name="com.zaxxer.hikari" level="off"/>
   <root level="error">
     <appender-ref ref="stderr"/>

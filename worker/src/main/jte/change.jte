@@ -10,7 +10,7 @@
 @param boolean needsReason = true
 @param String key = null
 @param Content content = null
-<%-- A button that opens a form. The answer is on the page to which the form leads back. --%>
+<%-- A button that opens a form. The result appears on the page to which the form redirects. --%>
 !{Visitor visitor = frame.visitor();}
 !{boolean isRefused = visitor.isRefused(route, about);}
 <details class="change" open="${isRefused}">

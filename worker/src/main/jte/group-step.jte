@@ -10,7 +10,7 @@
 @param GroupReport.Detail detail
 @param Optional<PayloadText> body
 @param ShellCommand command
-<%-- A command, or for operators the form that does the same. --%>
+<%-- Shows a command, or the equivalent form if the visitor may make changes. --%>
 !{Visitor visitor = frame.visitor();}
 !{Map<String, String> group = Links.about(detail.group().key());}
 !{Map<String, String> head = Links.about(detail.group().key(), detail.firstMessage());}
@@ -35,7 +35,7 @@ ${visitor.problem("replace-head").isEmpty() ? body.get().text() : visitor.typed(
 @elseif(does.endsWith("effects list") && detail.firstMessage().isPresent())
   <a class="go" href="${Links.effect(detail.group().key(), detail.firstMessage().get())}">Open the effect</a>
 @elseif(does.endsWith("effects resolve"))
-  <%-- The page of the effect does that. --%>
+  <%-- Effects are resolved on the effect's page. --%>
 @elseif(does.endsWith("groups pause"))
   @template.change(frame = frame, route = "pause-group", about = group, label = "Pause", button = "Pause the group")
 @elseif(does.endsWith("groups resume"))

@@ -39,7 +39,7 @@
     @if(!query.isEmpty())<a href="groups">Clear</a>@endif
   </form>
   @if(groups.isEmpty() && searched.isPresent())
-    <%-- Goes on by itself, since this finds nothing yet. --%>
+    <%-- No group has matched so far, so the search continues automatically. --%>
     <p class="empty" role="status">No group matches that stopped before ${Text.time(searched.get())} UTC. <a href="${query.after(searched.get())}" hx-get="${query.after(searched.get())}" hx-trigger="load, click" hx-target="#live" hx-select="#live" hx-swap="outerHTML" hx-replace-url="true">Search the later ones</a></p>
   @elseif(groups.isEmpty())
     <p class="empty">${query.isEmpty() ? "Every group moves." : "No group matches."}</p>

@@ -65,7 +65,7 @@
   @elseif(frame.visitor().refusal().isPresent())
     <p class="problem" role="alert">${frame.error(frame.visitor().refusal().get())}</p>
   @endif
-  <%-- What is pressed while the content refreshes must not be replaced. --%>
+  <%-- These controls are outside the refreshed content, so that a refresh cannot replace them during a click. --%>
   @if(fixed != null)
     <div class="fixed">${fixed}</div>
   @endif

@@ -1,9 +1,10 @@
-// Keys, and fresh content while the page is visible. Every page works without this.
+// Adds keyboard shortcuts, and refreshes the content while the page is visible. Every page works
+// without this script.
 (() => {
   'use strict';
   const one = (selector) => document.querySelector(selector);
 
-  // An operator who reads, selects or types must not lose the place.
+  // A refresh must not disturb an operator who is reading, selecting or typing.
   const isBusy = () => {
     const live = one('#live');
     const focused = document.activeElement;

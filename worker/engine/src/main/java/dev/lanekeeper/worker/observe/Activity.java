@@ -45,12 +45,12 @@ final class Activity {
     lastSettlement.set(now);
   }
 
-  /** Nanoseconds since a message was delivered or settled. */
+  /** Returns the nanoseconds since a message was delivered or settled. */
   long sinceDelivery() {
     return nanoTime.getAsLong() - lastDelivery.get();
   }
 
-  /** Nanoseconds since a receive returned. */
+  /** Returns the nanoseconds since a receive returned. */
   long sinceSignOfLife() {
     return nanoTime.getAsLong() - lastReceive.get();
   }

@@ -25,34 +25,33 @@ import org.slf4j.event.Level;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /**
- * Writes a line for each message that was given up; nothing for each that went well. Thread-safe.
+ * Logs failures, state changes of groups and other unusual events. Successful messages are not
+ * logged. Thread-safe.
  */
 public final class EventLog implements ProcessListener {
   private static final Outcome.Settled EARLY = new Outcome.Held(Reason.EARLY);
 
   private final FailureClassifier classifier = new FailureClassifier();
-  private final CircuitBreaker outage;
+  private final CircuitBreaker circuitBreaker;
   private final StackTraceLog stackTraces = new StackTraceLog();
-  private final AtomicBoolean earlyBefore = new AtomicBoolean();
-  private final AtomicBoolean ungroupedBefore = new AtomicBoolean();
-  private final AtomicBoolean groupedByQueueBefore = new AtomicBoolean();
-  private final RateLimiter stale = atMostOnceAMinute();
-  private final RateLimiter reordered = atMostOnceAMinute();
-  private final RateLimiter resent = atMostOnceAMinute();
-  private final RateLimiter connectionLost = atMostOnceAMinute();
-  private final Set<GroupKey> full = ConcurrentHashMap.newKeySet();
+  private final AtomicBoolean loggedEarly = new AtomicBoolean();
+  private final AtomicBoolean loggedUngrouped = new AtomicBoolean();
+  private final AtomicBoolean loggedGroupedByQueue = new AtomicBoolean();
+  private final RateLimiter staleLimiter = atMostOnceAMinute();
+  private final RateLimiter reorderedLimiter = atMostOnceAMinute();
+  private final RateLimiter resentLimiter = atMostOnceAMinute();
+  private final RateLimiter connectionLostLimiter = atMostOnceAMinute();
+  private final Set<GroupKey> loggedFullGroups = ConcurrentHashMap.newKeySet();
 
-  /**
-   * @param outage is told what can be settled, and what cannot
-   */
-  public EventLog(CircuitBreaker outage) {
-    this.outage = outage;
+  /** Creates a log that also reports successes and environment failures to a circuit breaker. */
+  public EventLog(CircuitBreaker circuitBreaker) {
+    this.circuitBreaker = circuitBreaker;
   }
 
   @Override
   public void settled(RawMessage raw, int attempt, Outcome.Settled outcome) {
-    outage.worked();
-    if (outcome.equals(EARLY) && earlyBefore.compareAndSet(false, true)) {
+    circuitBreaker.worked();
+    if (outcome.equals(EARLY) && loggedEarly.compareAndSet(false, true)) {
       MessageFields.add(LogEvent.EARLY.line(), raw)
           .log(
               "early: topic={} message_group={} message_id={}: it is held until the missing"
@@ -65,7 +64,7 @@ public final class EventLog implements ProcessListener {
     }
     if (outcome instanceof Outcome.Skipped
         && outcome.fate() == Fate.STALE
-        && stale.acquirePermission()) {
+        && staleLimiter.acquirePermission()) {
       MessageFields.add(LogEvent.STALE.line(), raw)
           .log(
               "stale: topic={} message_group={} message_id={}: its sequence number is not higher"
@@ -74,14 +73,14 @@ public final class EventLog implements ProcessListener {
               raw.messageGroup(),
               raw.messageId());
     }
-    if (raw.isGroupedByQueue() && groupedByQueueBefore.compareAndSet(false, true)) {
+    if (raw.isGroupedByQueue() && loggedGroupedByQueue.compareAndSet(false, true)) {
       MessageFields.add(LogEvent.GROUPED_BY_QUEUE.line(), raw)
           .log(
               "no message group: topic={}: such messages keep the order of their queue. {}",
               raw.topic(),
               QueueGroup.ADVICE);
     }
-    if (raw.isUngrouped() && ungroupedBefore.compareAndSet(false, true)) {
+    if (raw.isUngrouped() && loggedUngrouped.compareAndSet(false, true)) {
       MessageFields.add(LogEvent.UNGROUPED.line(), raw)
           .log(
               "no message group: topic={} message_id={}: such messages are processed without an"
@@ -150,7 +149,7 @@ public final class EventLog implements ProcessListener {
 
   @Override
   public void groupFull(GroupKey key) {
-    if (full.add(key)) {
+    if (loggedFullGroups.add(key)) {
       group(LogEvent.GROUP_FULL.line(), key)
           .log(
               "group full: topic={} message_group={}: it holds as many messages as --max-held"
@@ -164,13 +163,13 @@ public final class EventLog implements ProcessListener {
   @Override
   public void failed(FailureClassifier.Kind kind, Throwable cause) {
     if (classifier.isOutage(cause)) {
-      outage.failed(cause);
+      circuitBreaker.failed(cause);
     }
   }
 
   @Override
   public void connectionLost(RawMessage raw, Throwable cause) {
-    if (connectionLost.acquirePermission()) {
+    if (connectionLostLimiter.acquirePermission()) {
       MessageFields.add(LogEvent.CONNECTION_LOST.line(), raw)
           .log("connection lost: {}. The message is tried again", ErrorText.brief(cause));
     }
@@ -189,7 +188,7 @@ public final class EventLog implements ProcessListener {
 
   @Override
   public void reordered(Message message, String explanation) {
-    if (reordered.acquirePermission()) {
+    if (reorderedLimiter.acquirePermission()) {
       message(LogEvent.REORDERED.line(), message)
           .log(
               "reordered: topic={} message_group={} message_id={}: {}. See"
@@ -203,7 +202,7 @@ public final class EventLog implements ProcessListener {
 
   @Override
   public void resent(Message message) {
-    if (resent.acquirePermission()) {
+    if (resentLimiter.acquirePermission()) {
       message(LogEvent.RESENT.line(), message)
           .log(
               "resent: topic={} message_group={} message_id={}: an equal message with the id {}"

@@ -32,7 +32,7 @@ public final class GroupMetrics {
     counts = latest;
   }
 
-  /** Shows how many groups are still parked after their last automatic redrive. */
+  /** Sets the number of groups that are still parked after their last automatic redrive. */
   public void showExhaustedRedrives(long groups) {
     exhaustedRedrives = groups;
   }

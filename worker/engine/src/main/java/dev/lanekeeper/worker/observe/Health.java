@@ -69,7 +69,7 @@ public final class Health {
     lastBeat.set(nanoTime.getAsLong());
   }
 
-  /** Whether new messages are taken. */
+  /** Returns whether the worker accepts new messages. */
   public boolean isTakingMessages() {
     return stage == Stage.RECEIVING && !isOutage() && !paused.getAsBoolean();
   }

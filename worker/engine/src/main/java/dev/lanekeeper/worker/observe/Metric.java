@@ -226,12 +226,12 @@ public enum Metric {
     return meter.replace('.', '_') + type.suffix;
   }
 
-  /** {@code counter}, {@code gauge} or {@code histogram}. */
+  /** Returns {@code counter}, {@code gauge} or {@code histogram}. */
   public String type() {
     return type.label;
   }
 
-  /** The names of its labels, in their order. */
+  /** Returns the label names, in order. */
   public List<String> labels() {
     return labels;
   }

@@ -17,7 +17,7 @@ public record Summary(Map<Fate, Long> fates, long attempts, Duration busy) {
     fates = Map.copyOf(fates);
   }
 
-  /** Messages settled. */
+  /** Returns the number of settled messages. */
   public long settled() {
     return fates.values().stream().mapToLong(Long::longValue).sum();
   }

@@ -29,8 +29,8 @@ import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * What the worker counts and times. No label carries a message group, an id or an error text: the
- * number of series does not depend on the messages. Thread-safe.
+ * The worker's counters, gauges and timers. No label carries a message group, an id or an error
+ * text: the number of series does not depend on the messages. Thread-safe.
  */
 public final class WorkerMetrics implements ProcessListener, ReceiveListener {
   private static final Set<Reason> PARKING_REASONS =
@@ -70,7 +70,10 @@ public final class WorkerMetrics implements ProcessListener, ReceiveListener {
   private final AtomicLong lagMillis = new AtomicLong();
 
   /**
-   * @param clock tells the age of messages, whose time is the sender's
+   * Registers the metrics.
+   *
+   * @param clock the wall clock, which is compared with the sender's timestamp to get a message's
+   *     age
    * @param nanoTime a monotonic clock
    */
   public WorkerMetrics(MeterRegistry registry, Clock clock, LongSupplier nanoTime) {
@@ -103,7 +106,7 @@ public final class WorkerMetrics implements ProcessListener, ReceiveListener {
     this.received = Metric.RECEIVED.counter(registry);
     this.receiveFailures = Metric.RECEIVE_FAILURES.counter(registry);
     this.leasesLost = Metric.LEASES_LOST.counter(registry);
-    Metric.CLIENT_REBUILT.counter(registry); // For dashboards: the client recovers by itself now.
+    Metric.CLIENT_REBUILT.counter(registry); // Always zero; kept for existing dashboards.
     this.extended = Metric.LEASE_EXTENSIONS.counter(registry, "accepted");
     this.notExtended = Metric.LEASE_EXTENSIONS.counter(registry, "refused");
     this.handedBack = Metric.HANDED_BACK.counter(registry);
@@ -119,34 +122,34 @@ public final class WorkerMetrics implements ProcessListener, ReceiveListener {
     return value.name().toLowerCase(Locale.ROOT);
   }
 
-  /** Shows the lanes. */
+  /** Registers the gauges for the numbers of lanes and busy lanes. */
   public void showLanes(MeterRegistry registry, IntSupplier lanes, IntSupplier busy) {
     Metric.LANES.gauge(registry, lanes::getAsInt);
     Metric.LANES_BUSY.gauge(registry, busy::getAsInt);
   }
 
-  /** Shows whether an outage is open. */
+  /** Registers a gauge that shows whether an outage is open. */
   public void showOutage(
       MeterRegistry registry, CircuitBreaker.Side side, BooleanSupplier isOutage) {
     Metric.OUTAGE.gauge(registry, () -> isOutage.getAsBoolean() ? 1 : 0, lower(side));
   }
 
-  /** Shows whether an operator has paused the consumer group. */
+  /** Registers a gauge that shows whether an operator has paused the consumer group. */
   public void showPause(MeterRegistry registry, BooleanSupplier isPaused) {
     Metric.PAUSED.gauge(registry, () -> isPaused.getAsBoolean() ? 1 : 0);
   }
 
-  /** What was done so far. */
+  /** Returns the totals since the worker started. */
   public Summary summary() {
     return new Summary(messages.counts(), (long) attempts.count(), activity.busy());
   }
 
-  /** Messages can come from now on. */
+  /** Resets the idle times when receiving starts. */
   public void receivingBegins() {
     activity.begins();
   }
 
-  /** Nanoseconds since a message was delivered or settled. */
+  /** Returns the nanoseconds since a message was delivered or settled. */
   public long sinceDelivery() {
     return activity.sinceDelivery();
   }

@@ -1,4 +1,4 @@
-/** Metrics, health and the HTTP endpoints that show them. */
+/** The metrics, health state and log events of a worker. */
 @NullMarked
 package dev.lanekeeper.worker.observe;
 

@@ -41,10 +41,10 @@ public final class DeadLetterReplay {
   /**
    * Applies one dead letter.
    *
-   * @param record is written in the transaction that applies it
-   * @return false if it is no dead letter any more, or another message was applied with its dedup
-   *     key; nothing was changed then
-   * @throws Exception what the handler threw; nothing was changed then
+   * @param record runs in the transaction that applies the message
+   * @return false, without any change, if the message is no longer a dead letter or another message
+   *     was applied with its dedup key
+   * @throws Exception if the handler fails; the transaction is rolled back
    */
   public boolean apply(GroupKey key, HeldRow row, Consumer<Handle> record) throws Exception {
     DeadLetterMessage message =
@@ -123,7 +123,7 @@ public final class DeadLetterReplay {
     @Override
     public Outcome giveUp(
         Handle handle, MessageGroup group, Reason reason, int attempts, String error) {
-      return new Outcome.Nothing(); // It stays a dead letter.
+      return new Outcome.Nothing(); // The message stays a dead letter.
     }
   }
 }

@@ -14,7 +14,10 @@ import dev.lanekeeper.worker.store.Reason;
 import java.time.Duration;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Decides what follows from a failed attempt, by its cause and its number. Thread-safe. */
+/**
+ * Chooses the action after a failed attempt, based on the cause and the attempt number.
+ * Thread-safe.
+ */
 final class FailureHandler {
   private final FailureClassifier classifier = new FailureClassifier();
   private final ConnectionLosses connectionLosses;

@@ -25,7 +25,7 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * Processes held messages in order. A worker drains groups that may move, with the retries of
+ * Processes held messages in order. A worker drains unblocked groups, with the same retries as for
  * delivered messages. An operator redrives parked groups: each message gets one attempt, and the
  * group stays parked until the transaction that applies its last held message, so that no new
  * message overtakes. Thread-safe, and safe next to other processes.

@@ -29,8 +29,8 @@ import java.util.OptionalLong;
 import org.jdbi.v3.core.Handle;
 
 /**
- * The slow path of a message through the database: with the group's row locked, it looks up what is
- * recorded, decides, and settles what needs no handler. Thread-safe.
+ * The slow path of a message through the database: locks the group's row, looks up earlier records
+ * of the message, checks the order, and settles messages that need no handler. Thread-safe.
  */
 final class InboxTransaction {
   private final Inbox inbox = new Inbox();
@@ -47,8 +47,8 @@ final class InboxTransaction {
   private final FaultPoints faults;
 
   /**
-   * @param policy for messages that cannot be applied
-   * @param deadLetter for messages that are too late for any policy
+   * @param policy settles messages that cannot be applied
+   * @param deadLetter settles late messages, regardless of the policy
    */
   InboxTransaction(
       LockedGroups groups,
@@ -278,7 +278,7 @@ final class InboxTransaction {
     return new Outcome.Applied(groups.pass(handle, message, group));
   }
 
-  /** Settles a held message that repeats one which was settled meanwhile. */
+  /** Settles a held message as a duplicate of one that was settled in the meantime. */
   Outcome drop(Handle handle, IncomingMessage message, MessageGroup group, KnownMessage known) {
     history.record(handle, message, GroupEvent.DUPLICATE, "held", 0, "");
     return new Outcome.Duplicate(known.result(), groups.pass(handle, message, group));

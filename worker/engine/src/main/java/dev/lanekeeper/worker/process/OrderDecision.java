@@ -19,19 +19,21 @@ import java.util.OptionalLong;
 record OrderDecision(Order order, Optional<KnownMessage> known, Optional<Reason> reason) {
 
   enum Order {
-    /** It is next: the handler may run. */
+    /** The message is next in its group, so the handler may run. */
     IN_ORDER,
-    /** It is known, with the same content. */
+    /** The message is already recorded with the same content. */
     DUPLICATE,
-    /** As {@link #DUPLICATE}, but its group waits for it, as after a move to another topic. */
+    /**
+     * A duplicate whose sequence number the group still expects, as after a move to another topic.
+     */
     DUPLICATE_IN_ORDER,
-    /** Its dedup key or its sequence is known with other content. */
+    /** The dedup key or sequence number is already recorded with different content. */
     CONFLICT,
     /** It is a new event, but its group has passed its sequence number. */
     STALE,
-    /** It has to wait for others. */
+    /** The message must wait for earlier messages of its group. */
     EARLY,
-    /** Its group has ended, or an operator let the group go on without it. */
+    /** The group has ended, or an operator let it continue without this message. */
     LATE
   }
 

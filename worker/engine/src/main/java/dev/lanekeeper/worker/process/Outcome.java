@@ -72,7 +72,7 @@ public sealed interface Outcome {
   record TryAgain(Duration delay, Throwable cause) implements Outcome {
     private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(1);
 
-    /** Another process is about to run the message. */
+    /** Returns the outcome for a message that another process is about to run. */
     static TryAgain elsewhere() {
       return new TryAgain(RECHECK_INTERVAL, new TriedElsewhereException());
     }

@@ -14,41 +14,43 @@ import java.util.Optional;
 public interface ProcessListener extends EffectListener {
 
   /**
-   * A message's fate is committed.
+   * Called after a message's fate was committed.
    *
    * @param attempt the number of the attempt, from 1; 0 if no handler was started
    */
   default void settled(RawMessage raw, int attempt, Outcome.Settled outcome) {}
 
   /**
-   * A message became the head of a parked group, or a dead letter, and that is committed.
+   * Called after a message was committed as the head of a parked group or as a dead letter.
    *
    * @param attempts how often the handler was started
-   * @param error what is wrong, with the handler's own words in the first line
+   * @param error the error text, with the handler's exception message in the first line
    */
   default void givenUp(RawMessage raw, Fate fate, Reason reason, int attempts, String error) {}
 
-  /** An attempt failed, in the handler or in the transaction around it. */
+  /** Called when an attempt failed, in the handler or in the transaction around it. */
   default void failed(FailureClassifier.Kind kind, Throwable cause) {}
 
   /**
-   * One of the worker's own statements failed with a permanent error. The message is retried, but
-   * an operator must fix the cause. Called once for each message.
+   * Called when one of the worker's own statements failed with a permanent error. The message is
+   * retried, but an operator must fix the cause. Called once for each message.
    */
   default void undecided(Throwable cause) {}
 
-  /** The transaction of a message lost its connection while the database answers. */
+  /** Called when a message's transaction lost its connection although the database is available. */
   default void connectionLost(RawMessage raw, Throwable cause) {}
 
-  /** A group's state changed, and the change is committed. */
+  /** Called after a change of a group's state was committed. */
   default void groupChanged(
       GroupKey key, GroupState from, GroupState to, Optional<String> reason) {}
 
-  /** A group has reached its limit of held messages, so later ones stay in the broker. */
+  /**
+   * Called when a group has reached its limit of held messages, so later ones stay in the broker.
+   */
   default void groupFull(GroupKey key) {}
 
   /**
-   * A message that is recorded came again in another copy: its producer sent it twice, or uses one
+   * Called when another copy of a recorded message arrives. Its producer sent it twice, or uses one
    * id for several equal events.
    */
   default void resent(Message message) {}
@@ -56,13 +58,13 @@ public interface ProcessListener extends EffectListener {
   /** Called after an overtaken message was applied, or has parked its group. */
   default void reordered(Message message, String explanation) {}
 
-  /** Returns the handler failed with the stored result of a duplicate. */
+  /** Called when the handler failed while it received the stored result of a duplicate. */
   default void repeatedFailed(Message message, Throwable cause) {}
 
   /**
-   * Several messages shared a transaction.
+   * Called after several messages shared a transaction.
    *
-   * @param committed whether they are applied; otherwise each is tried alone
+   * @param committed whether they were applied; otherwise each is retried in its own transaction
    */
   default void shared(boolean committed) {}
 

@@ -14,7 +14,8 @@
       <maxFileSize>10MB</maxFileSize>
     </triggeringPolicy>
     <encoder class="org.apache.rocketmq.shaded.ch.qos.logback.classic.encoder.PatternLayoutEncoder">
-      <!-- The root cause and where it was, since an outage repeats every stack trace once a second for each queue. -->
+      <!-- Logs only the root cause and its location, since an outage repeats every stack trace once a second for each
+           queue. -->
       <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5p [%pid] [%t] %logger{12} - %m%n%rEx{${rocketmq.log.frames:-2}}</pattern>
       <charset class="java.nio.charset.Charset">UTF-8</charset>
     </encoder>
