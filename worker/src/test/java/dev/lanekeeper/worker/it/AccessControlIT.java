@@ -32,18 +32,18 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * What a start is told by a server with access control and without TLS, soon, in one plain line for
- * each mistake, and without the secret. A certificate that nobody can trust is no mistake to the
- * RocketMQ client, and that is shown too.
+ * Tests startup against a server with access control and without TLS. Each configuration mistake is
+ * reported promptly, in one line, and without the secret. Also shows that the RocketMQ client
+ * accepts an untrusted certificate.
  */
 @ExtendWith(BrokerExtension.class)
 @EnabledIfSystemProperty(named = "lanekeeper.broker", matches = "local")
 @Execution(ExecutionMode.CONCURRENT)
 class AccessControlIT {
-  private static final Duration BOUND = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final String NAME = "acl";
   private static final String SECRET = "right-" + UUID.randomUUID();
-  private static final String WRONG = "wrong-" + UUID.randomUUID();
+  private static final String WRONG_SECRET = "wrong-" + UUID.randomUUID();
   private static final TestLedger LEDGER = TestLedger.interleaved(2, 3, 1);
 
   private static LocalTestBroker broker;
@@ -65,13 +65,13 @@ class AccessControlIT {
   }
 
   @Test
-  void rightCredentialsCarryALedgerFromEndToEnd() throws Exception {
-    Map<String, String> right = credentials("tester", SECRET);
+  void ledgerIsSentAndAppliedWithValidCredentials() throws Exception {
+    Map<String, String> valid = credentials("tester", SECRET);
 
-    JavaProcess.Result sent = replay(right).await(BOUND);
+    JavaProcess.Result sent = replay(valid).await(TIMEOUT);
     assertThat(sent.exitCode()).as(sent.stderr()).isZero();
     JavaProcess.Result applied =
-        worker(right, "--until-idle=5s", "--admin-endpoint=" + nameServers()).await(BOUND);
+        worker(valid, "--until-idle=5s", "--admin-endpoint=" + nameServers()).await(TIMEOUT);
     assertThat(applied.exitCode()).as(applied.stderr()).isZero();
 
     assertThat(new LedgerDatabase(Engine.H2, folder).balances())
@@ -81,8 +81,8 @@ class AccessControlIT {
         .contains("it starts at the first of 6 messages")
         .doesNotContain("access denied", "not known");
     assertThat(broker.lag(NAME, NAME)).isZero();
-    assertNowhere(SECRET, folder);
-    assertNowhere(SECRET, broker.data());
+    assertNotLeaked(SECRET, folder);
+    assertNotLeaked(SECRET, broker.data());
   }
 
   @Test
@@ -105,53 +105,53 @@ class AccessControlIT {
   }
 
   @Test
-  void missingCredentialsAreAskedFor() throws Exception {
-    assertPlain(
+  void missingCredentialsAreReported() throws Exception {
+    assertOneLineError(
         programs().replay(ledger()),
         broker.endpoints() + " requires credentials, and none are set");
-    assertPlain(
+    assertOneLineError(
         programs().run(new LedgerDatabase(Engine.H2, folder)),
         "the proxy requires credentials, and none are set");
   }
 
   @Test
   void wrongSecretIsRefused() throws Exception {
-    Map<String, String> wrong = credentials("tester", WRONG);
+    Map<String, String> wrong = credentials("tester", WRONG_SECRET);
     try (JavaProcess replay = replay(wrong);
         JavaProcess worker = worker(wrong)) {
-      assertPlain(replay.await(BOUND), broker.endpoints() + " refuses these credentials");
-      assertPlain(worker.await(BOUND), "the proxy refuses these credentials");
+      assertOneLineError(replay.await(TIMEOUT), broker.endpoints() + " refuses these credentials");
+      assertOneLineError(worker.await(TIMEOUT), "the proxy refuses these credentials");
     }
-    assertNowhere(WRONG, folder);
-    assertNowhere(WRONG, broker.data());
+    assertNotLeaked(WRONG_SECRET, folder);
+    assertNotLeaked(WRONG_SECRET, broker.data());
   }
 
   @Test
   void unknownUserIsRefused() throws Exception {
     try (JavaProcess replay = replay(credentials("nobody", SECRET))) {
-      assertPlain(replay.await(BOUND), broker.endpoints() + " refuses these credentials");
+      assertOneLineError(replay.await(TIMEOUT), broker.endpoints() + " refuses these credentials");
     }
   }
 
   @Test
-  void tlsToAProxyWithoutItIsNamed() throws Exception {
-    String told = "TLS is on, but %s does not support it".formatted(broker.endpoints());
-    assertPlain(programs().replay(ledger(), "--tls"), told);
-    assertPlain(programs().run(new LedgerDatabase(Engine.H2, folder), "--tls"), told);
+  void proxyWithoutTlsSupportIsReported() throws Exception {
+    String expected = "TLS is on, but %s does not support it".formatted(broker.endpoints());
+    assertOneLineError(programs().replay(ledger(), "--tls"), expected);
+    assertOneLineError(programs().run(new LedgerDatabase(Engine.H2, folder), "--tls"), expected);
   }
 
-  /** The client has no way to say which certificates it trusts: it takes them all. */
+  /** The RocketMQ client has no trust store setting: it accepts every certificate. */
   @Test
-  void certificateThatSignsItselfIsTaken(TestBroker encrypting) throws Exception {
-    encrypting.createTopic("acl-tls", 1);
+  void selfSignedCertificateIsAccepted(TestBroker tlsBroker) throws Exception {
+    tlsBroker.createTopic("acl-tls", 1);
 
     JavaProcess.Result sent =
-        new Programs(folder, encrypting, "acl-tls", "unused").replay(ledger(), "--tls");
+        new Programs(folder, tlsBroker, "acl-tls", "unused").replay(ledger(), "--tls");
 
     assertThat(sent.exitCode()).as(sent.stderr()).isZero();
   }
 
-  /** For what nobody gives credentials to: these have no environment of their own. */
+  /** Returns programs that run without credentials in their environment. */
   private Programs programs() {
     return new Programs(folder, broker, NAME, NAME);
   }
@@ -167,7 +167,7 @@ class AccessControlIT {
   private JavaProcess replay(Map<String, String> environment) {
     List<String> all = new ArrayList<>(List.of("-jar", Jars.producerTool().toString()));
     all.addAll(List.of("replay", ledger()));
-    all.addAll(way());
+    all.addAll(connectionOptions());
     return JavaProcess.start(folder, environment, all);
   }
 
@@ -175,13 +175,13 @@ class AccessControlIT {
     List<String> all = new ArrayList<>(List.of("-jar", Jars.worker().toString(), "run"));
     all.addAll(List.of("--db", new LedgerDatabase(Engine.H2, folder).url()));
     all.addAll(List.of("--group", NAME, "--http-port", "0"));
-    all.addAll(way());
+    all.addAll(connectionOptions());
     all.addAll(List.of(options));
     return JavaProcess.start(folder, environment, all);
   }
 
-  /** With the RocketMQ client's log at its most talkative, where a secret would be seen. */
-  private List<String> way() {
+  /** Returns the connection options, with debug logging so that a leaked secret would show. */
+  private List<String> connectionOptions() {
     return List.of(
         "--namespace=tenant", // Apache's servers ignore it.
         "--endpoints",
@@ -194,7 +194,7 @@ class AccessControlIT {
         "debug");
   }
 
-  private static void assertPlain(JavaProcess.Result result, String part) {
+  private static void assertOneLineError(JavaProcess.Result result, String part) {
     assertThat(result.exitCode()).as(result.stderr()).isEqualTo(78);
     assertThat(result.stderr().lines().filter(line -> line.startsWith("error: ")))
         .as(result.stderr())
@@ -204,14 +204,15 @@ class AccessControlIT {
     assertThat(result.stderr()).doesNotContain("\tat ").doesNotContain("Exception");
   }
 
-  /** Neither in what the programs printed nor in what they or the broker wrote. */
-  private static void assertNowhere(String secret, Path folder) throws IOException {
+  /** Asserts that no file under the folder, whether captured output or log, contains the secret. */
+  private static void assertNotLeaked(String secret, Path folder) throws IOException {
     try (Stream<Path> files = Files.walk(folder)) {
-      assertThat(files.filter(Files::isRegularFile).filter(file -> holds(file, secret))).isEmpty();
+      assertThat(files.filter(Files::isRegularFile).filter(file -> fileContains(file, secret)))
+          .isEmpty();
     }
   }
 
-  private static boolean holds(Path file, String text) {
+  private static boolean fileContains(Path file, String text) {
     try {
       return Files.readString(file, ISO_8859_1).contains(text);
     } catch (IOException failure) {

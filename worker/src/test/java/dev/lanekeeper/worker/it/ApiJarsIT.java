@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What stands beside the jar of the api, and is installed with it. */
+/** Tests the artifacts that are installed with the API jar. */
 class ApiJarsIT {
 
   @ParameterizedTest

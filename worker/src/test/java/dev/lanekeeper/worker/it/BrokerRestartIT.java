@@ -25,13 +25,13 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * SIGKILL and restart of broker and proxy, which are one process here, under running workers. The
- * broker is the test's own.
+ * Kills and restarts the broker and proxy (one process here) while workers run. Each test starts
+ * its own broker.
  */
 @EnabledIfSystemProperty(named = "lanekeeper.broker", matches = "local")
 @Execution(ExecutionMode.CONCURRENT)
 class BrokerRestartIT {
-  private static final Duration SOON = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   /** The slow message must still be unacknowledged when the broker loses its lock. */
   private static final String[] OPTIONS = {
@@ -50,14 +50,14 @@ class BrokerRestartIT {
   @TempDir Path folder = Path.of("");
 
   @Test
-  @DisplayName("killed right after a receive and under load, its order locks lost; then while idle")
-  void killedUnderLoadAndWhileIdle() throws InterruptedException, IOException {
+  @DisplayName("workers survive a broker kill that loses the order locks, and a kill while idle")
+  void workersSurviveBrokerKillsUnderLoadAndWhileIdle() throws InterruptedException, IOException {
     TestLedger slow =
         new TestLedger()
             .add("create", "slow", "t1", 1, 100, "wait:go-on")
             .add("add", "slow", "t2", 2, 1, "")
             .add("add", "slow", "t3", 3, 1, "");
-    TestLedger load = TestLedger.interleaved(60, 4, 8).withNote("pause:250"); // Some seconds.
+    TestLedger load = TestLedger.interleaved(60, 4, 8).withNote("pause:250"); // Takes seconds.
     TestLedger later = TestLedger.interleaved(60, 4, 8).withSuffix("-later");
 
     try (LocalTestBroker broker = LocalTestBroker.start()) {
@@ -75,36 +75,36 @@ class BrokerRestartIT {
         slowPrograms.replay(slow);
         programs.replay(load);
         await()
-            .atMost(SOON)
+            .atMost(TIMEOUT)
             .until(() -> received(oneHealth, otherHealth) == 1 && database.applied() > 20);
         assertThat(database.applied()).isLessThan(load.size());
 
         broker.kill();
         broker.loseOrderLocks();
-        await().atMost(SOON).until(() -> !health.isReady());
+        await().atMost(TIMEOUT).until(() -> !health.isReady());
         broker.startAgain();
-        // The queue comes again, while the first holder of its message works on it.
-        await().atMost(SOON).until(() -> received(oneHealth, otherHealth) > 1);
+        // The queue is redelivered while the first worker is still processing its message.
+        await().atMost(TIMEOUT).until(() -> received(oneHealth, otherHealth) > 1);
         assertThat(slowDatabase.applied()).isZero();
         Files.createFile(folder.resolve("go-on"));
-        await().atMost(SOON).until(() -> slowDatabase.applied() == slow.size());
-        await().atMost(SOON).until(() -> database.applied() == load.size() && health.isReady());
-        await().atMost(SOON).until(() -> broker.lag("load", "load") == 0);
+        await().atMost(TIMEOUT).until(() -> slowDatabase.applied() == slow.size());
+        await().atMost(TIMEOUT).until(() -> database.applied() == load.size() && health.isReady());
+        await().atMost(TIMEOUT).until(() -> broker.lag("load", "load") == 0);
 
         broker.kill();
-        await().atMost(SOON).until(() -> !health.isReady());
+        await().atMost(TIMEOUT).until(() -> !health.isReady());
         broker.startAgain();
         programs.replay(later);
-        await().atMost(SOON).until(() -> database.applied() == load.size() + later.size());
-        await().atMost(SOON).until(health::isReady);
-        await().atMost(SOON).until(() -> broker.lag("load", "load") == 0);
-        await().atMost(SOON).until(() -> broker.lag("slow", "slow") == 0);
+        await().atMost(TIMEOUT).until(() -> database.applied() == load.size() + later.size());
+        await().atMost(TIMEOUT).until(health::isReady);
+        await().atMost(TIMEOUT).until(() -> broker.lag("load", "load") == 0);
+        await().atMost(TIMEOUT).until(() -> broker.lag("slow", "slow") == 0);
 
         assertThat(health.readiness()).containsExactly(true, false, true, false, true);
         assertThat(health.liveness()).containsExactly(true);
-        end(one);
-        end(other);
-        end(loaded);
+        stop(one);
+        stop(other);
+        stop(loaded);
         assertThat(loaded.stderr().lines().filter(line -> line.contains("could be received")))
             .as(loaded.stderr())
             .hasSize(2);
@@ -117,22 +117,22 @@ class BrokerRestartIT {
   }
 
   @Test
-  @DisplayName("a proxy that does not reach its broker yet knows the topic, but no consumer group")
-  void workerThatStartsDuringTheRestart() throws InterruptedException {
+  @DisplayName("a worker waits while the proxy knows the topic but cannot reach its broker yet")
+  void workerWaitsForARestartingBroker() throws InterruptedException {
     try (LocalTestBroker broker = LocalTestBroker.start()) {
       Programs programs = programs(broker, "early", 1);
       broker.kill();
       broker.startAgain();
-      try (FaultProxy way = broker.disturbed()) {
-        way.set(Fault.REFUSING);
+      try (FaultProxy proxy = broker.disturbed()) {
+        proxy.set(Fault.REFUSING);
         try (JavaProcess worker =
             programs.worker(new LedgerDatabase(Engine.H2, folder), "--mode", "push")) {
           await()
-              .atMost(SOON)
+              .atMost(TIMEOUT)
               .until(() -> worker.stderr().contains("in case the broker has just started"));
-          way.set(Fault.NONE);
-          await().atMost(SOON).until(() -> worker.stderr().contains("receiving:"));
-          end(worker);
+          proxy.set(Fault.NONE);
+          await().atMost(TIMEOUT).until(() -> worker.stderr().contains("receiving:"));
+          stop(worker);
         }
       }
     }
@@ -148,7 +148,7 @@ class BrokerRestartIT {
     return one.metric("lanekeeper_received_total") + other.metric("lanekeeper_received_total");
   }
 
-  private static void end(JavaProcess worker) throws InterruptedException {
+  private static void stop(JavaProcess worker) throws InterruptedException {
     worker.terminate();
     assertThat(worker.await(Duration.ofSeconds(40)).exitCode()).as(worker.stderr()).isZero();
   }

@@ -50,7 +50,7 @@ class ClockIT {
     database.migrate();
     programs.replay(ledger);
     Path clock = folder.resolve("clock");
-    turn(clock, "+0");
+    setClockOffset(clock, "+0");
     Map<String, String> environment =
         Map.of(
             "LD_PRELOAD", library,
@@ -66,7 +66,7 @@ class ClockIT {
           .until(
               () ->
                   !database.query("select 1 from attempt where last_error is not null").isEmpty());
-      turn(clock, jump);
+      setClockOffset(clock, jump);
       await().atMost(Duration.ofSeconds(15)).until(() -> database.commits().containsKey("retry"));
       await().atMost(Duration.ofSeconds(30)).until(() -> database.commits().containsKey("lease"));
       worker.terminate();
@@ -81,11 +81,11 @@ class ClockIT {
                 "select event_id from inbox where abs(extract(epoch from now() - settled_at)) > 600"))
         .isEmpty();
 
-    // What is removed goes by the database's time too, whether the process is an hour on or back.
+    // Purging also uses the database clock, whether the worker's clock is ahead or behind.
     database.tamper(
         "update inbox set settled_at = settled_at - interval '40 minutes'"
             + " where message_group = 'lease'");
-    // It is still the turn of the worker that has ended.
+    // The stopped worker still holds the purge turn, so expire it.
     database.tamper("update purge_turn set taken_at = taken_at - interval '2 minutes'");
     programs.drain(
         programs.faultyWorker(
@@ -101,7 +101,7 @@ class ClockIT {
         .containsExactly("gap", "retry");
   }
 
-  private static void turn(Path clock, String offset) throws IOException {
+  private static void setClockOffset(Path clock, String offset) throws IOException {
     Files.writeString(clock, offset + "\n");
   }
 }

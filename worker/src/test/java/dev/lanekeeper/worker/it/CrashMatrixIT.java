@@ -35,14 +35,14 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Workers that are killed with SIGKILL exactly at a step of a message's life. */
+/** Kills workers with SIGKILL at exact steps of message processing. */
 @ExtendWith(BrokerExtension.class)
 class CrashMatrixIT {
   private static final int SIGKILL = 128 + 9;
-  private static final int AT_ONCE = 3;
-  private static final Duration LIFE = Duration.ofMinutes(2);
+  private static final int PARALLELISM = 3;
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-  /** More than the lives of a worker here, so that no crash uses up the attempts of a message. */
+  /** Allows more attempts than there are crashes, so that no message exhausts its attempts. */
   private static final String[] ARGUMENTS = {
     "--concurrency",
     "1",
@@ -60,19 +60,19 @@ class CrashMatrixIT {
     "off"
   };
 
-  private static final String PART = System.getProperty("crash.matrix", "");
+  private static final String SELECTION = System.getProperty("crash.matrix", "");
 
   @TempDir Path folder = Path.of("");
 
   /**
-   * Each life takes only one message beyond what it settles, and leaves only one of the queues
-   * without an acknowledge, so the next one finds what it needs at once.
+   * Each worker receives only one message more than it settles, and leaves only one queue
+   * unacknowledged. The next worker therefore receives the messages it needs immediately.
    */
   @Execution(ExecutionMode.CONCURRENT)
   @ParameterizedTest
-  @DisplayName("a worker that dies at one step after the other, on one topic")
   @EnumSource(names = {"POSTGRESQL", "MARIADB"})
-  void workerThatDiesAtOneStepAfterTheOther(Engine engine, TestBroker broker) throws Exception {
+  void crashAtEachStepKeepsMessagesOnceAndInOrder(Engine engine, TestBroker broker)
+      throws Exception {
     assumeThat(engine == Engine.POSTGRESQL || Boolean.getBoolean("lanekeeper.mariadb"))
         .as("on MariaDB with -Dlanekeeper.mariadb=true")
         .isTrue();
@@ -93,23 +93,23 @@ class CrashMatrixIT {
             .add("add", "P", "t3", 3, 17, "");
 
     programs.replay(slow);
-    die(programs, database, Step.LEASE_EXTENDED, 1);
+    crashAt(programs, database, Step.LEASE_EXTENDED, 1);
     programs.replay(orders.only(entry -> entry.sequence() % 2 == 0));
-    die(programs, database, Step.HELD, 2);
+    crashAt(programs, database, Step.HELD, 2);
     programs.replay(orders.only(entry -> entry.sequence() % 2 == 1));
-    die(programs, database, Step.RECEIVED, 1);
-    die(programs, database, Step.DECODED, 2);
-    die(programs, database, Step.GROUP_LOCKED, 1);
-    die(programs, database, Step.ATTEMPT_RECORDED, 1);
-    die(programs, database, Step.INBOX_WRITTEN, 1);
-    die(programs, database, Step.HANDLER_RAN, 1);
-    die(programs, database, Step.COMMITTED, 1);
-    die(programs, database, Step.ACKNOWLEDGED, 2);
-    die(programs, database, Step.DRAINED, 1);
+    crashAt(programs, database, Step.RECEIVED, 1);
+    crashAt(programs, database, Step.DECODED, 2);
+    crashAt(programs, database, Step.GROUP_LOCKED, 1);
+    crashAt(programs, database, Step.ATTEMPT_RECORDED, 1);
+    crashAt(programs, database, Step.INBOX_WRITTEN, 1);
+    crashAt(programs, database, Step.HANDLER_RAN, 1);
+    crashAt(programs, database, Step.COMMITTED, 1);
+    crashAt(programs, database, Step.ACKNOWLEDGED, 2);
+    crashAt(programs, database, Step.DRAINED, 1);
     programs.replay(poisonous);
-    die(programs, database, Step.PARKED, 1);
+    crashAt(programs, database, Step.PARKED, 1);
     programs.drain(database, "20s", ARGUMENTS);
-    JavaProcess.Result redrive = programs.dyingRedrive(database, "redriven:1", "P").await(LIFE);
+    JavaProcess.Result redrive = programs.dyingRedrive(database, "redriven:1", "P").await(TIMEOUT);
     assertThat(redrive.exitCode()).as(redrive.stderr()).isEqualTo(SIGKILL);
     programs.groups(database, "redrive", "P", "--reason", "mended");
 
@@ -118,11 +118,11 @@ class CrashMatrixIT {
     OnceAndInOrder.check(database, all);
   }
 
-  private static void die(Programs programs, LedgerDatabase database, Step step, int passing)
+  private static void crashAt(Programs programs, LedgerDatabase database, Step step, int occurrence)
       throws InterruptedException {
-    String fault = step.label() + ":" + passing;
-    JavaProcess.Result death = programs.dyingWorker(database, fault, ARGUMENTS).await(LIFE);
-    assertThat(death.exitCode()).as("%s: %s", fault, death.stderr()).isEqualTo(SIGKILL);
+    String fault = step.label() + ":" + occurrence;
+    JavaProcess.Result crash = programs.dyingWorker(database, fault, ARGUMENTS).await(TIMEOUT);
+    assertThat(crash.exitCode()).as("%s: %s", fault, crash.stderr()).isEqualTo(SIGKILL);
   }
 
   @Test
@@ -132,13 +132,13 @@ class CrashMatrixIT {
       named = "crash.matrix",
       matches = ".+",
       disabledReason = "takes minutes; writes its results to worker/target/crash-matrix.md")
-  void everyStepModeAndEngine(TestBroker broker) throws Exception {
+  void crashIsSurvivedAtEveryStepInEveryModeAndEngine(TestBroker broker) throws Exception {
     Map<CrashCell, String> results = new LinkedHashMap<>();
     Map<String, String> failures = new TreeMap<>();
-    ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE);
+    ExecutorService threads = Executors.newFixedThreadPool(PARALLELISM);
     try {
       Map<CrashCell, Future<CrashCell.Result>> running = new LinkedHashMap<>();
-      for (CrashCell cell : CrashTable.cells(PART)) {
+      for (CrashCell cell : CrashTable.cells(SELECTION)) {
         Path ownFolder = Files.createDirectory(folder.resolve(cell.toString()));
         running.put(cell, threads.submit(() -> cell.run(ownFolder, broker)));
       }

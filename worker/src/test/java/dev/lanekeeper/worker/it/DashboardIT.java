@@ -26,10 +26,10 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What the panels of the dashboard ask, asked of a real Prometheus. */
+/** Runs the queries of the dashboard's panels against a real Prometheus. */
 @ExtendWith(BrokerExtension.class)
 class DashboardIT {
-  private static final Duration SOON = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final Path DASHBOARD = Path.of("..", "ops", "grafana", "dashboard.json");
 
   @TempDir Path folder = Path.of("");
@@ -55,12 +55,12 @@ class DashboardIT {
         HealthWatch health = HealthWatch.of(worker);
         Prometheus prometheus = Prometheus.start(program, folder, health.url())) {
       await()
-          .atMost(SOON)
+          .atMost(TIMEOUT)
           .until(() -> prometheus.ask("rate(lanekeeper_handler_seconds_count[8s]) > 0").size() > 0);
       assertThat(expressions()).hasSizeGreaterThan(30);
       List<String> empty = new ArrayList<>(expressions());
       await()
-          .atMost(SOON)
+          .atMost(TIMEOUT)
           .untilAsserted(
               () -> {
                 empty.removeIf(expression -> prometheus.ask(expression).size() > 0);
@@ -69,7 +69,7 @@ class DashboardIT {
     }
   }
 
-  /** As Grafana sends them when all workers are chosen. */
+  /** Returns the expressions as Grafana sends them when all workers are selected. */
   private static List<String> expressions() {
     List<String> expressions = new ArrayList<>();
     JsonNode dashboard = JsonMapper.shared().readTree(DASHBOARD.toFile());

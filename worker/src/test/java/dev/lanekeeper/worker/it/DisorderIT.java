@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The broker delivers out of order, for all the reasons that it has; the effects are in order. */
+/** Tests that messages are applied in order for each cause of out-of-order delivery. */
 @ExtendWith(BrokerExtension.class)
 class DisorderIT {
   private static final int ORDERS = 20;
@@ -36,9 +35,8 @@ class DisorderIT {
   @Incident("many-early-arrivals")
   @Execution(ExecutionMode.CONCURRENT)
   @ParameterizedTest
-  @DisplayName("a consumer group that is not orderly")
   @ValueSource(strings = {"simple", "push"})
-  void consumerGroupThatIsNotOrderly(String mode, TestBroker broker) throws Exception {
+  void orderIsKeptWithAnUnorderedConsumerGroup(String mode, TestBroker broker) throws Exception {
     String name = "concurrent-" + mode;
     broker.createTopic(name, 4);
     broker.createGroup(name, false);
@@ -56,8 +54,7 @@ class DisorderIT {
 
   @Execution(ExecutionMode.CONCURRENT)
   @Test
-  @DisplayName("two producers that interleave, one of them behind, and the least connections")
-  void twoProducersThatInterleave(TestBroker broker) throws Exception {
+  void orderIsKeptWithALaggingProducerAndTheSmallestPool(TestBroker broker) throws Exception {
     String name = "two-producers";
     broker.createTopic(name, 4);
     broker.createGroup(name, true);
@@ -70,15 +67,14 @@ class DisorderIT {
     JsonNode summary = drain(programs, database, "--db-pool-size", "2");
 
     assertInOrder(database, ledger);
-    // Every even sequence came before its predecessor, was held, and was applied from there.
+    // Every even sequence arrived before its predecessor, was held, and was applied later.
     assertThat(summary.path("held").asInt()).isEqualTo(ORDERS * OPERATIONS / 2);
     assertThat(summary.path("applied").asInt()).isEqualTo(ledger.size());
   }
 
   @Execution(ExecutionMode.CONCURRENT)
   @Test
-  @DisplayName("a queue count that changes under load")
-  void queueCountThatChangesUnderLoad(TestBroker broker) throws Exception {
+  void orderIsKeptWhenTheQueueCountChanges(TestBroker broker) throws Exception {
     String name = "more-queues";
     broker.createTopic(name, 2);
     broker.createGroup(name, true);
@@ -88,7 +84,7 @@ class DisorderIT {
     TestLedger begin = ledger.only(entry -> entry.sequence() <= OPERATIONS / 2);
     TestLedger end = ledger.only(entry -> entry.sequence() > OPERATIONS / 2);
     programs.replay(begin);
-    // What is sent from now on goes to other queues, and overtakes what waits in the old ones.
+    // New messages now go to other queues and overtake those waiting in the old ones.
     broker.changeQueues(name, 16);
     programs.replay(end);
 
@@ -99,7 +95,7 @@ class DisorderIT {
 
   private static JsonNode drain(Programs programs, LedgerDatabase database, String... more) {
     List<String> arguments = new ArrayList<>(List.of(more));
-    // A receive whose answer comes too late takes its messages along for so long.
+    // The messages of a receive call whose response is late stay invisible for this time.
     arguments.addAll(List.of("--invisible-time", "10s"));
     JavaProcess.Result end = programs.drain(database, "20s", arguments.toArray(String[]::new));
     return JsonMapper.shared().readTree(end.stdout()).get(0);

@@ -27,17 +27,17 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** {@code doctor} names what a worker would fall over, and {@code run} refuses to start with it. */
+/** Tests that {@code doctor} reports setup problems and that they prevent {@code run}. */
 @ExtendWith(BrokerExtension.class)
 @Execution(ExecutionMode.CONCURRENT)
 class DoctorIT {
-  private static final Duration SOON = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final String TOPIC = "doctor";
 
   @TempDir Path folder = Path.of("");
 
   @BeforeAll
-  static void topicsAndGroups(TestBroker broker) {
+  static void createTopicsAndGroups(TestBroker broker) {
     broker.createTopic(TOPIC, 3);
     broker.createNormalTopic("doctor-normal");
     broker.createGroup("doctor", true);
@@ -48,7 +48,7 @@ class DoctorIT {
   }
 
   @Test
-  void allIsWell(TestBroker broker) {
+  void validSetupPasses(TestBroker broker) {
     DoctorReport report = doctor(broker, TOPIC, "doctor");
 
     assertThat(report.exitCode()).as(report.text()).isZero();
@@ -61,7 +61,7 @@ class DoctorIT {
     report.shows("ok", "invisible time", "30s");
     report.shows("note", "retention", "getBrokerConfig");
     report.shows("ok", "versions", "rocketmq-client-java 5.");
-    // Looking must not make an empty store, in which everything would be applied again.
+    // The check must not create an empty database, which would apply every message again.
     assertThat(folder.toFile().list()).isEmpty();
   }
 
@@ -75,7 +75,7 @@ class DoctorIT {
   }
 
   @Test
-  void missingTopicAndMissingGroupAreBothFound(TestBroker broker) {
+  void missingTopicAndMissingGroupAreBothReported(TestBroker broker) {
     DoctorReport report = doctor(broker, "doctor-no-topic", "doctor-no-group");
     assertThat(report.exitCode()).as(report.text()).isEqualTo(69);
     report.shows(
@@ -86,7 +86,7 @@ class DoctorIT {
   }
 
   @Test
-  void missingGroup(TestBroker broker) {
+  void missingGroupIsAnError(TestBroker broker) {
     DoctorReport report = doctor(broker, TOPIC, "doctor-no-group");
     assertThat(report.exitCode()).as(report.text()).isEqualTo(78);
     report.shows(
@@ -94,7 +94,7 @@ class DoctorIT {
   }
 
   @Test
-  void groupThatIsNotOrderly(TestBroker broker) {
+  void unorderedGroupIsAnError(TestBroker broker) {
     DoctorReport report = doctor(broker, TOPIC, "doctor-concurrent");
     assertThat(report.exitCode()).as(report.text()).isEqualTo(78);
     report.shows(
@@ -106,7 +106,7 @@ class DoctorIT {
   }
 
   @Test
-  void groupWhoseMessagesAreGivenUpTooEarly(TestBroker broker) {
+  void lowRetryMaxTimesIsReported(TestBroker broker) {
     DoctorReport few = doctor(broker, TOPIC, "doctor-3");
     assertThat(few.exitCode()).as(few.text()).isEqualTo(78);
     few.shows("error", "retryMaxTimes", "3, less than --max-attempts 5", "-r 10000");
@@ -121,17 +121,18 @@ class DoctorIT {
   }
 
   @Test
-  void wrongPortLeavesTheRestToBeChecked() throws IOException {
+  void wrongPortDoesNotPreventOtherChecks() throws IOException {
     try (ClosedPort closed = new ClosedPort()) {
       DoctorReport report =
-          DoctorReport.of("--endpoints", closed.address(), "--db", file(), "--topic", TOPIC);
+          DoctorReport.of("--endpoints", closed.address(), "--db", databaseUrl(), "--topic", TOPIC);
       assertThat(report.exitCode()).as(report.text()).isEqualTo(69);
       report.shows("unreachable", "endpoints", "no RocketMQ proxy at " + closed.address());
       report.shows("note", "topic", "not checked");
       report.shows("ok", "invisible time", "30s");
 
       String text =
-          CommandsHere.worker(List.of("doctor", "--endpoints", closed.address(), "--db", file()))
+          CommandsHere.worker(
+                  List.of("doctor", "--endpoints", closed.address(), "--db", databaseUrl()))
               .stdout();
       assertThat(text)
           .contains(
@@ -141,7 +142,7 @@ class DoctorIT {
   }
 
   @Test
-  void routeThatLeadsToADeadProxy() throws IOException {
+  void routeToAnUnreachableProxyIsReported() throws IOException {
     try (ClosedPort closed = new ClosedPort();
         MisleadingProxy proxy = new MisleadingProxy(closed.number())) {
       DoctorReport report =
@@ -153,7 +154,7 @@ class DoctorIT {
               "--group",
               "doctor",
               "--db",
-              file());
+              databaseUrl());
       assertThat(report.exitCode()).as(report.text()).isEqualTo(69);
       report.shows("ok", "endpoints", proxy.endpoints() + " answers");
       report.shows("ok", "topic", "is FIFO, 1 queue");
@@ -179,7 +180,7 @@ class DoctorIT {
               "--group",
               "doctor",
               "--db",
-              file());
+              databaseUrl());
       assertThat(report.exitCode()).as(report.text()).isZero();
       report.shows("warning", "endpoints", "no RocketMQ proxy at " + closed.address());
       report.shows("ok", "consumer group", "'doctor' is orderly");
@@ -187,7 +188,7 @@ class DoctorIT {
   }
 
   @Test
-  void schemaThatIsNotMigrated(TestBroker broker) {
+  void unmigratedSchemaIsAnError(TestBroker broker) {
     String url = TestDatabases.newUrl(Engine.POSTGRESQL);
     DoctorReport report = doctor(broker, TOPIC, "doctor", "--db", url);
     assertThat(report.exitCode()).as(report.text()).isEqualTo(78);
@@ -195,7 +196,7 @@ class DoctorIT {
     report.shows("ok", "database session", "read committed");
     report.shows("ok", "clock", "within 2 s");
     report.shows("ok", "connections", "19 for 16");
-    // The tests' PostgreSQL trades durability for speed, and that is told.
+    // The test PostgreSQL trades durability for speed, which causes a warning.
     report.shows("warning", "durability", "synchronous_commit", "alter system set");
     report.shows("note", "start offset", "nothing of topic 'doctor'", "resetOffsetByTime");
 
@@ -204,7 +205,7 @@ class DoctorIT {
   }
 
   @Test
-  void whatOnlyBrokersTellIsAskedOfThem(TestBroker anyBroker) throws IOException {
+  void adminEndpointEnablesRetentionAndStartOffsetChecks(TestBroker anyBroker) throws IOException {
     assumeThat(anyBroker).isInstanceOf(LocalTestBroker.class); // Its NameServer can be reached.
     LocalTestBroker broker = (LocalTestBroker) anyBroker;
     DoctorReport report =
@@ -229,16 +230,16 @@ class DoctorIT {
     tooShort.shows("warning", "retention", "8760 h", "--redelivery-horizon 8784h");
 
     try (ClosedPort closed = new ClosedPort()) {
-      String nobody = closed.address();
-      DoctorReport wrong = doctor(broker, TOPIC, "doctor", "--admin-endpoint", nobody);
+      String closedAddress = closed.address();
+      DoctorReport wrong = doctor(broker, TOPIC, "doctor", "--admin-endpoint", closedAddress);
       assertThat(wrong.exitCode()).as(wrong.text()).isZero();
-      wrong.shows("warning", "retention", "not known: NameServer " + nobody);
-      wrong.shows("warning", "start offset", "not known: NameServer " + nobody);
+      wrong.shows("warning", "retention", "not known: NameServer " + closedAddress);
+      wrong.shows("warning", "start offset", "not known: NameServer " + closedAddress);
     }
   }
 
   @Test
-  void workerRefusesToStartUnlessItIsTold(TestBroker broker) throws InterruptedException {
+  void workerRefusesToStartUnlessPreflightOnlyWarns(TestBroker broker) throws InterruptedException {
     Programs programs = new Programs(folder, broker, TOPIC, "doctor-concurrent");
     LedgerDatabase database = new LedgerDatabase(Engine.H2, folder);
 
@@ -250,7 +251,7 @@ class DoctorIT {
         .contains("'doctor-concurrent' is not orderly", "mqadmin updateSubGroup");
 
     JavaProcess.Result warned =
-        programs.worker(database, "--preflight", "warn", "--until-idle", "1s").await(SOON);
+        programs.worker(database, "--preflight", "warn", "--until-idle", "1s").await(TIMEOUT);
     assertThat(warned.exitCode()).as(warned.stderr()).isZero();
     assertThat(warned.stderr()).contains("preflight: consumer group", "receiving:");
   }
@@ -258,14 +259,14 @@ class DoctorIT {
   private DoctorReport doctor(TestBroker broker, String topic, String group, String... more) {
     List<String> all = new ArrayList<>();
     if (!List.of(more).contains("--db")) {
-      all.addAll(List.of("--db", file()));
+      all.addAll(List.of("--db", databaseUrl()));
     }
     all.addAll(List.of("--endpoints", broker.endpoints(), "--topic", topic, "--group", group));
     all.addAll(List.of(more));
     return DoctorReport.of(all.toArray(String[]::new));
   }
 
-  private String file() {
+  private String databaseUrl() {
     return "jdbc:h2:file:" + folder.resolve("worker");
   }
 }

@@ -15,28 +15,24 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Workers that die around their calls outside the database, against a real server. */
+/** Crashes workers before, during and after an external call to a real HTTP server. */
 @ExtendWith(BrokerExtension.class)
 class EffectsIT {
   private static final int GROUPS = 10;
-  private static final Duration LIFE = Duration.ofMinutes(3);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   @TempDir Path folder = Path.of("");
 
-  /**
-   * The three are at work at the same time, each with a message that nobody else gets meanwhile.
-   */
+  /** The three workers run concurrently, each with a message that the others cannot receive. */
   @Test
   @Execution(ExecutionMode.CONCURRENT)
-  @DisplayName("workers that die before, during and after their call: one effect for each message")
-  void workersThatDieAroundTheirCall(TestBroker broker) throws Exception {
+  void crashesAroundTheCallProduceOneEffectPerMessage(TestBroker broker) throws Exception {
     try (Endpoint endpoint = new Endpoint()) {
       EffectWorkers workers = workers(broker, "effects", endpoint);
       workers.sendTwoEach(GROUPS);
@@ -46,25 +42,24 @@ class EffectsIT {
         workers.awaitDeaths(before, during, after);
       }
       try (JavaProcess last = workers.http("/")) {
-        await().atMost(LIFE).until(() -> workers.applied() == 2 * GROUPS);
+        await().atMost(TIMEOUT).until(() -> workers.applied() == 2 * GROUPS);
         last.terminate();
-        JavaProcess.Result end = last.await(LIFE);
+        JavaProcess.Result end = last.await(TIMEOUT);
         assertThat(end.exitCode()).as(end.stderr()).isZero();
         assertThat(end.stdout() + end.stderr()).doesNotContain(EffectWorkers.SECRET);
       }
       workers.assertOneEffectEach(2 * GROUPS);
-      // Only the two that had called were called for again, with the same key.
+      // Only the two calls that had reached the server were repeated, with the same key.
       assertThat(endpoint.requests())
           .hasSize(2 * GROUPS + 2)
           .allMatch(request -> request.headers().containsKey("webhook-signature"));
     }
   }
 
-  /** The server need not know repeats: nothing is asked for twice. */
+  /** The server does not need to deduplicate, because no call is repeated. */
   @Test
   @Execution(ExecutionMode.CONCURRENT)
-  @DisplayName("where the policy is to find out, a death leads to a question, not to a second call")
-  void unknownEffectsAreFoundOut(TestBroker broker) throws Exception {
+  void unknownEffectsAreReconciledWithoutASecondCall(TestBroker broker) throws Exception {
     try (Endpoint endpoint = new Endpoint()) {
       EffectWorkers workers = workers(broker, "effects-asked", endpoint);
       workers.sendTwoEach(GROUPS);
@@ -74,7 +69,7 @@ class EffectsIT {
         workers.awaitDeaths(before, during, after);
       }
       try (JavaProcess last = workers.asking("/", Optional.empty())) {
-        await().atMost(LIFE).until(() -> workers.applied() == 2 * GROUPS);
+        await().atMost(TIMEOUT).until(() -> workers.applied() == 2 * GROUPS);
         assertThat(last.isAlive()).isTrue();
       }
       workers.assertOneEffectEach(2 * GROUPS);

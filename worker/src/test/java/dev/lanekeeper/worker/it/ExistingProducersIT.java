@@ -69,7 +69,7 @@ class ExistingProducersIT {
   }
 
   @Test
-  void streamsGiveTheRightRows(TestBroker broker) throws Exception {
+  void streamsProduceTheExpectedRows(TestBroker broker) throws Exception {
     List<Run> runs =
         List.of(
             new Run(broker, Source.ORDERS, "push"),
@@ -78,7 +78,7 @@ class ExistingProducersIT {
     runs.forEach(Run::startWorker);
     send(broker, runs);
 
-    runs.forEach(Run::assertRightRows);
+    runs.forEach(Run::assertExpectedRows);
     assertThat(processes.get(0).stderr()).contains("gives more parallelism", "leave gaps");
     assertThat(runs.get(0).database.query("select name from message_group")).hasSize(QUEUES);
     assertThat(processes.get(2).stderr()).contains("stale: ");
@@ -99,7 +99,7 @@ class ExistingProducersIT {
         .until(() -> processes.stream().allMatch(worker -> worker.stderr().contains("receiving")));
     send(broker, runs);
 
-    runs.forEach(Run::assertRightRows);
+    runs.forEach(Run::assertExpectedRows);
     assertThat(victims).noneMatch(JavaProcess::isAlive);
   }
 
@@ -170,7 +170,7 @@ class ExistingProducersIT {
       processes.add(programs.worker(database, arguments));
     }
 
-    void assertRightRows() {
+    void assertExpectedRows() {
       await()
           .atMost(TIMEOUT)
           .pollInterval(Duration.ofMillis(500))

@@ -14,20 +14,19 @@ import dev.lanekeeper.worker.testing.Sender;
 import dev.lanekeeper.worker.testing.TestBroker;
 import java.nio.file.Path;
 import java.time.Duration;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Processes that die around a call outside the database for a held message. */
+/** Crashes processes before, during and after the external call for a held message. */
 @ExtendWith(BrokerExtension.class)
 class HeldEffectsIT {
-  private static final Duration LIFE = Duration.ofMinutes(3);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
-  /** No call is under way as far as anybody knows, and no start on record is recent. */
-  private static final String UNDER_WAY =
+  /** Selects the messages that have an unexpired claim or a recently started attempt. */
+  private static final String IN_PROGRESS =
       """
       select event_id from effect
        where state = 'in_progress' and claimed_until > current_timestamp
@@ -38,11 +37,10 @@ class HeldEffectsIT {
 
   @TempDir Path folder = Path.of("");
 
-  /** Each worker has a consumer group of its own, and so each message of the one topic. */
+  /** Each worker has its own consumer group, and therefore receives every message of the topic. */
   @Test
   @Execution(ExecutionMode.CONCURRENT)
-  @DisplayName("workers that die in the call for a message that they drain: one effect each")
-  void workersThatDieInADrain(TestBroker broker) throws Exception {
+  void crashesWhileDrainingProduceOneEffectPerMessage(TestBroker broker) throws Exception {
     LedgerDatabase database = database();
     broker.createTopic("drained", 1);
     try (Endpoint endpoint = new Endpoint();
@@ -53,7 +51,7 @@ class HeldEffectsIT {
           new EffectWorkers(folder, broker, "drained", "drained-during", database, endpoint);
       EffectWorkers after =
           new EffectWorkers(folder, broker, "drained", "drained-after", database, endpoint);
-      sender.send("g", 2, "test.v1", "{}"); // Held until the first has come.
+      sender.send("g", 2, "test.v1", "{}"); // Held until sequence 1 arrives.
       sender.send("g", 1, "test.v1", "{}");
       try (JavaProcess one = before.dyingHttp(Step.EFFECT_CLAIMED, 2);
           JavaProcess two = during.http("/stall/2");
@@ -65,7 +63,7 @@ class HeldEffectsIT {
       try (JavaProcess one = before.http("/");
           JavaProcess two = during.http("/");
           JavaProcess three = after.http("/")) {
-        await().atMost(LIFE).until(() -> before.applied() == 6);
+        await().atMost(TIMEOUT).until(() -> before.applied() == 6);
         assertThat(new JavaProcess[] {one, two, three}).allMatch(JavaProcess::isAlive);
       }
       before.assertOneEffectEach(6);
@@ -76,8 +74,7 @@ class HeldEffectsIT {
 
   @Test
   @Execution(ExecutionMode.CONCURRENT)
-  @DisplayName("redrives that die before, during and after their call: one effect each")
-  void redrivesThatDieAroundTheirCall(TestBroker broker) throws Exception {
+  void crashesWhileRedrivingProduceOneEffectPerMessage(TestBroker broker) throws Exception {
     LedgerDatabase database = database();
     broker.createTopic("redriven", 1);
     try (Endpoint endpoint = new Endpoint()) {
@@ -86,7 +83,7 @@ class HeldEffectsIT {
       Endpoint.Behaviour refused = Endpoint.status(400);
       endpoint.answers(refused, refused, refused);
       workers.sendTwoEach(3);
-      JavaProcess.Result parking = workers.http("/", "--until-idle", "2s").await(LIFE);
+      JavaProcess.Result parking = workers.http("/", "--until-idle", "2s").await(TIMEOUT);
       assertThat(parking.exitCode()).as(parking.stderr()).isZero();
       assertThat(database.query("select event_id from held_message order by event_id"))
           .containsExactly("1", "1", "1", "2", "2", "2");
@@ -96,7 +93,7 @@ class HeldEffectsIT {
           JavaProcess after = workers.dyingRedrive("g-2", Step.EFFECT_CALLED)) {
         workers.awaitDeaths(before, during, after);
       }
-      await().atMost(LIFE).until(() -> database.query(UNDER_WAY).isEmpty());
+      await().atMost(TIMEOUT).until(() -> database.query(IN_PROGRESS).isEmpty());
       JavaProcess.Result redrive = workers.redriveAll();
 
       assertThat(redrive.exitCode()).as(redrive.stdout() + redrive.stderr()).isZero();

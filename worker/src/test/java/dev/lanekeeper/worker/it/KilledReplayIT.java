@@ -17,7 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,9 +31,7 @@ class KilledReplayIT {
   @TempDir Path folder = Path.of("");
 
   @Test
-  @DisplayName(
-      "the same command goes on without a hole, however often it is killed, and it is proven")
-  void sameCommandGoesOnWithoutAHole(TestBroker broker) throws Exception {
+  void repeatedlyKilledReplayResumesWithoutGapsAndVerifies(TestBroker broker) throws Exception {
     String name = "killed-replay";
     broker.createTopic(name, 8);
     broker.createGroup(name, true);
@@ -67,13 +64,13 @@ class KilledReplayIT {
     assertThat(database.balances()).isEqualTo(ledger.balances());
     assertThat(database.applied()).isEqualTo(ledger.size());
 
-    // What the worker's own file says is no setting of the producer-tool, which reads the ledger.
-    Path own = Files.writeString(folder.resolve("worker.properties"), "max-attempts=3\n");
-    Map<String, String> environment = Map.of("LANEKEEPER_CONFIG", own.toString());
-    assertAllProven(programs.operate(database, "verify", "--receipts", receipts.toString()));
+    // The worker's configuration file must not apply to the producer tool that reads the ledger.
+    Path workerConfig = Files.writeString(folder.resolve("worker.properties"), "max-attempts=3\n");
+    Map<String, String> environment = Map.of("LANEKEEPER_CONFIG", workerConfig.toString());
+    assertAllVerified(programs.operate(database, "verify", "--receipts", receipts.toString()));
     String sent = folder.resolve("more.csv").toString();
-    assertAllProven(programs.operate(environment, database, "verify", "--ledger", sent));
-    proveThePartThatSkipOrderSends(programs, database);
+    assertAllVerified(programs.operate(environment, database, "verify", "--ledger", sent));
+    assertPartialLedgerVerifies(programs, database);
     database.tamper("delete from inbox where message_group = 'O-7' and sequence = 30");
     Path details = folder.resolve("details.jsonl");
     JavaProcess.Result tampered =
@@ -95,15 +92,15 @@ class KilledReplayIT {
         .contains("\"finding\":\"missing\"", "\"group\":\"O-7\"", "\"sequence\":30");
   }
 
-  /** Of the same ledger with a wrong record less is to be sent, and all of that is applied. */
-  private void proveThePartThatSkipOrderSends(Programs programs, LedgerDatabase database)
+  /** With an invalid record, skip-order sends only part of the ledger. That part must verify. */
+  private void assertPartialLedgerVerifies(Programs programs, LedgerDatabase database)
       throws Exception {
     String wrong =
         Files.readString(folder.resolve("more.csv"))
             .replaceFirst("(?m)^([a-z]+,O-7,[^,]*,30),[^,]*,", "$1,oops,");
     Path ledger = Files.writeString(folder.resolve("wrong.csv"), wrong);
 
-    JavaProcess.Result proof =
+    JavaProcess.Result verification =
         programs.operate(
             Map.of("LANEKEEPER_ON_ERROR", "skip-order"),
             database,
@@ -111,8 +108,8 @@ class KilledReplayIT {
             "--ledger",
             ledger.toString());
 
-    assertThat(proof.exitCode()).as(proof.stdout() + proof.stderr()).isZero();
-    assertThat(proof.stdout())
+    assertThat(verification.exitCode()).as(verification.stdout() + verification.stderr()).isZero();
+    assertThat(verification.stdout())
         .isEqualTo(
             """
             1979 sent, 1979 applied once, in order
@@ -121,9 +118,9 @@ class KilledReplayIT {
             """);
   }
 
-  private static void assertAllProven(JavaProcess.Result proof) {
-    assertThat(proof.exitCode()).as(proof.stdout() + proof.stderr()).isZero();
-    assertThat(proof.stdout()).isEqualTo("2000 sent, 2000 applied once, in order\n");
+  private static void assertAllVerified(JavaProcess.Result verification) {
+    assertThat(verification.exitCode()).as(verification.stdout() + verification.stderr()).isZero();
+    assertThat(verification.stdout()).isEqualTo("2000 sent, 2000 applied once, in order\n");
   }
 
   private static String dedupKey(String line) {

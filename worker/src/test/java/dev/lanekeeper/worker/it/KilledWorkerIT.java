@@ -17,7 +17,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,8 +31,8 @@ class KilledWorkerIT {
   private static final int ORDERS = 20;
   private static final int OPERATIONS = 12;
 
-  /** The test brokers take a killed push client for gone after 20 s, production after 120 s. */
-  private static final Duration UNTIL_ALL_IS_DONE = Duration.ofSeconds(240);
+  /** Test brokers expire a killed push client after 20 s, production brokers after 120 s. */
+  private static final Duration COMPLETION_TIMEOUT = Duration.ofSeconds(240);
 
   private static final String APPLIED = "lanekeeper_messages_total{fate=\"applied\"}";
 
@@ -44,10 +43,9 @@ class KilledWorkerIT {
   @Incident("a-worker-is-down")
   @ParameterizedTest
   @Execution(ExecutionMode.CONCURRENT)
-  @DisplayName("of two workers on one topic one is killed; the other ends the work, in order")
   @CsvSource({"simple,POSTGRESQL", "push,POSTGRESQL", "simple,MARIADB"})
-  void oneOfTwoWorkersIsKilled(String mode, Engine engine, TestBroker broker)
-      throws InterruptedException {
+  void survivorFinishesInOrderWhenOneOfTwoWorkersIsKilled(
+      String mode, Engine engine, TestBroker broker) throws InterruptedException {
     String name = "kill-" + mode + "-" + engine;
     broker.createTopic(name, 8);
     broker.createGroup(name, true);
@@ -55,7 +53,7 @@ class KilledWorkerIT {
     LedgerDatabase database = new LedgerDatabase(engine, folder);
     TestLedger ledger = TestLedger.interleaved(ORDERS, OPERATIONS, 3).withNote("pause:400");
     List<String> options = new ArrayList<>(List.of("--mode", mode, "--invisible-time", "10s"));
-    if (mode.equals("simple")) { // Whoever is killed takes along a transaction of several groups.
+    if (mode.equals("simple")) { // The kill then aborts a transaction that spans several groups.
       options.addAll(List.of("--messages-per-transaction", "4", "--cautious-start", "0s"));
     }
     String[] arguments = options.toArray(String[]::new);
@@ -68,13 +66,13 @@ class KilledWorkerIT {
       await().atMost(Duration.ofMinutes(3)).until(() -> isReceiving(one));
       await().atMost(Duration.ofMinutes(3)).until(() -> isReceiving(other));
       await().atMost(Duration.ofMinutes(1)).until(() -> database.applied() > 20);
-      boolean otherDies = mode.equals("simple") && !isTheOneThatShares(one, other);
+      boolean otherDies = mode.equals("simple") && !commitsSharedTransactions(one, other);
       JavaProcess victim = otherDies ? other : one;
       JavaProcess survivor = otherDies ? one : other;
       victim.kill();
       assertThat(database.applied()).isLessThan(ledger.size());
       await()
-          .atMost(UNTIL_ALL_IS_DONE)
+          .atMost(COMPLETION_TIMEOUT)
           .pollInterval(Duration.ofSeconds(1))
           .until(() -> database.applied() >= ledger.size());
       survivor.terminate();
@@ -83,21 +81,24 @@ class KilledWorkerIT {
     assertEveryOperationOnceAndInOrder(database, ledger);
   }
 
-  /** The broker may have given all queues to the other one. */
-  private static boolean isTheOneThatShares(JavaProcess one, JavaProcess other) {
-    try (HealthWatch ofOne = HealthWatch.of(one);
-        HealthWatch ofOther = HealthWatch.of(other)) {
+  /**
+   * Waits for a shared transaction, and returns whether {@code one} committed any. The broker may
+   * have assigned all queues to the other worker.
+   */
+  private static boolean commitsSharedTransactions(JavaProcess one, JavaProcess other) {
+    try (HealthWatch oneHealth = HealthWatch.of(one);
+        HealthWatch otherHealth = HealthWatch.of(other)) {
       await()
           .atMost(Duration.ofMinutes(1))
-          .until(() -> ofOne.metric(SHARED) > 0 || ofOther.metric(SHARED) > 0);
-      return ofOne.metric(SHARED) > 0;
+          .until(() -> oneHealth.metric(SHARED) > 0 || otherHealth.metric(SHARED) > 0);
+      return oneHealth.metric(SHARED) > 0;
     }
   }
 
   @Test
   @Execution(ExecutionMode.CONCURRENT)
-  @DisplayName("a killed worker on the embedded database starts again and ends the work")
-  void killedWorkerOnTheEmbeddedDatabaseStartsAgain(TestBroker broker) throws InterruptedException {
+  void killedWorkerOnTheEmbeddedDatabaseFinishesAfterARestart(TestBroker broker)
+      throws InterruptedException {
     String name = "kill-h2";
     broker.createTopic(name, 8);
     broker.createGroup(name, true);
@@ -108,7 +109,7 @@ class KilledWorkerIT {
 
     try (JavaProcess victim = programs.faultyWorker(database, "--invisible-time", "10s")) {
       await().atMost(Duration.ofMinutes(3)).until(() -> isReceiving(victim));
-      try (HealthWatch health = HealthWatch.of(victim)) { // Nobody else may open its database.
+      try (HealthWatch health = HealthWatch.of(victim)) { // Its H2 file is locked.
         await().atMost(Duration.ofMinutes(1)).until(() -> health.metric(APPLIED) > 10);
       }
       victim.kill();

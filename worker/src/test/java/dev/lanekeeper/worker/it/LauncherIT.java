@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code ops/lanekeeper} runs the commands of the jar, and faster from the second time on. */
+/** Tests that {@code ops/lanekeeper} runs the jar and speeds up later runs with a class archive. */
 @EnabledIfSystemProperty(named = "lanekeeper.broker", matches = "local")
 class LauncherIT {
   @TempDir private Path folder = Path.of("");

@@ -33,15 +33,14 @@ class MainJobIT {
 
   @ParameterizedTest
   @Execution(ExecutionMode.CONCURRENT)
-  @DisplayName("the packaged programs do their job, whatever the locale")
   @CsvSource({
     "simple, H2, LC_ALL, C",
     "push, POSTGRESQL, JDK_JAVA_OPTIONS, -Duser.language=fa -Duser.country=IR"
   })
-  void packagedProgramsDoTheirJob(
+  void packagedProgramsApplyALedgerInAnyLocale(
       String mode, Engine engine, String variable, String locale, TestBroker broker)
       throws InterruptedException {
-    assertJobIsDone(
+    assertLedgerIsAppliedOnce(
         broker,
         mode,
         engine,
@@ -53,8 +52,9 @@ class MainJobIT {
   @ParameterizedTest
   @Execution(ExecutionMode.CONCURRENT)
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "H2")
-  void jobIsDoneOnEachServer(Engine engine, TestBroker broker) throws InterruptedException {
-    assertJobIsDone(
+  void ledgerIsAppliedOnEachDatabaseServer(Engine engine, TestBroker broker)
+      throws InterruptedException {
+    assertLedgerIsAppliedOnce(
         broker,
         "simple",
         engine,
@@ -67,8 +67,10 @@ class MainJobIT {
         throws InterruptedException;
   }
 
-  /** A ledger ends in the balances of a plain replay, and a second replay changes nothing. */
-  private void assertJobIsDone(
+  /**
+   * Asserts that a replay produces the expected balances, and that a second one changes nothing.
+   */
+  private void assertLedgerIsAppliedOnce(
       TestBroker broker, String mode, Engine engine, Map<String, String> environment, Worker worker)
       throws InterruptedException {
     String name = ("main-" + mode + "-" + engine).toLowerCase(Locale.ROOT);
@@ -96,7 +98,6 @@ class MainJobIT {
 
   @Test
   @Execution(ExecutionMode.CONCURRENT)
-  @DisplayName("batches are spread over lanes and settle alike")
   void batchesAreSpreadOverLanes(TestBroker broker) throws InterruptedException {
     String name = "batch";
     broker.createTopic(name, 4);
@@ -117,7 +118,7 @@ class MainJobIT {
   @Execution(ExecutionMode.CONCURRENT)
   @DisplayName("a handler that fails twice succeeds; one that always fails runs max-attempts times")
   @CsvSource({"simple, H2", "push, POSTGRESQL"})
-  void failingHandlerIsTriedAsOftenAsAllowed(String mode, Engine engine, TestBroker broker)
+  void failingHandlerIsRetriedUpToMaxAttempts(String mode, Engine engine, TestBroker broker)
       throws InterruptedException {
     String name = ("fail-" + mode + "-" + engine).toLowerCase(Locale.ROOT);
     broker.createTopic(name, 2);

@@ -21,13 +21,12 @@ import org.junit.jupiter.api.io.TempDir;
 /** A worker that can settle nothing is not ready, even though its database answers. */
 @ExtendWith(BrokerExtension.class)
 class MissingTableIT {
-  private static final Duration SOON = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   @TempDir Path folder = Path.of("");
 
   @Test
-  void workerWithoutATableReportsAnOutageAndGoesOnOnceItIsBack(TestBroker broker)
-      throws InterruptedException {
+  void missingTableCausesAnOutageUntilItIsRestored(TestBroker broker) throws InterruptedException {
     String name = "missing-table";
     broker.createTopic(name, 2);
     broker.createGroup(name, true);
@@ -38,16 +37,16 @@ class MissingTableIT {
 
     try (JavaProcess worker = programs.worker(database, "--outage-threshold", "1s");
         HealthWatch health = HealthWatch.of(worker)) {
-      await().atMost(SOON).until(health::isReady);
+      await().atMost(TIMEOUT).until(health::isReady);
       database.tamper("alter table inbox rename to misplaced");
       programs.replay(ledger);
-      await().atMost(SOON).until(() -> !health.isReady());
+      await().atMost(TIMEOUT).until(() -> !health.isReady());
       assertThat(health.metric("lanekeeper_outage{side=\"settling\"")).isEqualTo(1);
       assertThat(worker.stderr()).contains("worker.jar doctor");
 
       database.tamper("alter table misplaced rename to inbox");
-      await().atMost(SOON).until(() -> database.applied() == ledger.size());
-      await().atMost(SOON).until(health::isReady);
+      await().atMost(TIMEOUT).until(() -> database.applied() == ledger.size());
+      await().atMost(TIMEOUT).until(health::isReady);
     }
     OnceAndInOrder.check(database, ledger);
   }

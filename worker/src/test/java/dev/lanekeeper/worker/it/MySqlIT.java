@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
- * What differs between MySQL and MariaDB, where the whole conformance suite runs; with {@code
- * -Dlanekeeper.mysql=mysql} it runs on MySQL.
+ * Tests the areas in which MySQL differs from MariaDB. The full conformance suite runs on MariaDB,
+ * or on MySQL with {@code -Dlanekeeper.mysql=mysql}.
  */
 @EnabledIfSystemProperty(
     named = "lanekeeper.broker",
@@ -52,7 +52,7 @@ class MySqlIT {
       caughtCheckViolationIsLegal(fixture);
       procedureThatCommitsParksItsGroup(fixture);
       timesKeepTheirInstant(fixture);
-      administratorsLearnOfSettings(fixture);
+      defaultSettingsPassTheChecks(fixture);
     }
   }
 
@@ -126,7 +126,7 @@ class MySqlIT {
   }
 
   /** The binary log is on and safe by default. */
-  private static void administratorsLearnOfSettings(ProcessingFixture fixture) {
+  private static void defaultSettingsPassTheChecks(ProcessingFixture fixture) {
     Dialect dialect = Dialect.of(Engine.MARIADB);
     fixture
         .database()

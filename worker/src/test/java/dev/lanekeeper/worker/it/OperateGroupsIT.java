@@ -25,13 +25,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Operators act on groups while workers run: on H2 through the worker's door, on PostgreSQL beside
- * two.
+ * Runs group commands while workers run: on H2 through the worker that has the database open, and
+ * on PostgreSQL directly, with up to two workers.
  */
 @ExtendWith(BrokerExtension.class)
 class OperateGroupsIT {
-  private static final Duration SOON = Duration.ofSeconds(90);
-  private static final Duration OFTEN = Duration.ofMillis(200);
+  private static final Duration TIMEOUT = Duration.ofSeconds(90);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
   private static final int OPERATIONS = 40;
 
   @TempDir Path folder = Path.of("");
@@ -39,9 +39,9 @@ class OperateGroupsIT {
   @Execution(ExecutionMode.CONCURRENT)
   @ParameterizedTest
   @Incident("the-handler-fails")
-  @DisplayName("a redrive during sending lets nothing overtake, and leaves other groups alone")
   @CsvSource({"H2, 1", "POSTGRESQL, 2"})
-  void nothingOvertakesARedrive(Engine engine, int workers, TestBroker broker) throws Exception {
+  void redriveDuringSendingKeepsTheOrderOfAllGroups(Engine engine, int workers, TestBroker broker)
+      throws Exception {
     String name = "redrive-" + engine;
     broker.createTopic(name, 2);
     broker.createGroup(name, true);
@@ -54,18 +54,18 @@ class OperateGroupsIT {
         running.add(programs.faultyWorker(database, "--max-attempts", "2"));
       }
       for (JavaProcess worker : running) {
-        await().atMost(SOON).until(() -> worker.stderr().contains("receiving:"));
+        await().atMost(TIMEOUT).until(() -> worker.stderr().contains("receiving:"));
       }
       programs.replay(ledger(1, 10));
-      await().atMost(SOON).until(() -> programs.groups(database, "list").contains("parked"));
+      await().atMost(TIMEOUT).until(() -> programs.groups(database, "list").contains("parked"));
       assertThat(programs.groups(database, "explain", "P"))
           .contains("The handler failed")
           .contains("groups redrive ");
 
       JavaProcess sending = programs.startReplay(ledger(11, OPERATIONS));
       await()
-          .atMost(SOON)
-          .pollInterval(OFTEN)
+          .atMost(TIMEOUT)
+          .pollInterval(POLL_INTERVAL)
           .until(
               () -> {
                 boolean isSent = !sending.isAlive();
@@ -77,7 +77,7 @@ class OperateGroupsIT {
                         || result.stderr().contains("is not parked"));
               });
       await()
-          .atMost(SOON)
+          .atMost(TIMEOUT)
           .until(() -> programs.groups(database, "show", "P").contains("last sequence  40"));
       assertThat(programs.groups(database, "show", "P"))
           .contains("state          open")
@@ -85,7 +85,7 @@ class OperateGroupsIT {
     } finally {
       for (JavaProcess worker : running) {
         worker.terminate();
-        assertThat(worker.await(SOON).exitCode()).as(worker.stderr()).isZero();
+        assertThat(worker.await(TIMEOUT).exitCode()).as(worker.stderr()).isZero();
       }
     }
     assertThat(database.commits().get("P")).isEqualTo(oneTo(OPERATIONS));
@@ -95,9 +95,9 @@ class OperateGroupsIT {
 
   @Execution(ExecutionMode.CONCURRENT)
   @ParameterizedTest
-  @DisplayName("a paused group holds what arrives, and goes on in order when it is resumed")
   @CsvSource({"H2", "POSTGRESQL"})
-  void pausedGroupHoldsWhatArrives(Engine engine, TestBroker broker) throws Exception {
+  void pausedGroupHoldsMessagesAndResumesInOrder(Engine engine, TestBroker broker)
+      throws Exception {
     String name = "pause-" + engine;
     broker.createTopic(name, 2);
     broker.createGroup(name, true);
@@ -105,28 +105,28 @@ class OperateGroupsIT {
     LedgerDatabase database = new LedgerDatabase(engine, folder);
     database.migrate();
     try (JavaProcess worker = programs.worker(database)) {
-      await().atMost(SOON).until(() -> worker.stderr().contains("receiving:"));
+      await().atMost(TIMEOUT).until(() -> worker.stderr().contains("receiving:"));
       assertThat(programs.groups(database, "pause", "P", "--reason", "stock-taking"))
           .contains("is paused");
       programs.replay(ledger(1, 10));
       await()
-          .atMost(SOON)
+          .atMost(TIMEOUT)
           .until(() -> programs.groups(database, "show", "P").contains("held           10"));
       assertThat(programs.groups(database, "explain", "P")).contains("stock-taking");
 
       programs.groups(database, "resume", "P", "--reason", "done");
       await()
-          .atMost(SOON)
+          .atMost(TIMEOUT)
           .until(() -> programs.groups(database, "show", "P").contains("last sequence  10"));
       worker.terminate();
-      assertThat(worker.await(SOON).exitCode()).as(worker.stderr()).isZero();
+      assertThat(worker.await(TIMEOUT).exitCode()).as(worker.stderr()).isZero();
     }
     assertThat(database.commits().get("P")).isEqualTo(oneTo(10));
   }
 
   @Execution(ExecutionMode.CONCURRENT)
   @ParameterizedTest
-  @DisplayName("a corrected ledger over a parked head is applied once and in order, by one command")
+  @DisplayName("accept-head applies the corrected content of a parked head once and in order")
   @CsvSource({"H2", "POSTGRESQL"})
   void correctedLedgerIsAccepted(Engine engine, TestBroker broker) throws Exception {
     String name = "accept-" + engine;
@@ -136,29 +136,29 @@ class OperateGroupsIT {
     LedgerDatabase database = new LedgerDatabase(engine, folder);
     database.migrate();
     try (JavaProcess worker = programs.faultyWorker(database, "--max-attempts", "2")) {
-      await().atMost(SOON).until(() -> worker.stderr().contains("receiving:"));
+      await().atMost(TIMEOUT).until(() -> worker.stderr().contains("receiving:"));
       programs.replay(ledger(1, 10));
-      await().atMost(SOON).until(() -> programs.groups(database, "list").contains("attempts"));
+      await().atMost(TIMEOUT).until(() -> programs.groups(database, "list").contains("attempts"));
 
       JavaProcess.Result sent = programs.replayMore(ledger(1, 10).withNote(""));
       assertThat(sent.exitCode()).as(sent.stderr()).isZero();
       await()
-          .atMost(SOON)
+          .atMost(TIMEOUT)
           .until(() -> programs.groups(database, "explain", "P").contains("groups accept-head "));
       assertThat(programs.groups(database, "accept-head", "P", "--reason", "corrected"))
           .contains("has its new content");
       await()
-          .atMost(SOON)
+          .atMost(TIMEOUT)
           .until(() -> programs.groups(database, "show", "P").contains("last sequence  10"));
       worker.terminate();
-      assertThat(worker.await(SOON).exitCode()).as(worker.stderr()).isZero();
+      assertThat(worker.await(TIMEOUT).exitCode()).as(worker.stderr()).isZero();
     }
     assertThat(database.commits().get("P")).isEqualTo(oneTo(10));
     assertThat(database.commits().get("Q")).isEqualTo(oneTo(10));
     assertThat(database.query("select why from held_message")).containsExactly("replaced");
   }
 
-  /** Two orders; the first record of P fails until it is redriven. */
+  /** Returns a ledger of two orders. The third record of P fails until it is redriven. */
   private static TestLedger ledger(int from, int to) {
     TestLedger ledger = new TestLedger();
     for (int i = from; i <= to; i++) {

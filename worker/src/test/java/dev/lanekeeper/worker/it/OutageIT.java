@@ -29,14 +29,14 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * Outages of the database and of the broker, made by a proxy on the way: nothing is lost, no
- * attempt is taken, and people are told once.
+ * Simulates database and broker outages with a fault proxy. No message is lost, no attempt is
+ * counted, and each outage is logged once.
  */
 @ExtendWith(BrokerExtension.class)
 class OutageIT {
-  private static final Duration SOON = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final int OPERATIONS = 4;
-  private static final int CLIENT_LOG_BYTES = 1_000_000;
+  private static final int MAX_CLIENT_LOG_BYTES = 1_000_000;
 
   @TempDir Path folder = Path.of("");
 
@@ -44,34 +44,38 @@ class OutageIT {
   @Execution(ExecutionMode.CONCURRENT)
   @Test
   @DisplayName("the database refuses connections for some time, while messages wait")
-  void databaseRefuses(TestBroker broker) throws InterruptedException {
-    databaseIsAway("outage-refuse", "simple", Fault.REFUSING, Duration.ofSeconds(4), broker);
+  void refusedDatabaseConnectionsLoseNothing(TestBroker broker) throws InterruptedException {
+    assertSurvivesDatabaseOutage(
+        "outage-refuse", "simple", Fault.REFUSING, Duration.ofSeconds(4), broker);
   }
 
   @Execution(ExecutionMode.CONCURRENT)
   @Test
   @DisplayName("the database stalls without a reset: nothing is parked, all is applied in order")
-  void databaseStalls(TestBroker broker) throws InterruptedException {
-    databaseIsAway("outage-stall", "simple", Fault.STALLED, Duration.ofSeconds(4), broker);
+  void stalledDatabaseParksNothing(TestBroker broker) throws InterruptedException {
+    assertSurvivesDatabaseOutage(
+        "outage-stall", "simple", Fault.STALLED, Duration.ofSeconds(4), broker);
   }
 
   @Execution(ExecutionMode.CONCURRENT)
   @Test
-  @DisplayName("the same in push mode: -Doutage.push=true")
+  @DisplayName("the database refuses connections in push mode: -Doutage.push=true")
   @EnabledIfSystemProperty(named = "outage.push", matches = "true")
-  void databaseRefusesInPushMode(TestBroker broker) throws InterruptedException {
-    databaseIsAway("outage-push", "push", Fault.REFUSING, Duration.ofSeconds(12), broker);
+  void refusedDatabaseConnectionsLoseNothingInPushMode(TestBroker broker)
+      throws InterruptedException {
+    assertSurvivesDatabaseOutage(
+        "outage-push", "push", Fault.REFUSING, Duration.ofSeconds(12), broker);
   }
 
   @Test
   @DisplayName("the database is unreachable for minutes: -Doutage.minutes=5")
   @EnabledIfSystemProperty(named = "outage.minutes", matches = "\\d+")
-  void databaseIsAwayForMinutes(TestBroker broker) throws InterruptedException {
+  void longDatabaseOutageLosesNothing(TestBroker broker) throws InterruptedException {
     Duration length = Duration.ofMinutes(Long.getLong("outage.minutes", 5));
-    databaseIsAway("outage-minutes", "simple", Fault.REFUSING, length, broker);
+    assertSurvivesDatabaseOutage("outage-minutes", "simple", Fault.REFUSING, length, broker);
   }
 
-  private void databaseIsAway(
+  private void assertSurvivesDatabaseOutage(
       String name, String mode, Fault fault, Duration length, TestBroker broker)
       throws InterruptedException {
     broker.createTopic(name, 8);
@@ -79,8 +83,8 @@ class OutageIT {
     Programs programs = new Programs(folder, broker, name, name);
     LedgerDatabase database = new LedgerDatabase(Engine.POSTGRESQL, folder);
     TestLedger before = TestLedger.interleaved(100, OPERATIONS, 5);
-    TestLedger behind = before.withSuffix("-behind");
-    TestLedger ledger = before.and(behind);
+    TestLedger duringOutage = before.withSuffix("-behind");
+    TestLedger ledger = before.and(duringOutage);
     database.migrate();
     programs.replay(before);
 
@@ -98,28 +102,28 @@ class OutageIT {
                 "2s",
                 "--statement-timeout",
                 "3s")) {
-      await().atMost(SOON).until(() -> database.applied() > 50);
+      await().atMost(TIMEOUT).until(() -> database.applied() > 50);
       try (HealthWatch health = HealthWatch.of(worker)) {
         proxy.set(fault);
-        programs.replay(behind); // The worker may be done with all others by now.
-        await().atMost(SOON).until(() -> !health.isReady());
+        programs.replay(duringOutage); // The earlier messages may all be applied by now.
+        await().atMost(TIMEOUT).until(() -> !health.isReady());
         assertThat(health.metric("lanekeeper_outage{side=\"settling\"")).isEqualTo(1);
         await()
             .during(length)
-            .atMost(length.plus(SOON))
+            .atMost(length.plus(TIMEOUT))
             .until(() -> !health.isReady() && health.isAlive());
-        await().atMost(SOON).until(() -> health.metric("lanekeeper_lanes ") == 0);
+        await().atMost(TIMEOUT).until(() -> health.metric("lanekeeper_lanes ") == 0);
         proxy.set(Fault.NONE);
         await().atMost(Duration.ofMinutes(3)).until(() -> database.applied() >= ledger.size());
-        await().atMost(SOON).until(health::isReady);
+        await().atMost(TIMEOUT).until(health::isReady);
 
         assertThat(health.readiness()).containsExactly(true, false, true);
         assertThat(health.liveness()).containsExactly(true);
         assertThat(health.metric("lanekeeper_outage{side=\"settling\"")).isZero();
       }
       worker.terminate();
-      assertThat(worker.await(SOON).exitCode()).as(worker.stderr()).isZero();
-      assertToldOnce(worker, "no message could be settled", "messages can be settled");
+      assertThat(worker.await(TIMEOUT).exitCode()).as(worker.stderr()).isZero();
+      assertOutageLoggedOnce(worker, "no message could be settled", "messages can be settled");
     }
     assertThat(database.balances()).isEqualTo(ledger.balances());
     assertThat(database.commits())
@@ -136,7 +140,8 @@ class OutageIT {
   @Execution(ExecutionMode.CONCURRENT)
   @Test
   @DisplayName("the broker refuses connections while a handler runs: it is not run again")
-  void brokerRefuses(TestBroker broker) throws InterruptedException, IOException {
+  void brokerOutageDoesNotRepeatTheHandler(TestBroker broker)
+      throws InterruptedException, IOException {
     String name = "outage-broker";
     broker.createTopic(name, 2);
     broker.createGroup(name, true);
@@ -160,30 +165,30 @@ class OutageIT {
                     clientLog.toString());
         HealthWatch health = HealthWatch.of(worker)) {
       programs.replay(slow);
-      await().atMost(SOON).until(() -> health.metric("lanekeeper_attempts_total") == 1);
+      await().atMost(TIMEOUT).until(() -> health.metric("lanekeeper_attempts_total") == 1);
       proxy.set(Fault.REFUSING);
-      await().atMost(SOON).until(() -> !health.isReady());
+      await().atMost(TIMEOUT).until(() -> !health.isReady());
       assertThat(health.metric("lanekeeper_outage{side=\"receiving\"")).isEqualTo(1);
-      await().atMost(SOON).until(() -> applied(health) == 1);
+      await().atMost(TIMEOUT).until(() -> applied(health) == 1);
       programs.replay(later);
-      await().atMost(SOON).until(() -> hasNotBeenAcknowledged(health));
+      await().atMost(TIMEOUT).until(() -> hasNotBeenAcknowledged(health));
       proxy.set(Fault.NONE);
-      await().atMost(SOON).until(() -> applied(health) == 1 + later.size());
-      await().atMost(SOON).until(health::isReady);
+      await().atMost(TIMEOUT).until(() -> applied(health) == 1 + later.size());
+      await().atMost(TIMEOUT).until(health::isReady);
       await()
-          .atMost(SOON)
+          .atMost(TIMEOUT)
           .until(() -> health.metric("lanekeeper_messages_total{fate=\"duplicate\"") >= 1);
 
       assertThat(health.metric("lanekeeper_attempts_total")).isEqualTo(1 + later.size());
       assertThat(health.readiness()).containsExactly(true, false, true);
       assertThat(health.liveness()).containsExactly(true);
       worker.terminate();
-      assertThat(worker.await(SOON).exitCode()).as(worker.stderr()).isZero();
-      assertToldOnce(worker, "nothing could be received", "receiving works");
+      assertThat(worker.await(TIMEOUT).exitCode()).as(worker.stderr()).isZero();
+      assertOutageLoggedOnce(worker, "nothing could be received", "receiving works");
       assertThat(worker.stderr()).contains("1 receive call failed", "UNAVAILABLE");
     }
     Path log = clientLog.resolve("rocketmq-client.log");
-    assertThat(Files.size(log)).isLessThan(CLIENT_LOG_BYTES);
+    assertThat(Files.size(log)).isLessThan(MAX_CLIENT_LOG_BYTES);
     assertThat(log).content().as("root causes first, without most frames").contains("Wrapped by:");
   }
 
@@ -192,7 +197,7 @@ class OutageIT {
   @Test
   @DisplayName(
       "answers are lost without a reset: in both modes the client connects again, and receives")
-  void answersAreLost(TestBroker broker) throws InterruptedException {
+  void clientReconnectsWhenResponsesAreLost(TestBroker broker) throws InterruptedException {
     String topic = "outage-silent";
     broker.createTopic(topic, 2);
     TestLedger ledger = TestLedger.interleaved(20, OPERATIONS, 7);
@@ -200,16 +205,16 @@ class OutageIT {
     LedgerDatabase push = new LedgerDatabase(Engine.H2, folder.resolve("push"));
 
     try (FaultProxy proxy = FaultProxy.before(broker.endpoints());
-        JavaProcess simpleWorker = workerOfItsGroup(broker, proxy, topic, "simple", simple);
-        JavaProcess pushWorker = workerOfItsGroup(broker, proxy, topic, "push", push);
+        JavaProcess simpleWorker = startWorkerInNewGroup(broker, proxy, topic, "simple", simple);
+        JavaProcess pushWorker = startWorkerInNewGroup(broker, proxy, topic, "push", push);
         HealthWatch simpleHealth = HealthWatch.of(simpleWorker);
         HealthWatch pushHealth = HealthWatch.of(pushWorker)) {
       Programs programs = new Programs(folder, broker, topic, topic);
       programs.replay(ledger.only(entry -> entry.sequence() == 1));
-      await().atMost(SOON).until(() -> applied(simpleHealth) == 20 && applied(pushHealth) == 20);
+      await().atMost(TIMEOUT).until(() -> applied(simpleHealth) == 20 && applied(pushHealth) == 20);
       proxy.set(Fault.SWALLOWING);
-      await().atMost(SOON).until(proxy::isMute);
-      proxy.set(Fault.NONE); // For new connections; those that lost bytes stay mute.
+      await().atMost(TIMEOUT).until(proxy::isMute);
+      proxy.set(Fault.NONE); // Connections that lost bytes stay silent.
       programs.replay(ledger.only(entry -> entry.sequence() > 1));
       assertAllApplied(simpleWorker, simpleHealth, ledger);
       assertAllApplied(pushWorker, pushHealth, ledger);
@@ -218,8 +223,8 @@ class OutageIT {
     assertThat(push.balances()).isEqualTo(ledger.balances());
   }
 
-  /** A worker of a group of its own. */
-  private JavaProcess workerOfItsGroup(
+  /** Starts a worker in a new consumer group. */
+  private JavaProcess startWorkerInNewGroup(
       TestBroker broker, FaultProxy proxy, String topic, String mode, LedgerDatabase database) {
     String group = topic + "-" + mode;
     broker.createGroup(group, true);
@@ -230,14 +235,14 @@ class OutageIT {
 
   private static void assertAllApplied(JavaProcess worker, HealthWatch health, TestLedger ledger)
       throws InterruptedException {
-    // What the last receive of the dead connection took with it comes again later.
+    // The messages of the last receive call on the dead connection are redelivered later.
     await().atMost(Duration.ofMinutes(3)).until(() -> applied(health) == ledger.size());
     assertThat(health.liveness()).containsExactly(true);
     worker.terminate();
-    assertThat(worker.await(SOON).exitCode()).as(worker.stderr()).isZero();
+    assertThat(worker.await(TIMEOUT).exitCode()).as(worker.stderr()).isZero();
   }
 
-  /** The worker has given up, so the message comes again. */
+  /** Returns whether an acknowledgement has failed, so that the message will be redelivered. */
   private static boolean hasNotBeenAcknowledged(HealthWatch health) {
     String acknowledgements = "lanekeeper_acknowledgements_total{result=";
     return health.metric(acknowledgements + "\"refused\"")
@@ -249,13 +254,13 @@ class OutageIT {
     return (int) health.metric("lanekeeper_messages_total{fate=\"applied\"");
   }
 
-  private static void assertToldOnce(JavaProcess worker, String begin, String end) {
+  private static void assertOutageLoggedOnce(JavaProcess worker, String begin, String end) {
     List<String> lines =
         worker
             .stderr()
             .lines()
-            .dropWhile(line -> !line.contains("receiving:")) // What the preflight says is no event,
-            .skip(1) // and that it receives is not looked for here.
+            .dropWhile(line -> !line.contains("receiving:")) // Skips the preflight output
+            .skip(1) // and the "receiving:" line itself.
             .filter(line -> line.contains(" WARN ") || line.contains(" events: "))
             .filter(line -> !line.contains("receive call")) // Logged once a minute.
             .toList();

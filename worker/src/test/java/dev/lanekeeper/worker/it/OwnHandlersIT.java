@@ -16,12 +16,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A service with its own database adopts the worker, by the page for its developers. */
+/** Follows the handler manual to add the worker to a service that has its own database. */
 @ExtendWith(BrokerExtension.class)
 class OwnHandlersIT {
   private static final String COMPLETED = "shop.purchase.completed.v1";
@@ -30,8 +29,7 @@ class OwnHandlersIT {
   @TempDir Path folder = Path.of("");
 
   @Test
-  @DisplayName("the manual's producer, handler and commands apply events once and in order")
-  void serviceAdoptsTheWorkerByTheManual(TestBroker broker) throws Exception {
+  void manualExamplesApplyEventsOnceAndInOrder(TestBroker broker) throws Exception {
     ManualPage page = new ManualPage("api/README.md");
     broker.createTopic("shop", 2);
     broker.createGroup("points", true);
@@ -78,7 +76,7 @@ class OwnHandlersIT {
         .containsExactly("c-7 Hamburg", "c-8 Osaka");
   }
 
-  /** Every command has to succeed, as a reader expects. */
+  /** Runs the commands in a shell, asserts that each succeeds, and returns their output. */
   private String paste(String settings, String commands) throws Exception {
     ManualPage.Shell shell =
         ManualPage.paste(
@@ -94,8 +92,7 @@ class OwnHandlersIT {
   }
 
   @Test
-  @DisplayName("a handler that is not there is told in one line, before anything is opened")
-  void handlerThatIsNotThere(TestBroker broker) {
+  void unknownHandlerIsReportedBeforeTheDatabaseIsOpened(TestBroker broker) {
     LedgerDatabase database = new LedgerDatabase(Engine.H2, folder.resolve("data"));
     JavaProcess.Result result =
         new Programs(folder, broker, "shop", "points").run(database, "--handler", "poinst");

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The database is stopped and started while its workers are paused, in both modes. */
 @ExtendWith(BrokerExtension.class)
 class PauseIT {
-  private static final Duration SOON = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final int ORDERS = 100;
   private static final int OPERATIONS = 4;
 
@@ -47,7 +47,7 @@ class PauseIT {
               programs.worker(database, "--mode", "push", "--outage-threshold", "3s");
           HealthWatch pushHealth = HealthWatch.of(push)) {
         programs.replay(before);
-        await().atMost(SOON).until(() -> database.applied() > 50);
+        await().atMost(TIMEOUT).until(() -> database.applied() > 50);
         JavaProcess.Result pause = programs.operate(database, "pause", "--reason", "new disk");
         assertThat(pause.exitCode()).as(pause.stdout() + pause.stderr()).isZero();
         assertThat(pause.stdout()).contains("is paused by").contains(": new disk");
@@ -56,7 +56,7 @@ class PauseIT {
         programs.replay(during);
         server.stopWhenNobodyIsConnected();
         try (JavaProcess late = programs.worker(database)) {
-          assertThat(late.await(SOON).exitCode()).as("started without a database").isEqualTo(69);
+          assertThat(late.await(TIMEOUT).exitCode()).as("started without a database").isEqualTo(69);
         }
         assertThat(simpleHealth.metric("lanekeeper_paused")).isEqualTo(1);
         server.startAgain();
@@ -66,10 +66,10 @@ class PauseIT {
 
         try (JavaProcess late = programs.worker(database);
             HealthWatch lateHealth = HealthWatch.of(late)) {
-          await().atMost(SOON).until(() -> lateHealth.metric("lanekeeper_paused") == 1);
+          await().atMost(TIMEOUT).until(() -> lateHealth.metric("lanekeeper_paused") == 1);
           assertThat(database.applied()).isEqualTo(applied);
           assertThat(programs.operate(database, "resume").exitCode()).isZero();
-          await().atMost(SOON.multipliedBy(3)).until(() -> database.applied() >= ledger.size());
+          await().atMost(TIMEOUT.multipliedBy(3)).until(() -> database.applied() >= ledger.size());
         }
         assertThat(simple.stderr()).doesNotContain("outage");
         assertThat(push.stderr()).doesNotContain("outage");
@@ -85,13 +85,13 @@ class PauseIT {
                       .isEqualTo(LongStream.rangeClosed(1, OPERATIONS).boxed().toList()));
       assertThat(database.query("select distinct attempts from inbox")).containsExactly("1");
       assertThat(database.query("select state from worker order by 1"))
-          .as("the one that was killed, and those that stopped")
+          .as("one killed worker and two stopped workers")
           .isEqualTo(List.of("receiving", "stopped", "stopped"));
     }
   }
 
   private static void stop(JavaProcess worker) throws InterruptedException {
     worker.terminate();
-    assertThat(worker.await(SOON).exitCode()).as(worker.stderr()).isZero();
+    assertThat(worker.await(TIMEOUT).exitCode()).as(worker.stderr()).isZero();
   }
 }

@@ -30,76 +30,77 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** What goes wrong at the start is told in one plain line, with a documented exit code. */
+/** Tests that startup errors are reported in one line, with a documented exit code. */
 @ExtendWith(BrokerExtension.class)
 @Execution(ExecutionMode.CONCURRENT)
 class PlainErrorsIT {
-  private static final Duration SOON = Duration.ofSeconds(90);
+  private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
   @TempDir Path folder = Path.of("");
 
   @Test
-  void unknownTopic(TestBroker broker) throws InterruptedException {
+  void unknownTopicIsReported(TestBroker broker) throws InterruptedException {
     broker.createGroup("errors", true);
     Programs programs = new Programs(folder, broker, "no-such-topic", "errors");
 
-    assertPlain(
+    assertOneLineError(
         programs.run(new LedgerDatabase(Engine.H2, folder)),
         69,
         "topic 'no-such-topic' does not exist",
         "mqadmin updateTopic");
     Path ledger = TestLedger.interleaved(1, 1, 1).write(folder.resolve("ledger.csv"));
-    assertPlain(programs.replay(ledger.toString()), 69, "topic 'no-such-topic' does not exist");
+    assertOneLineError(
+        programs.replay(ledger.toString()), 69, "topic 'no-such-topic' does not exist");
   }
 
   @Test
-  void topicOfTheWrongType(TestBroker broker) throws InterruptedException {
+  void wrongTopicTypeIsReported(TestBroker broker) throws InterruptedException {
     broker.createNormalTopic("normal-topic");
     Path ledger = TestLedger.interleaved(1, 1, 1).write(folder.resolve("ledger.csv"));
 
-    assertPlain(
+    assertOneLineError(
         new Programs(folder, broker, "normal-topic", "errors").replay(ledger.toString()),
         78,
         "topic 'normal-topic' does not take FIFO messages",
         "-t NEW_TOPIC -r 16 -w 16 -a +message.type=FIFO");
   }
 
-  /** It may be the broker that is missing, so the worker waits for a while. */
+  /** An unavailable broker looks the same as a missing group, so the worker waits for a while. */
   @Test
-  void unknownConsumerGroup(TestBroker broker) throws InterruptedException {
+  void workerWaitsForAnUnknownConsumerGroup(TestBroker broker) throws InterruptedException {
     broker.createTopic("errors-topic", 1);
 
     try (JavaProcess worker =
         new Programs(folder, broker, "errors-topic", "late-group")
             .worker(new LedgerDatabase(Engine.H2, folder))) {
       await()
-          .atMost(SOON)
+          .atMost(TIMEOUT)
           .until(
               () ->
                   worker.stderr().contains("consumer group 'late-group' does not exist")
                       && worker.stderr().contains("mqadmin updateSubGroup"));
       broker.createGroup("late-group", true);
-      await().atMost(SOON).until(() -> worker.stderr().contains("receiving:"));
+      await().atMost(TIMEOUT).until(() -> worker.stderr().contains("receiving:"));
     }
   }
 
-  /** In a process of its own, whose standard error has all that a library might add. */
+  /** Uses a separate process, so that standard error includes any output of libraries. */
   @Test
-  void unreachableBroker() throws IOException, InterruptedException {
-    try (ClosedPort nobody = new ClosedPort()) {
-      assertPlain(
-          packagedWorker("--endpoints", nobody.address(), "--http-port", "0"),
+  void unreachableBrokerIsReported() throws IOException, InterruptedException {
+    try (ClosedPort closedPort = new ClosedPort()) {
+      assertOneLineError(
+          packagedWorker("--endpoints", closedPort.address(), "--http-port", "0"),
           69,
-          "no RocketMQ proxy at " + nobody.address());
+          "no RocketMQ proxy at " + closedPort.address());
     }
   }
 
-  /** Likewise. */
+  /** Uses a separate process, so that standard error includes any output of libraries. */
   @Test
-  void unreachableDatabase(TestBroker broker) throws IOException, InterruptedException {
-    try (ClosedPort nobody = new ClosedPort()) {
-      String url = "jdbc:postgresql://" + nobody.address() + "/orders";
-      assertPlain(
+  void unreachableDatabaseIsReported(TestBroker broker) throws IOException, InterruptedException {
+    try (ClosedPort closedPort = new ClosedPort()) {
+      String url = "jdbc:postgresql://" + closedPort.address() + "/orders";
+      assertOneLineError(
           packagedWorker("--db", url, "--endpoints", broker.endpoints()),
           69,
           "the database jdbc:postgresql://127.0.0.1:",
@@ -107,26 +108,29 @@ class PlainErrorsIT {
     }
   }
 
-  /** H2 cannot open such a file. In such a directory, it would create one somewhere else. */
+  /**
+   * H2 cannot open such a path. In such a working directory, it would create the file elsewhere.
+   */
   @Test
-  void embeddedDatabaseWhosePathTheLocaleCannotRepresent()
+  void databasePathThatTheLocaleCannotRepresentIsRejected()
       throws IOException, InterruptedException {
     assumeThat(System.getProperty("sun.jnu.encoding")).isEqualTo("UTF-8");
     Path cafe = Files.createDirectory(folder.resolve("caf\u00e9"));
     for (String url : List.of("jdbc:h2:file:" + cafe.resolve("data"), "jdbc:h2:file:./data")) {
       List<String> migrate = List.of("-jar", Jars.worker().toString(), "migrate", "--db", url);
       try (JavaProcess worker = JavaProcess.start(cafe, Map.of("LC_ALL", "C"), migrate)) {
-        assertPlain(worker.await(SOON), 78, "cannot represent its path", "LC_ALL=C.UTF-8");
+        assertOneLineError(
+            worker.await(TIMEOUT), 78, "cannot represent its path", "LC_ALL=C.UTF-8");
       }
       try (JavaProcess worker = JavaProcess.start(cafe, Map.of("LC_ALL", "C.UTF-8"), migrate)) {
-        assertThat(worker.await(SOON).exitCode()).isZero();
+        assertThat(worker.await(TIMEOUT).exitCode()).isZero();
       }
     }
   }
 
   @Test
-  void schemaThatIsNotCurrent(TestBroker broker) {
-    assertPlain(
+  void outdatedSchemaIsReported(TestBroker broker) {
+    assertOneLineError(
         worker(broker, "--db", TestDatabases.newUrl(Engine.POSTGRESQL)),
         78,
         "the schema lacks",
@@ -134,7 +138,7 @@ class PlainErrorsIT {
   }
 
   @Test
-  void unparsableLedgerLine(TestBroker broker) throws IOException, InterruptedException {
+  void unparsableLedgerLineIsReported(TestBroker broker) throws IOException, InterruptedException {
     Path ledger =
         Files.writeString(
             folder.resolve("ledger.csv"),
@@ -146,15 +150,15 @@ class PlainErrorsIT {
 
     JavaProcess.Result result =
         new Programs(folder, broker, "unused", "unused").replay(ledger.toString());
-    assertPlain(result, 65, "ledger.csv: line 3: amount \"1,5\": decimal comma");
+    assertOneLineError(result, 65, "ledger.csv: line 3: amount \"1,5\": decimal comma");
   }
 
   @Test
-  void occupiedPort(TestBroker broker) throws IOException {
+  void occupiedPortIsReported(TestBroker broker) throws IOException {
     try (ServerSocket occupied = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       String port = String.valueOf(occupied.getLocalPort());
       String url = new LedgerDatabase(Engine.H2, folder).url();
-      assertPlain(
+      assertOneLineError(
           worker(broker, "--preflight", "off", "--http-port", port, "--db", url),
           69,
           "port " + port,
@@ -163,23 +167,25 @@ class PlainErrorsIT {
   }
 
   @Test
-  void secondProcessOnTheSameEmbeddedDatabase(TestBroker broker) throws InterruptedException {
+  void secondProcessOnTheSameEmbeddedDatabaseIsRejected(TestBroker broker)
+      throws InterruptedException {
     broker.createTopic("errors-h2", 1);
     broker.createGroup("errors-h2", true);
     Programs programs = new Programs(folder, broker, "errors-h2", "errors-h2");
     LedgerDatabase database = new LedgerDatabase(Engine.H2, folder);
 
     try (JavaProcess first = programs.worker(database)) {
-      await().atMost(SOON).until(() -> first.stderr().contains("receiving:"));
-      assertPlain(programs.worker(database).await(SOON), 69, "is open in another process");
+      await().atMost(TIMEOUT).until(() -> first.stderr().contains("receiving:"));
+      assertOneLineError(
+          programs.worker(database).await(TIMEOUT), 69, "is open in another process");
       assertThat(first.isAlive()).isTrue();
     }
   }
 
   @Test
   void stackTraceIsShownOnDemand(TestBroker broker) throws IOException {
-    try (ClosedPort nobody = new ClosedPort()) {
-      String url = "jdbc:postgresql://" + nobody.address() + "/orders";
+    try (ClosedPort closedPort = new ClosedPort()) {
+      String url = "jdbc:postgresql://" + closedPort.address() + "/orders";
       assertThat(worker(broker, "--verbose", "--db", url).stderr()).contains("\tat ");
     }
   }
@@ -193,10 +199,10 @@ class PlainErrorsIT {
   private JavaProcess.Result packagedWorker(String... arguments) throws InterruptedException {
     List<String> all = new ArrayList<>(List.of("-jar", Jars.worker().toString(), "run"));
     all.addAll(List.of(arguments));
-    return JavaProcess.start(folder, Map.of(), all).await(SOON);
+    return JavaProcess.start(folder, Map.of(), all).await(TIMEOUT);
   }
 
-  private static void assertPlain(JavaProcess.Result result, int exitCode, String... parts) {
+  private static void assertOneLineError(JavaProcess.Result result, int exitCode, String... parts) {
     assertThat(result.exitCode()).as(result.stderr()).isEqualTo(exitCode);
     assertThat(result.stderr().lines().filter(line -> line.startsWith("error: ")))
         .as(result.stderr())

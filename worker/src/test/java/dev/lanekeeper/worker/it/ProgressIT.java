@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The progress bar, on a terminal that script(1) of util-linux makes. */
+/** Tests the progress bar on a pseudo-terminal created by script(1) of util-linux. */
 @ExtendWith(BrokerExtension.class)
 class ProgressIT {
   private static final Path SCRIPT = Path.of("/usr/bin/script");
@@ -22,15 +22,14 @@ class ProgressIT {
   @TempDir Path folder = Path.of("");
 
   @Test
-  void barIsShownWhereStandardErrorIsATerminalWhateverBecomesOfTheSummary(TestBroker broker)
-      throws Exception {
+  void barIsShownOnlyIfStandardErrorIsATerminal(TestBroker broker) throws Exception {
     assumeThat(SCRIPT).isExecutable();
     broker.createTopic("progress", 4);
     TestLedger.interleaved(10, 5, 5).write(folder.resolve("ledger.csv"));
 
     String terminal = replayOnATerminal(broker, "> summary.json");
     assertThat(terminal).contains("sending", "100%", "50/50", "/s");
-    // Time gone and time left.
+    // Elapsed and remaining time.
     assertThat(terminal).containsPattern("\\(\\d+:\\d\\d:\\d\\d / (\\d+:\\d\\d:\\d\\d|\\?)\\)");
     assertThat(folder.resolve("summary.json")).content().startsWith("{").contains("\"sent\":50,");
 
@@ -47,12 +46,12 @@ class ProgressIT {
                 Jars.producerTool(),
                 broker.endpoints(),
                 redirection);
-    Path seen = Files.createTempFile(folder, "terminal", ".txt");
+    Path output = Files.createTempFile(folder, "terminal", ".txt");
     Process process =
         new ProcessBuilder(SCRIPT.toString(), "-qec", command, "/dev/null")
             .directory(folder.toFile())
             .redirectErrorStream(true)
-            .redirectOutput(seen.toFile())
+            .redirectOutput(output.toFile())
             .start();
     process.getOutputStream().close();
     try {
@@ -60,7 +59,7 @@ class ProgressIT {
     } finally {
       process.destroyForcibly();
     }
-    assertThat(process.exitValue()).as(Files.readString(seen)).isZero();
-    return Files.readString(seen);
+    assertThat(process.exitValue()).as(Files.readString(output)).isZero();
+    return Files.readString(output);
   }
 }

@@ -23,7 +23,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import org.jdbi.v3.core.Handle;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,16 +32,15 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @ExtendWith(BrokerExtension.class)
 class RelayIT {
-  private static final Duration LONG = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final int WRITERS = 4;
 
   @TempDir Path folder = Path.of("");
   private final List<JavaProcess> relays = new ArrayList<>();
 
   @Test
-  @DisplayName(
-      "relays are killed and stopped while an application writes; all is applied once and in order")
-  void relaysAreKilledWhileAnApplicationWrites(TestBroker broker) throws Exception {
+  void rowsAreAppliedOnceAndInOrderWhileRelaysAreKilledAndSuspended(TestBroker broker)
+      throws Exception {
     broker.createTopic("relay", 8);
     broker.createGroup("relay", true);
     Programs programs = new Programs(folder, broker, "relay", "relay");
@@ -53,7 +51,7 @@ class RelayIT {
     Semaphore permits = new Semaphore(0);
 
     try (JavaProcess worker = programs.worker(database);
-        Database written = Database.open(TestDatabases.settings(database.url()))) {
+        Database applicationDatabase = Database.open(TestDatabases.settings(database.url()))) {
       JavaProcess active = relay(programs, database);
       awaitLine(active, "relaying topic relay, epoch 1");
       JavaProcess waiting = relay(programs, database);
@@ -61,7 +59,7 @@ class RelayIT {
       List<Future<?>> writers = new ArrayList<>();
       for (int writer = 0; writer < WRITERS; writer++) {
         int number = writer;
-        writers.add(application.submit(() -> write(written, ledger, number, permits)));
+        writers.add(application.submit(() -> write(applicationDatabase, ledger, number, permits)));
       }
 
       permits.release(ledger.size() / 4);
@@ -69,24 +67,24 @@ class RelayIT {
       active.kill();
       awaitLine(waiting, "relaying topic relay, epoch 2");
       JavaProcess zombie = waiting;
-      JavaProcess heir = relay(programs, database);
-      awaitLine(heir, "another relay of topic relay is active; waiting");
+      JavaProcess successor = relay(programs, database);
+      awaitLine(successor, "another relay of topic relay is active; waiting");
       permits.release(ledger.size() / 4);
       awaitSent(database, 245, zombie);
       zombie.standStill();
-      awaitLine(heir, "relaying topic relay, epoch 3");
+      awaitLine(successor, "relaying topic relay, epoch 3");
       permits.release(ledger.size() / 4);
-      awaitSent(database, 470, heir);
+      awaitSent(database, 470, successor);
       zombie.goOn();
       awaitLine(zombie, "another relay of topic relay has taken over");
-      heir.kill();
+      successor.kill();
       permits.release(ledger.size());
       awaitLine(zombie, "relaying topic relay, epoch 4");
       for (Future<?> writer : writers) {
         writer.get();
       }
       await()
-          .atMost(LONG)
+          .atMost(TIMEOUT)
           .pollInterval(Duration.ofMillis(300))
           .until(() -> database.applied() >= ledger.size());
       zombie.terminate();
@@ -102,7 +100,7 @@ class RelayIT {
     assertThat(database.query("select number from outbox where sent_at is null")).isEmpty();
   }
 
-  /** The rows of this writer's orders, each in a transaction as sql/README.md has it. */
+  /** Writes the rows of this writer's orders, one per transaction, as sql/README.md describes. */
   private static Void write(Database database, TestLedger ledger, int writer, Semaphore permits)
       throws InterruptedException {
     for (TestLedger.Entry entry : ledger.entries()) {
@@ -178,7 +176,7 @@ class RelayIT {
 
   private static void awaitLine(JavaProcess process, String line) {
     await()
-        .atMost(LONG)
+        .atMost(TIMEOUT)
         .until(
             () -> {
               assertThat(process.isAlive()).as(process::stderr).isTrue();
@@ -188,7 +186,7 @@ class RelayIT {
 
   private static void awaitSent(LedgerDatabase database, int rows, JavaProcess relay) {
     await()
-        .atMost(LONG)
+        .atMost(TIMEOUT)
         .pollInterval(Duration.ofMillis(50))
         .until(
             () -> {

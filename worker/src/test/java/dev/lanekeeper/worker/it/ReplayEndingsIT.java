@@ -22,7 +22,6 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,21 +30,21 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import tools.jackson.databind.JsonNode;
 
 /**
- * How a replay ended is told by its exit code, and its summary agrees. On a broker that takes no
- * large messages.
+ * Tests that the exit code and the summary of a replay agree on its outcome. The broker has a small
+ * message size limit.
  */
 @EnabledIfSystemProperty(named = "lanekeeper.broker", matches = "local")
 @Execution(ExecutionMode.CONCURRENT)
 class ReplayEndingsIT {
-  private static final Duration LONG = Duration.ofMinutes(2);
-  private static final int LARGEST_BODY = 8 * 1024;
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+  private static final int MAX_BODY_BYTES = 8 * 1024;
   private static LocalTestBroker broker;
 
   @TempDir Path folder = Path.of("");
 
   @BeforeAll
   static void startBroker() {
-    broker = LocalTestBroker.start(LARGEST_BODY);
+    broker = LocalTestBroker.start(MAX_BODY_BYTES);
   }
 
   @AfterAll
@@ -54,7 +53,7 @@ class ReplayEndingsIT {
   }
 
   @Test
-  void unknownHostIsNotSuccess() throws Exception {
+  void unknownHostIsReportedAsUnavailable() throws Exception {
     Path ledger = TestLedger.interleaved(1, 1, 1).write(folder.resolve("ledger.csv"));
 
     JavaProcess.Result result =
@@ -70,7 +69,7 @@ class ReplayEndingsIT {
                     "--endpoints",
                     "no-such-host.invalid:8081",
                     ledger.toString()))
-            .await(LONG);
+            .await(TIMEOUT);
 
     assertThat(result.exitCode()).as(result.stderr()).isEqualTo(69);
     assertThat(result.stderr()).contains("no-such-host.invalid:8081");
@@ -79,31 +78,31 @@ class ReplayEndingsIT {
   }
 
   @Test
-  void brokerThatDiesHalfWayMeansPartlySentAndTheSummarySaysHowFar() throws Exception {
-    try (LocalTestBroker mortal = LocalTestBroker.start()) {
-      mortal.createTopic("dies", 4);
-      assertPartlySent(mortal, new Programs(folder, mortal, "dies", "dies"));
+  void brokerCrashIsReportedAsAPartialSendWithItsProgress() throws Exception {
+    try (LocalTestBroker ownBroker = LocalTestBroker.start()) {
+      ownBroker.createTopic("dies", 4);
+      assertPartlySent(ownBroker, new Programs(folder, ownBroker, "dies", "dies"));
     }
   }
 
-  private void assertPartlySent(LocalTestBroker mortal, Programs programs) throws Exception {
+  private void assertPartlySent(LocalTestBroker ownBroker, Programs programs) throws Exception {
     TestLedger ledger = TestLedger.interleaved(10, 300, 3);
     Path receipts = folder.resolve("receipts.jsonl");
     String[] options = {"--output", "json", "--receipts", receipts.toString()};
 
-    JavaProcess.Result partly;
+    JavaProcess.Result partial;
     try (JavaProcess replay = programs.startReplay(ledger, options)) {
       await()
-          .atMost(LONG)
+          .atMost(TIMEOUT)
           .pollInterval(Duration.ofMillis(5))
           .until(() -> lines(receipts).size() >= 50 || !replay.isAlive());
-      mortal.kill();
-      partly = replay.await(LONG);
+      ownBroker.kill();
+      partial = replay.await(TIMEOUT);
     }
-    assertThat(partly.exitCode()).as(partly.stderr()).isEqualTo(75);
-    assertSummaryAgrees(summary(partly), ledger, lines(receipts));
+    assertThat(partial.exitCode()).as(partial.stderr()).isEqualTo(75);
+    assertSummaryAgrees(summary(partial), ledger, lines(receipts));
 
-    mortal.startAgain();
+    ownBroker.startAgain();
     JavaProcess.Result rest = programs.replayMore(ledger, options);
     assertThat(rest.exitCode()).as(rest.stderr()).isZero();
     assertThat(summary(rest).path("complete").asBoolean()).isTrue();
@@ -111,10 +110,8 @@ class ReplayEndingsIT {
         .hasSize(ledger.size());
   }
 
-  @DisplayName(
-      "With skip-order each order is sent up to its first wrong record, and that is a part")
   @Test
-  void ordersAreSentUpToTheirFirstWrongRecord() throws Exception {
+  void skipOrderSendsEachOrderUpToItsFirstInvalidRecord() throws Exception {
     broker.createTopic("skip-order", 4);
     Path ledger =
         Files.writeString(
@@ -145,14 +142,14 @@ class ReplayEndingsIT {
   }
 
   @Test
-  void rateLimitsHowManyMessagesAreSentInASecond() throws Exception {
+  void rateLimitsMessagesPerSecond() throws Exception {
     broker.createTopic("rate", 4);
 
     JavaProcess.Result result =
         new Programs(folder, broker, "rate", "unused")
             .startReplay(
                 TestLedger.interleaved(3, 10, 3), "--rate=20", "--in-flight=3", "--output=json")
-            .await(LONG);
+            .await(TIMEOUT);
 
     assertThat(result.exitCode()).as(result.stderr()).isZero();
     assertThat(summary(result).path("sent").asInt()).isEqualTo(30);
@@ -160,7 +157,7 @@ class ReplayEndingsIT {
   }
 
   @Test
-  void closedStandardOutputIsNotSuccessAlthoughAllIsSent() throws Exception {
+  void closedStandardOutputFailsEvenIfEverythingIsSent() throws Exception {
     broker.createTopic("closed-stdout", 4);
     Path ledger = TestLedger.interleaved(3, 3, 3).write(folder.resolve("ledger.csv"));
     Path receipts = folder.resolve("receipts.jsonl");
@@ -181,7 +178,7 @@ class ReplayEndingsIT {
             .start();
     process.getInputStream().close();
 
-    assertThat(process.waitFor(LONG.toSeconds(), TimeUnit.SECONDS)).isTrue();
+    assertThat(process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
     assertThat(process.exitValue()).isEqualTo(74);
     assertThat(Files.readString(folder.resolve("stderr.txt")))
         .contains("standard output was closed before everything was written");
@@ -189,11 +186,11 @@ class ReplayEndingsIT {
   }
 
   @Test
-  void bodyThatThisBrokerDoesNotTakeIsKnownBeforeAnythingIsSent() throws Exception {
+  void oversizedBodyIsRejectedBeforeAnythingIsSent() throws Exception {
     broker.createTopic("too-large", 4);
     Path ledger =
         TestLedger.interleaved(2, 2, 3)
-            .add("add", "O-0", "t9", 3, 1, "n".repeat(LARGEST_BODY))
+            .add("add", "O-0", "t9", 3, 1, "n".repeat(MAX_BODY_BYTES))
             .write(folder.resolve("ledger.csv"));
     Path receipts = folder.resolve("receipts.jsonl");
 

@@ -26,27 +26,27 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(BrokerExtension.class)
 class RollingRestartIT {
   private static final int ORDERS = 40;
-  private static final int UNTOUCHED = 75;
+  private static final int BASELINE_MESSAGES = 75;
 
   /**
-   * The promise is 2 s, for a machine that is not busy with the starts of processes themselves; a
-   * lease that was not handed back would take 30.
+   * The documented limit of 2 s assumes a machine that is not busy starting processes. A lease that
+   * was not released would cause a delay of 30 s.
    */
-  private static final Duration EXTRA = Duration.ofSeconds(Long.getLong("rolling.seconds", 10));
+  private static final Duration MAX_EXTRA_DELAY =
+      Duration.ofSeconds(Long.getLong("rolling.seconds", 10));
 
-  /** What a long poll of the client that stops brings waits until it has stopped. */
-  private static final Duration EXTRA_IN_PUSH_MODE = Duration.ofSeconds(30);
+  /** Messages fetched by the long poll of a stopping client wait until that client has stopped. */
+  private static final Duration MAX_EXTRA_PUSH_DELAY = Duration.ofSeconds(30);
 
-  private static final Duration SOON = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   @TempDir Path folder = Path.of("");
 
   @Incident("versions-differ")
   @Test
-  @DisplayName(
-      "no message waits for the lease of a worker that stopped; -Drolling.seconds=2: or 2 s")
+  @DisplayName("no message waits for a stopped worker's lease; strict limit: -Drolling.seconds=2")
   void rollingRestartDelaysNoMessage(TestBroker broker) throws Exception {
-    replaceOneAfterTheOther("rolling", "simple", EXTRA, broker);
+    assertRollingRestart("rolling", "simple", MAX_EXTRA_DELAY, broker);
   }
 
   @Test
@@ -57,11 +57,11 @@ class RollingRestartIT {
       disabledReason = "a push client takes up to 23 s to stop: set -Drolling.push=true")
   void rollingRestartInPushModeDelaysNoMessageForLongerThanALongPoll(TestBroker broker)
       throws Exception {
-    replaceOneAfterTheOther("rolling-push", "push", EXTRA_IN_PUSH_MODE, broker);
+    assertRollingRestart("rolling-push", "push", MAX_EXTRA_PUSH_DELAY, broker);
   }
 
-  private void replaceOneAfterTheOther(String name, String mode, Duration extra, TestBroker broker)
-      throws Exception {
+  private void assertRollingRestart(
+      String name, String mode, Duration maxExtraDelay, TestBroker broker) throws Exception {
     broker.createTopic(name, 8);
     broker.createGroup(name, true);
     Programs programs = new Programs(folder, broker, name, name);
@@ -69,46 +69,48 @@ class RollingRestartIT {
     database.migrate();
 
     try (SteadyLoad load = SteadyLoad.start(broker.endpoints(), name, ORDERS)) {
-      JavaProcess first = ready(programs, database, mode);
-      JavaProcess second = ready(programs, database, mode);
+      JavaProcess first = startReadyWorker(programs, database, mode);
+      JavaProcess second = startReadyWorker(programs, database, mode);
       int begin = load.sent();
-      await().atMost(SOON).until(() -> load.sent() >= begin + UNTOUCHED);
+      await().atMost(TIMEOUT).until(() -> load.sent() >= begin + BASELINE_MESSAGES);
       int restart = load.sent();
 
-      JavaProcess third = ready(programs, database, mode);
+      JavaProcess third = startReadyWorker(programs, database, mode);
       stop(first);
-      JavaProcess fourth = ready(programs, database, mode);
+      JavaProcess fourth = startReadyWorker(programs, database, mode);
       stop(second);
       int end = load.sent();
-      await().atMost(SOON).until(() -> load.sent() >= end + UNTOUCHED);
+      await().atMost(TIMEOUT).until(() -> load.sent() >= end + BASELINE_MESSAGES);
       load.stop();
 
-      await().atMost(SOON).until(() -> database.applied() == load.sent());
+      await().atMost(TIMEOUT).until(() -> database.applied() == load.sent());
       stop(third);
       stop(fourth);
       List<Duration> delays = load.delays(database);
-      Duration usual = longest(delays.subList(begin, restart));
+      Duration baseline = longest(delays.subList(begin, restart));
       Duration longest = longest(delays.subList(restart, delays.size()));
       System.out.printf(
-          "%s mode, longest delay: %s without a restart, %s with them%n", mode, usual, longest);
-      assertThat(longest).isLessThan(usual.plus(extra));
+          "%s mode, longest delay: %s without a restart, %s with them%n", mode, baseline, longest);
+      assertThat(longest).isLessThan(baseline.plus(maxExtraDelay));
       assertThat(database.commits())
           .hasSize(ORDERS)
-          .allSatisfy((order, sequences) -> assertThat(sequences).isEqualTo(countingUp(sequences)));
+          .allSatisfy(
+              (order, sequences) -> assertThat(sequences).isEqualTo(expectedSequences(sequences)));
     }
   }
 
-  private static JavaProcess ready(Programs programs, LedgerDatabase database, String mode) {
+  private static JavaProcess startReadyWorker(
+      Programs programs, LedgerDatabase database, String mode) {
     JavaProcess worker = programs.faultyWorker(database, "--mode", mode, "--invisible-time", "30s");
     try (HealthWatch health = HealthWatch.of(worker)) {
-      await().atMost(SOON).until(health::isReady);
+      await().atMost(TIMEOUT).until(health::isReady);
     }
     return worker;
   }
 
   private static void stop(JavaProcess worker) throws InterruptedException {
     worker.terminate();
-    JavaProcess.Result result = worker.await(SOON);
+    JavaProcess.Result result = worker.await(TIMEOUT);
     assertThat(result.exitCode()).as(result.stderr()).isZero();
   }
 
@@ -116,7 +118,7 @@ class RollingRestartIT {
     return delays.stream().max(Duration::compareTo).orElseThrow();
   }
 
-  private static List<Long> countingUp(List<Long> sequences) {
+  private static List<Long> expectedSequences(List<Long> sequences) {
     return LongStream.rangeClosed(1, sequences.size()).boxed().toList();
   }
 }

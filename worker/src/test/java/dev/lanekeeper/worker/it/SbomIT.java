@@ -5,13 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lanekeeper.worker.testing.Jars;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The bill of materials that stands beside the jar. */
+/** Tests the software bill of materials that is built with the jar. */
 class SbomIT {
 
   @Test
@@ -19,8 +18,7 @@ class SbomIT {
       named = "lanekeeper.maven",
       matches = "offline true",
       disabledReason = "Maven makes no bill of materials when it is offline (-o)")
-  @DisplayName("it names what is in the jar, with versions, and nothing of the tests")
-  void billNamesWhatIsInTheJar() {
+  void sbomListsRuntimeDependenciesWithVersionsAndNoTestDependencies() {
     Path bill = Jars.worker().resolveSibling("worker.cdx.json");
     JsonNode sbom = JsonMapper.shared().readTree(bill.toFile());
     assertThat(sbom.path("bomFormat").asString()).isEqualTo("CycloneDX");

@@ -35,7 +35,7 @@ import tools.jackson.databind.json.JsonMapper;
     disabledReason = "it needs the worker.jar of another version: run ops/side-by-side COMMIT")
 class SideBySideIT {
   static final String OTHER_JAR = "lanekeeper.jar.other-worker";
-  private static final Duration SOON = Duration.ofMinutes(3);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   @TempDir Path folder = Path.of("");
 
@@ -55,9 +55,9 @@ class SideBySideIT {
     programs.replay(ledger);
     programs.replay(ledger); // Every message is a duplicate, for whichever version gets it.
     older.kill();
-    await().atMost(SOON).until(() -> database.applied() == ledger.size());
+    await().atMost(TIMEOUT).until(() -> database.applied() == ledger.size());
 
-    assertThat(appliedBy(newer)).isPositive();
+    assertThat(stopAndCountApplied(newer)).isPositive();
     OnceAndInOrder.check(database, ledger);
   }
 
@@ -68,14 +68,14 @@ class SideBySideIT {
 
   private static JavaProcess ready(JavaProcess worker) {
     try (HealthWatch health = HealthWatch.of(worker)) {
-      await().atMost(SOON).until(health::isReady);
+      await().atMost(TIMEOUT).until(health::isReady);
     }
     return worker;
   }
 
-  private static int appliedBy(JavaProcess worker) throws InterruptedException {
+  private static int stopAndCountApplied(JavaProcess worker) throws InterruptedException {
     worker.terminate();
-    JavaProcess.Result result = worker.await(SOON);
+    JavaProcess.Result result = worker.await(TIMEOUT);
     assertThat(result.exitCode()).as(result.stderr()).isZero();
     return JsonMapper.shared().readTree(result.stdout()).get(0).path("applied").asInt();
   }
@@ -93,14 +93,14 @@ class SideBySideIT {
         JavaProcess newer = ready(stream.worker(Jars.worker(), "--mode", mode))) {
       for (int round = 0; round < 8; round++) {
         stream.sendMixed(20, random);
-        await().atMost(SOON).until(() -> stream.pending() < 10);
+        await().atMost(TIMEOUT).until(() -> stream.pending() < 10);
       }
-      assertThat(appliedBy(older)).isPositive();
+      assertThat(stopAndCountApplied(older)).isPositive();
       stream.sendMixed(60, random);
-      await().atMost(SOON).until(() -> stream.deferred() > 0);
-      await().atMost(SOON).until(() -> stream.pending() == 0);
+      await().atMost(TIMEOUT).until(() -> stream.deferred() > 0);
+      await().atMost(TIMEOUT).until(() -> stream.pending() == 0);
 
-      assertThat(appliedBy(newer)).isPositive();
+      assertThat(stopAndCountApplied(newer)).isPositive();
       stream.assertOnceAndInOrder();
     }
   }

@@ -27,14 +27,14 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** The Sequential Convoy: ledger messages are split into operations, which a worker applies. */
 @ExtendWith(BrokerExtension.class)
 class SplitIT {
-  private static final Duration LONG = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   @TempDir Path folder = Path.of("");
 
   @Execution(ExecutionMode.CONCURRENT)
   @Test
   @DisplayName("split is stopped and killed half way; every operation is applied once and in order")
-  void killedSplitIsStartedAgain(TestBroker broker) throws Exception {
+  void killedSplitResumesOnceAndInOrder(TestBroker broker) throws Exception {
     Programs programs = programs(broker, "split");
     LedgerDatabase database = new LedgerDatabase(Engine.POSTGRESQL, folder);
     database.migrate();
@@ -63,7 +63,7 @@ class SplitIT {
 
       assertThat(last.exitCode()).as(last.stderr()).isZero();
       await()
-          .atMost(LONG)
+          .atMost(TIMEOUT)
           .pollInterval(Duration.ofMillis(300))
           .until(() -> database.applied() >= ledger.size());
       worker.terminate();
@@ -74,10 +74,9 @@ class SplitIT {
 
   @Execution(ExecutionMode.CONCURRENT)
   @Test
-  @DisplayName("a ledger message with a wrong record stays where it is until it is left out")
-  void wrongRecordStaysWhereItIs(TestBroker broker) throws Exception {
+  void invalidLedgerMessageStaysInTheQueueUntilItIsLeftOut(TestBroker broker) throws Exception {
     Programs programs = programs(broker, "split-wrong");
-    String id = sendWrong(broker, "split-wrong-in");
+    String id = sendInvalid(broker, "split-wrong-in");
 
     JavaProcess.Result refused = programs.producerTool(split("split-wrong"));
 
@@ -125,7 +124,7 @@ class SplitIT {
 
   private static void awaitApplied(LedgerDatabase database, int operations, JavaProcess split) {
     await()
-        .atMost(LONG)
+        .atMost(TIMEOUT)
         .pollInterval(Duration.ofMillis(20))
         .until(
             () -> {
@@ -137,7 +136,7 @@ class SplitIT {
   }
 
   /** Sends a ledger message that 'batch' would refuse; returns its id. */
-  private static String sendWrong(TestBroker broker, String topic) throws Exception {
+  private static String sendInvalid(TestBroker broker, String topic) throws Exception {
     String body =
         """
         [{"op":"create","order_id":"A","txn_id":"t1","seq":1,"amount":1,"currency":"EUR"},\

@@ -32,14 +32,14 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Workers that are told to stop in the middle of their work. */
+/** Tests the shutdown of workers that are processing messages. */
 @ExtendWith(BrokerExtension.class)
 class StopIT {
   private static final int ORDERS = 50;
   private static final int OPERATIONS = 4;
   private static final Pattern METRICS = Pattern.compile("metrics at (http://\\S+)/metrics");
 
-  private static final String IN_WORK =
+  private static final String RUNNING_HANDLERS =
       """
       select pid from pg_stat_activity
        where datname = current_database() and state = 'idle in transaction'
@@ -53,13 +53,13 @@ class StopIT {
 
   @Execution(ExecutionMode.CONCURRENT)
   @ParameterizedTest
-  @DisplayName("SIGTERM: what is in work ends and is acknowledged, what waits is handed back")
   @ValueSource(strings = {"simple", "push"})
-  void workEndsAndWaitingMessagesGoBack(String mode, TestBroker broker) throws Exception {
+  void sigtermFinishesRunningMessagesAndReleasesWaitingOnes(String mode, TestBroker broker)
+      throws Exception {
     Programs programs = programs(broker, "stop-" + mode, 2);
     LedgerDatabase database = new LedgerDatabase(Engine.POSTGRESQL, folder);
     TestLedger ledger = new TestLedger();
-    // The first message takes its time while the others are cached.
+    // The first message is slow, so the others wait in the client's cache.
     TestLedger.interleaved(ORDERS, OPERATIONS, 6)
         .entries()
         .forEach(
@@ -84,14 +84,14 @@ class StopIT {
             "32",
             "--concurrency",
             "2",
-            "--preflight", // It warns of a database for tests, and no line but these is wanted.
+            "--preflight", // It would warn about the test database, and no warning is allowed.
             "off")) {
       awaitRunningHandler(worker, database);
       URI readiness = readiness(worker);
       assertThat(status(readiness)).isEqualTo(200);
       worker.terminate();
       await().atMost(Duration.ofSeconds(3)).until(() -> status(readiness) == 503);
-      assertThat(database.query(IN_WORK)).as("still in work").isNotEmpty();
+      assertThat(database.query(RUNNING_HANDLERS)).as("the handler is still running").isNotEmpty();
       stopped = worker.await(Duration.ofSeconds(35));
       assertThat(status(readiness)).as("the port is closed").isZero();
     }
@@ -119,7 +119,7 @@ class StopIT {
 
   @Execution(ExecutionMode.CONCURRENT)
   @Test
-  @DisplayName("longer than --drain-timeout: rolls back, 75 in time; a second SIGTERM: 143 at once")
+  @DisplayName("a handler rolls back at --drain-timeout (exit 75) or a second SIGTERM (exit 143)")
   void longHandlerRollsBack(TestBroker broker) throws Exception {
     Programs programs = programs(broker, "stop-long", 1);
     LedgerDatabase database = new LedgerDatabase(Engine.POSTGRESQL, folder);
@@ -130,10 +130,11 @@ class StopIT {
     try (JavaProcess worker =
         programs.faultyWorker(database, "--invisible-time", "10s", "--drain-timeout", "7s")) {
       awaitRunningHandler(worker, database);
-      long begun = System.nanoTime();
+      long startNanos = System.nanoTime();
       worker.terminate();
       JavaProcess.Result result = worker.await(Duration.ofSeconds(20));
-      assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(Duration.ofSeconds(9));
+      assertThat(Duration.ofNanos(System.nanoTime() - startNanos))
+          .isLessThan(Duration.ofSeconds(9));
       assertThat(result.exitCode()).as(result.stderr()).isEqualTo(75);
       assertThat(result.stderr()).contains("not finished within --drain-timeout");
     }
@@ -143,10 +144,11 @@ class StopIT {
       awaitRunningHandler(worker, database);
       worker.terminate();
       await().atMost(Duration.ofSeconds(5)).until(() -> worker.stderr().contains("SIGTERM:"));
-      long begun = System.nanoTime();
+      long startNanos = System.nanoTime();
       worker.terminate();
       assertThat(worker.await(Duration.ofSeconds(20)).exitCode()).isEqualTo(143);
-      assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(Duration.ofSeconds(3));
+      assertThat(Duration.ofNanos(System.nanoTime() - startNanos))
+          .isLessThan(Duration.ofSeconds(3));
     }
     assertThat(database.applied()).isZero();
 
@@ -157,8 +159,7 @@ class StopIT {
 
   @Execution(ExecutionMode.CONCURRENT)
   @Test
-  @DisplayName("push mode, a second SIGTERM: 143 at once, and what is in work rolls back")
-  void secondSignalEndsPushModeAtOnce(TestBroker broker) throws Exception {
+  void secondSigtermRollsBackAndExitsImmediatelyInPushMode(TestBroker broker) throws Exception {
     Programs programs = programs(broker, "stop-push-twice", 1);
     LedgerDatabase database = new LedgerDatabase(Engine.POSTGRESQL, folder);
     database.migrate();
@@ -168,17 +169,18 @@ class StopIT {
       awaitRunningHandler(worker, database);
       worker.terminate();
       await().atMost(Duration.ofSeconds(5)).until(() -> worker.stderr().contains("SIGTERM:"));
-      long begun = System.nanoTime();
+      long startNanos = System.nanoTime();
       worker.terminate();
       assertThat(worker.await(Duration.ofSeconds(20)).exitCode()).isEqualTo(143);
-      assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(Duration.ofSeconds(3));
+      assertThat(Duration.ofNanos(System.nanoTime() - startNanos))
+          .isLessThan(Duration.ofSeconds(3));
     }
     assertThat(database.applied()).isZero();
   }
 
   @Execution(ExecutionMode.CONCURRENT)
   @Test
-  @DisplayName("push mode, longer than --drain-timeout: rolls back, 75 in time: -Dstop.push=true")
+  @DisplayName("push mode: a handler rolls back at --drain-timeout (exit 75): -Dstop.push=true")
   @EnabledIfSystemProperty(
       named = "stop.push",
       matches = "true",
@@ -198,22 +200,23 @@ class StopIT {
 
     try (JavaProcess worker = programs.faultyWorker(database, options)) {
       awaitRunningHandler(worker, database);
-      long begun = System.nanoTime();
+      long startNanos = System.nanoTime();
       worker.terminate();
       JavaProcess.Result result = worker.await(Duration.ofSeconds(60));
-      assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(Duration.ofSeconds(28));
+      assertThat(Duration.ofNanos(System.nanoTime() - startNanos))
+          .isLessThan(Duration.ofSeconds(28));
       assertThat(result.exitCode()).as(result.stderr()).isEqualTo(75);
       assertThat(result.stderr()).contains("not finished within --drain-timeout");
     }
     assertThat(database.applied()).isZero();
 
-    // The next worker has the message when the proxy takes the one that was cut off for dead.
-    long begun = System.nanoTime();
+    // The next worker receives the message once the proxy has expired the aborted client.
+    long startNanos = System.nanoTime();
     try (JavaProcess worker = programs.faultyWorker(database, options)) {
       await().atMost(Duration.ofMinutes(3)).until(() -> database.applied() == 1);
       System.out.printf(
           "push mode: what was cut off came again after %s%n",
-          Duration.ofNanos(System.nanoTime() - begun));
+          Duration.ofNanos(System.nanoTime() - startNanos));
       worker.terminate();
       assertThat(worker.await(Duration.ofSeconds(60)).exitCode()).as(worker.stderr()).isZero();
     }
@@ -222,8 +225,7 @@ class StopIT {
 
   @Execution(ExecutionMode.CONCURRENT)
   @Test
-  @DisplayName("the embedded H2 does not wait for a handler that is cut off: 75 in time")
-  void longHandlerDoesNotHoldUpH2(TestBroker broker) throws Exception {
+  void abortedHandlerDoesNotDelayClosingH2(TestBroker broker) throws Exception {
     Programs programs = programs(broker, "stop-h2", 1);
     LedgerDatabase database = new LedgerDatabase(Engine.H2, folder);
     programs.replay(new TestLedger().add("create", "A", "t1", 1, 100, "pause:20000"));
@@ -234,10 +236,11 @@ class StopIT {
       await()
           .atMost(Duration.ofMinutes(1))
           .until(() -> health.metric("lanekeeper_attempts_total") == 1);
-      long begun = System.nanoTime();
+      long startNanos = System.nanoTime();
       worker.terminate();
       JavaProcess.Result result = worker.await(Duration.ofSeconds(20));
-      assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(Duration.ofSeconds(9));
+      assertThat(Duration.ofNanos(System.nanoTime() - startNanos))
+          .isLessThan(Duration.ofSeconds(9));
       assertThat(result.exitCode()).as(result.stderr()).isEqualTo(75);
     }
     assertThat(database.applied()).isZero();
@@ -252,7 +255,10 @@ class StopIT {
   private static void awaitRunningHandler(JavaProcess worker, LedgerDatabase database) {
     await()
         .atMost(Duration.ofMinutes(3))
-        .until(() -> worker.stderr().contains("receiving:") && !database.query(IN_WORK).isEmpty());
+        .until(
+            () ->
+                worker.stderr().contains("receiving:")
+                    && !database.query(RUNNING_HANDLERS).isEmpty());
   }
 
   private static URI readiness(JavaProcess worker) {
@@ -261,7 +267,7 @@ class StopIT {
     return URI.create(matcher.group(1) + "/readyz");
   }
 
-  /** The status; 0 when nobody listens. */
+  /** Returns the HTTP status, or 0 if the port is closed. */
   private static int status(URI uri) throws IOException, InterruptedException {
     try {
       HttpRequest request = HttpRequest.newBuilder(uri).timeout(Duration.ofSeconds(5)).build();

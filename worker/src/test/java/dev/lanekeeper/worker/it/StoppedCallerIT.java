@@ -24,76 +24,74 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * A worker stands still in its call for longer than its lease, its message comes to another one,
- * and the first goes on.
+ * Suspends a worker during its external call until its lease expires. A second worker receives the
+ * message, and then the first one resumes.
  */
 @ExtendWith(BrokerExtension.class)
 class StoppedCallerIT {
-  private static final Duration LONG = Duration.ofMinutes(3);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   @TempDir Path folder = Path.of("");
 
   @Test
   @Execution(ExecutionMode.CONCURRENT)
-  @DisplayName("a live claim: the second delivery does not run, and the first one's call counts")
-  void liveClaimKeepsTheSecondDeliveryAway(TestBroker broker) throws Exception {
-    try (Scene scene = new Scene(folder, broker, "claim-alive", Duration.ofMinutes(5));
-        JavaProcess other = scene.firstStopsAndOtherStarts();
+  void activeClaimPreventsASecondCall(TestBroker broker) throws Exception {
+    try (Scenario scenario = new Scenario(folder, broker, "claim-alive", Duration.ofMinutes(5));
+        JavaProcess other = scenario.suspendFirstAndStartOther();
         HealthWatch watch = HealthWatch.of(other)) {
       awaitMetric(watch, "lanekeeper_attempts_failed_total{kind=\"environment");
-      scene.first.goOn();
-      await().atMost(LONG).until(() -> scene.inbox().size() == 1);
+      scenario.first.goOn();
+      await().atMost(TIMEOUT).until(() -> scenario.inbox().size() == 1);
       awaitMetric(watch, "lanekeeper_messages_total{fate=\"duplicate");
 
-      assertThat(scene.endpoint.waiting()).isEqualTo(1);
-      assertThat(scene.effect()).singleElement().asString().startsWith("done 1 ");
-      assertThat(scene.inbox()).containsExactly("applied 1 effect 1");
-      assertThat(scene.first.stderr()).doesNotContain("effect claim lost", "ERROR");
-      scene.assertNothingIsHeldAndBothEndInOrder(other);
+      assertThat(scenario.endpoint.waiting()).isEqualTo(1);
+      assertThat(scenario.effect()).singleElement().asString().startsWith("done 1 ");
+      assertThat(scenario.inbox()).containsExactly("applied 1 effect 1");
+      assertThat(scenario.first.stderr()).doesNotContain("effect claim lost", "ERROR");
+      scenario.assertNothingIsHeldAndBothStopCleanly(other);
     }
   }
 
   @Test
   @Execution(ExecutionMode.CONCURRENT)
-  @DisplayName(
-      "a claim that ended: the second call is seen, and the first one's result not written")
+  @DisplayName("after a claim expires, the second call is reported and the first result discarded")
   void ownerThatLostItsClaimWritesNothing(TestBroker broker) throws Exception {
-    try (Scene scene = new Scene(folder, broker, "claim-lost", Duration.ofSeconds(1));
-        JavaProcess other = scene.firstStopsAndOtherStarts();
+    try (Scenario scenario = new Scenario(folder, broker, "claim-lost", Duration.ofSeconds(1));
+        JavaProcess other = scenario.suspendFirstAndStartOther();
         HealthWatch watch = HealthWatch.of(other)) {
-      await().atMost(LONG).until(() -> scene.inbox().size() == 1);
-      List<String> settled = scene.effect();
+      await().atMost(TIMEOUT).until(() -> scenario.inbox().size() == 1);
+      List<String> settled = scenario.effect();
       assertThat(settled).singleElement().asString().startsWith("done 3 ");
       assertThat(other.stderr()).contains("effect taken over: ");
       assertThat(watch.metric("lanekeeper_effects_total{outcome=\"called again")).isEqualTo(1);
 
-      scene.first.goOn();
-      await().atMost(LONG).until(() -> scene.first.stderr().contains("effect claim lost: "));
+      scenario.first.goOn();
+      await().atMost(TIMEOUT).until(() -> scenario.first.stderr().contains("effect claim lost: "));
 
-      assertThat(scene.endpoint.waiting()).isEqualTo(2);
-      assertThat(scene.endpoint.effects()).hasSize(1);
-      assertThat(scene.effect()).isEqualTo(settled);
-      assertThat(scene.inbox()).singleElement().asString().startsWith("applied");
-      scene.assertNothingIsHeldAndBothEndInOrder(other);
+      assertThat(scenario.endpoint.waiting()).isEqualTo(2);
+      assertThat(scenario.endpoint.effects()).hasSize(1);
+      assertThat(scenario.effect()).isEqualTo(settled);
+      assertThat(scenario.inbox()).singleElement().asString().startsWith("applied");
+      scenario.assertNothingIsHeldAndBothStopCleanly(other);
     }
   }
 
   private static void awaitMetric(HealthWatch worker, String start) {
-    await().atMost(LONG).until(() -> worker.metric(start) > 0);
+    await().atMost(TIMEOUT).until(() -> worker.metric(start) > 0);
   }
 
   /**
-   * Two workers and one message. The first has called for it and stands still when the server
-   * answers; the second is there when the message comes again.
+   * Two workers and one message. The first worker makes the call and is suspended before the server
+   * responds. The second worker receives the redelivery.
    */
-  private static final class Scene implements AutoCloseable {
+  private static final class Scenario implements AutoCloseable {
     private final Endpoint endpoint = new Endpoint();
     private final LedgerDatabase database;
     private final Programs programs;
     private final Duration longestCall;
     private final JavaProcess first;
 
-    Scene(Path folder, TestBroker broker, String name, Duration longestCall) throws Exception {
+    Scenario(Path folder, TestBroker broker, String name, Duration longestCall) throws Exception {
       broker.createTopic(name, 1);
       broker.createGroup(name, true);
       database = new LedgerDatabase(Engine.POSTGRESQL, folder);
@@ -106,8 +104,8 @@ class StoppedCallerIT {
       first = worker();
     }
 
-    JavaProcess firstStopsAndOtherStarts() throws InterruptedException {
-      await().atMost(LONG).until(() -> endpoint.waiting() == 1);
+    JavaProcess suspendFirstAndStartOther() throws InterruptedException {
+      await().atMost(TIMEOUT).until(() -> endpoint.waiting() == 1);
       first.standStill();
       endpoint.release();
       return worker();
@@ -121,7 +119,7 @@ class StoppedCallerIT {
           Optional.empty(),
           "--on-unknown-effect",
           "again",
-          "--defer-after", // The broker delivers no deferred message again.
+          "--defer-after", // A deferred message would not be redelivered.
           "off",
           "--receive-loops",
           "1",
@@ -138,14 +136,14 @@ class StoppedCallerIT {
       return database.query("select fate || ' ' || attempts || ' ' || result from inbox");
     }
 
-    private void assertNothingIsHeldAndBothEndInOrder(JavaProcess other)
+    private void assertNothingIsHeldAndBothStopCleanly(JavaProcess other)
         throws InterruptedException {
       assertThat(database.query("select event_id from held_message")).isEmpty();
       assertThat(database.query("select state from message_group")).containsExactly("open");
       first.terminate();
       other.terminate();
-      assertThat(first.await(LONG).exitCode()).as(first.stderr()).isZero();
-      assertThat(other.await(LONG).exitCode()).as(other.stderr()).isZero();
+      assertThat(first.await(TIMEOUT).exitCode()).as(first.stderr()).isZero();
+      assertThat(other.await(TIMEOUT).exitCode()).as(other.stderr()).isZero();
     }
 
     @Override

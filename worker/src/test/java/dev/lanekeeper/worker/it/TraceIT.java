@@ -14,19 +14,17 @@ import dev.lanekeeper.worker.testing.TestLedger;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The packaged programs send traces as the standard variables say. */
+/** Tests that the packaged programs export traces as the OpenTelemetry variables specify. */
 @ExtendWith(BrokerExtension.class)
 class TraceIT {
   @TempDir Path folder = Path.of("");
 
   @Test
-  @DisplayName("what the producer sent and what the worker did with it is in one trace a message")
-  void producerAndWorkerAreInOneTrace(TestBroker broker) throws InterruptedException {
+  void producerAndWorkerShareOneTracePerMessage(TestBroker broker) throws InterruptedException {
     broker.createTopic("trace", 2);
     broker.createGroup("trace", true);
     Programs programs = new Programs(folder, broker, "trace", "trace");
@@ -39,7 +37,7 @@ class TraceIT {
 
       programs.drain(programs.faultyWorker(collector.variables(), database, "--until-idle", "6s"));
       for (String span : List.of("receive trace", "process trace", "settle trace")) {
-        // One may come again, and then has another span in its trace.
+        // A redelivered message has an additional span in its trace.
         assertThat(collector.traces(span)).as(span).hasSameElementsAs(sent);
       }
     }

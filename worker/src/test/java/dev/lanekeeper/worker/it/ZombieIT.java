@@ -16,12 +16,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.LongStream;
 import org.awaitility.core.ConditionTimeoutException;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A worker that stands still for longer than its lease and its transaction, and then goes on. */
+/** Suspends a worker until its lease and its transaction expire, and then resumes it. */
 @ExtendWith(BrokerExtension.class)
 class ZombieIT {
   private static final int ORDERS = 12;
@@ -29,8 +28,8 @@ class ZombieIT {
   private static final int LAST = OPERATIONS + 1;
   private static final Duration LEASE = Duration.ofSeconds(10);
 
-  /** A handler that is in its transaction for longer than any note says: its process is stopped. */
-  private static final String STANDING =
+  /** Selects transactions idle for longer than any handler pause: their worker is suspended. */
+  private static final String STALLED_TRANSACTIONS =
       """
       select pid from pg_stat_activity
        where datname = current_database() and state = 'idle in transaction'
@@ -41,14 +40,14 @@ class ZombieIT {
 
   @Incident("leases-are-lost")
   @Test
-  @DisplayName("stopped in mid-handler beyond its lease: no second effect, no attempt charged")
-  void stoppedWorkerThatGoesOnChangesNothing(TestBroker broker) throws InterruptedException {
+  void resumedWorkerRepeatsNoEffectAndCountsNoAttempt(TestBroker broker)
+      throws InterruptedException {
     broker.createTopic("zombie", 4);
     broker.createGroup("zombie", true);
     Programs programs = new Programs(folder, broker, "zombie", "zombie");
     LedgerDatabase database = new LedgerDatabase(Engine.POSTGRESQL, folder);
     TestLedger ledger = TestLedger.interleaved(ORDERS, LAST, 5).withNote("pause:300");
-    // Not cautious: a start on record cannot be told from a death, and would be counted.
+    // No cautious start: a recorded start would look like a crash and count as an attempt.
     String[] arguments = {
       "--invisible-time",
       LEASE.toSeconds() + "s",
@@ -68,7 +67,7 @@ class ZombieIT {
 
     try (JavaProcess zombie = programs.faultyWorker(database, arguments)) {
       await().atMost(Duration.ofMinutes(3)).until(() -> database.applied() > 0);
-      stopInMidHandler(zombie, database);
+      suspendInHandler(zombie, database);
       long stopped = System.nanoTime();
       try (JavaProcess other = programs.faultyWorker(database, arguments)) {
         assertThat(database.applied()).isLessThan(ORDERS * OPERATIONS);
@@ -105,12 +104,14 @@ class ZombieIT {
     assertThat(database.query("select event_id from held_message")).isEmpty();
   }
 
-  private static void stopInMidHandler(JavaProcess zombie, LedgerDatabase database)
+  private static void suspendInHandler(JavaProcess zombie, LedgerDatabase database)
       throws InterruptedException {
     for (int attempt = 0; attempt < 5; attempt++) {
       zombie.standStill();
       try {
-        await().atMost(Duration.ofSeconds(3)).until(() -> !database.query(STANDING).isEmpty());
+        await()
+            .atMost(Duration.ofSeconds(3))
+            .until(() -> !database.query(STALLED_TRANSACTIONS).isEmpty());
         return;
       } catch (ConditionTimeoutException betweenTwoMessages) {
         int before = database.applied();
