@@ -14,15 +14,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What a command of operators said and how it ended, over a fixture's database. */
+/** The exit code and output of an operator command that ran on a fixture's database. */
 public record CommandRun(int exitCode, String out, String err) {
 
-  /** The commands that it shows, each in a line of its own. */
+  /** Returns the commands suggested in the output. */
   public List<String> shownCommands() {
     return out.lines().filter(line -> line.startsWith("  java ")).map(String::strip).toList();
   }
 
-  /** Runs a command line as a shell reads it, without what starts the program. */
+  /** Splits a {@code java -jar worker.jar} command line with bash, and runs it in this JVM. */
   public static CommandRun pasted(MessageHandler handler, String line) throws IOException {
     Process shell = new ProcessBuilder("bash", "-c", "printf '%s\\0' " + line).start();
     String words = new String(shell.getInputStream().readAllBytes(), UTF_8);
@@ -31,7 +31,7 @@ public record CommandRun(int exitCode, String out, String err) {
     return run(handler, arguments.subList(3, arguments.size() - 1));
   }
 
-  /** Runs a command. */
+  /** Runs a command with the fixture's database, consumer group and topic. */
   public static CommandRun of(
       ProcessingFixture fixture, MessageHandler handler, String... arguments) {
     List<String> all = new ArrayList<>(List.of(arguments));

@@ -15,14 +15,14 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What {@code config show} and {@code config check} say. */
+/** Tests the output of {@code config show} and {@code config check}. */
 class ConfigCommandTest {
   private static final String PASSWORD = "open-sesame";
 
   @TempDir private Path folder = Path.of("");
 
   @Test
-  void showTellsWhereEachSettingComesFrom() throws IOException {
+  void showReportsTheOriginOfEachSetting() throws IOException {
     Path file = file("concurrency=8\nmax-attempts=7\n");
     Result run =
         run(
@@ -47,7 +47,7 @@ class ConfigCommandTest {
   }
 
   @Test
-  void showIsReadableForProgramsToo() {
+  void showSupportsJsonOutput() {
     Result run = run(Map.of(), "show", "--origin", "--output", "json", "--mode", "push");
     JsonNode settings = JsonMapper.shared().readTree(run.out());
     assertThat(settings.valueStream())
@@ -60,7 +60,7 @@ class ConfigCommandTest {
   }
 
   @Test
-  void secretsAreMaskedWhereverTheyStand() throws IOException {
+  void secretsAreMaskedForEverySource() throws IOException {
     Path secret = Files.writeString(folder.resolve("secret"), PASSWORD);
     Map<String, String> environment =
         Map.of(
@@ -86,7 +86,7 @@ class ConfigCommandTest {
   }
 
   @Test
-  void whatTheHttpHandlerSignsAndAsksWithIsNotShown() throws IOException {
+  void httpSigningSecretAndUrlTokenAreMasked() throws IOException {
     Path secret = Files.writeString(folder.resolve("signing"), "whsec_" + PASSWORD);
     String[] arguments = {
       "show",
@@ -109,7 +109,7 @@ class ConfigCommandTest {
   }
 
   @Test
-  void checkTellsAllThatIsWrongAtOnce() throws IOException {
+  void checkReportsAllErrorsAtOnce() throws IOException {
     Path file =
         file("max-atempts=5\nzebra=1\nconcurrency=many\ndb-password=x\ninvisible-time=1s\n");
     Result run =
@@ -139,7 +139,7 @@ class ConfigCommandTest {
   }
 
   @Test
-  void wrongFlagsAreToldAllAtOnceToo() {
+  void allInvalidFlagsAreReportedAtOnce() {
     Result run = run(Map.of(), "check", "--max-attempt", "4", "--concurrency=x", "--watchdog", "y");
     assertThat(run.exitCode()).isEqualTo(64);
     assertThat(run.err())
@@ -168,14 +168,14 @@ class ConfigCommandTest {
   }
 
   @Test
-  void variablesOfOthersAreLeftAlone() {
+  void variablesOfOtherProgramsAreIgnored() {
     Result run =
         run(
             Map.of(
-                "LANEKEEPER_IN_FLIGHT", "64", // the producer-tool's
-                "LANEKEEPER_SERVICE_HOST", "10.0.0.1", // Kubernetes's
+                "LANEKEEPER_IN_FLIGHT", "64", // used by producer-tool
+                "LANEKEEPER_SERVICE_HOST", "10.0.0.1", // set by Kubernetes
                 "LANEKEEPER_PORT_9464_TCP", "tcp://10.0.0.1:9464",
-                "LANEKEEPER_HTTP_PORT", "tcp://10.0.0.1:9464", // of a service lanekeeper-http
+                "LANEKEEPER_HTTP_PORT", "tcp://10.0.0.1:9464", // set for a Service lanekeeper-http
                 "LANEKEEPER_UNLIKE_ANYTHING", "1"),
             "check");
     assertThat(run).isEqualTo(new Result(0, "the settings are valid\n", ""));
@@ -190,7 +190,7 @@ class ConfigCommandTest {
 
   private record Result(int exitCode, String out, String err) {
 
-    /** What stands behind a name, with single spaces. */
+    /** Returns the rest of the setting's row, with spaces collapsed. */
     String row(String name) {
       return out.lines()
           .filter(line -> line.startsWith(name + " "))

@@ -13,7 +13,7 @@ import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** No command prints a password that stands in {@code --db}. */
+/** No command prints a password contained in {@code --db}. */
 class DatabasePasswordTest {
   @ParameterizedTest
   @ValueSource(
@@ -23,8 +23,8 @@ class DatabasePasswordTest {
         "jdbc:h2:file:x;PASSWORD=Geheim1"
       })
   void passwordInTheUrlIsNotPrinted(String url) throws IOException {
-    try (ClosedPort nobody = new ClosedPort()) {
-      Map<String, String> settings = Map.of("LANEKEEPER_ENDPOINTS", nobody.address());
+    try (ClosedPort closedPort = new ClosedPort()) {
+      Map<String, String> settings = Map.of("LANEKEEPER_ENDPOINTS", closedPort.address());
       for (String command : List.of("migrate", "doctor")) {
         StringWriter all = new StringWriter();
         PrintWriter printed = new PrintWriter(all);
@@ -36,7 +36,7 @@ class DatabasePasswordTest {
                     command,
                     "--verbose",
                     "--db",
-                    url.replace("NOBODY", nobody.address()));
+                    url.replace("NOBODY", closedPort.address()));
 
         assertThat(code).as(command + all).isNotZero();
         assertThat(all.toString()).as(command).isNotEmpty().doesNotContain("Geheim1");

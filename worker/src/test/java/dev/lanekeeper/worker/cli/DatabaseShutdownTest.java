@@ -16,29 +16,29 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 
-/** The database is closed while a handler is still at work, which the time to stop has cut off. */
+/** The database is closed while a handler is still running after the shutdown timeout. */
 class DatabaseShutdownTest {
-  private static final Duration SOON = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   @TempDir Path folder = Path.of("");
 
   @ParameterizedTest
   @EachDatabase
-  void handlerThatIsStillAtWorkIsNotWaitedForAndRollsBack(Engine engine) throws Exception {
+  void runningHandlerIsRolledBackWithoutWaiting(Engine engine) throws Exception {
     String url = TestDatabases.newUrl(engine, folder);
-    CountDownLatch inWork = new CountDownLatch(1);
+    CountDownLatch started = new CountDownLatch(1);
     CountDownLatch never = new CountDownLatch(1);
     ProcessingFixture worker = new ProcessingFixture(engine, url);
     assertThat(worker.process(sequenced("A", 1))).isInstanceOf(Outcome.Applied.class);
     worker.handlerDoes(
         (message, handle) -> {
-          inWork.countDown();
+          started.countDown();
           never.await();
           return Optional.empty();
         });
     Thread handler = new Thread(() -> worker.process(sequenced("A", 2)));
     handler.start();
-    assertThat(inWork.await(SOON.toSeconds(), TimeUnit.SECONDS)).isTrue();
+    assertThat(started.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
 
     long begun = System.nanoTime();
     new DatabaseShutdown(worker.database()).close(false, Duration.ofSeconds(1));
@@ -50,7 +50,7 @@ class DatabaseShutdownTest {
       assertThat(next.effects("A")).containsExactly("1", "2");
     } finally {
       never.countDown();
-      handler.join(SOON.toMillis());
+      handler.join(TIMEOUT.toMillis());
     }
   }
 }

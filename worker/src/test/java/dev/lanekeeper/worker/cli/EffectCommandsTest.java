@@ -21,14 +21,14 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The commands of {@code worker.jar effects} as they are typed. */
+/** Tests the {@code worker.jar effects} commands. */
 class EffectCommandsTest {
   private final ProcessingFixture fixture =
       new ProcessingFixture(Engine.H2, OnExhausted.PARK, FirstSequence.ONE);
   private final Caller caller = new Caller();
   private String key = "";
 
-  /** Groups A and B are parked: nobody knows whether their effects happened. */
+  /** Parks groups A and B with effects whose outcome is unknown. */
   @BeforeEach
   void park() {
     fixture.callsOutside(caller, OnUnknownEffect.PARK);
@@ -45,7 +45,7 @@ class EffectCommandsTest {
   }
 
   @Test
-  void listShowsWhatIsOpen() {
+  void listShowsUnresolvedEffects() {
     assertThat(run("effects", "list").out())
         .contains("key", "state", "group", "owner")
         .contains(key, "unknown", "/test/A#1");
@@ -56,7 +56,7 @@ class EffectCommandsTest {
   }
 
   @Test
-  void showSaysWhatToDo() {
+  void showSuggestsTheNextCommands() {
     assertThat(run("effects", "show", key.substring(0, 12)).out())
         .contains("state          unknown", "message        /test/A#1")
         .contains("effects resolve ", "--happened", key)
@@ -69,7 +69,7 @@ class EffectCommandsTest {
   }
 
   @Test
-  void whatHappenedIsSettledByTheRedriveWithoutACall() {
+  void redriveDoesNotRepeatAnEffectResolvedAsHappened() {
     assertThat(run("effects", "resolve", key, "--happened").exitCode()).isEqualTo(64);
     CommandRun resolved =
         run("effects", "resolve", key, "--happened", "--result", "r", "--reason", "saw it");
@@ -85,7 +85,7 @@ class EffectCommandsTest {
   }
 
   @Test
-  void whatDidNotHappenIsMadeByTheRedrive() {
+  void redriveRepeatsAnEffectResolvedAsNotHappened() {
     run("effects", "resolve", key, "--did-not-happen", "--reason", "asked them");
     assertThat(redrive("A").exitCode()).isZero();
     assertThat(caller.calls).isEqualTo(3);
@@ -100,7 +100,7 @@ class EffectCommandsTest {
   }
 
   @Test
-  void handlersAreAskedAboutAll() {
+  void reconcileAsksTheHandlerAboutEveryUnknownEffect() {
     assertThat(run("effects", "reconcile"))
         .satisfies(run -> assertThat(run.exitCode()).isEqualTo(65))
         .satisfies(run -> assertThat(run.out()).contains("its handler does not know either"));
@@ -112,9 +112,9 @@ class EffectCommandsTest {
     assertThat(fixture.query("select result from inbox")).containsExactly("found", "found");
   }
 
-  /** H2 would take it, PostgreSQL would not; and too long a one neither. */
+  /** H2 would accept a NUL character, but PostgreSQL would not. Oversized results fail too. */
   @Test
-  void resultThatCannotBeStoredDoesNotUndoWhatWasFoundOut() {
+  void unstorableResultDoesNotUndoTheReconciliation() {
     caller.answer = Reconciliation.happened(Optional.of("a\0b"));
     assertThat(run("effects", "reconcile").exitCode()).isZero();
     assertThat(fixture.query("select result from effect"))
@@ -122,7 +122,7 @@ class EffectCommandsTest {
   }
 
   @Test
-  void handlerThatIsBrokenIsNoEndOfTheCommand() {
+  void handlerErrorDoesNotAbortReconcile() {
     caller.brokenClass = true;
     assertThat(run("effects", "reconcile"))
         .satisfies(run -> assertThat(run.exitCode()).isEqualTo(65))
@@ -132,7 +132,7 @@ class EffectCommandsTest {
   }
 
   @Test
-  void claimThatIsAliveIsLeftAlone() {
+  void effectWithAnActiveClaimCannotBeResolved() {
     fixture
         .database()
         .jdbi()
@@ -148,7 +148,7 @@ class EffectCommandsTest {
   }
 
   @Test
-  void claimThatHasEndedIsDecidedToo() {
+  void effectWithAnExpiredClaimCanBeResolved() {
     fixture
         .database()
         .jdbi()

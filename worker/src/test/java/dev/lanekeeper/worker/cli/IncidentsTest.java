@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Message groups that need an operator, who follows the runbooks word for word. */
+/** Resolves incidents by running the exact commands of the runbooks. */
 class IncidentsTest {
   private static final Map<String, String> VALUES = Map.of("GROUP", "A");
 
@@ -187,7 +187,7 @@ class IncidentsTest {
     fixture.processToTheEnd(sequenced(group, 1));
   }
 
-  /** What the runbook's metric shows. */
+  /** Returns the value of the gauge that the runbooks refer to. */
   private double groups(String state) {
     PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     new GroupMetrics(registry)

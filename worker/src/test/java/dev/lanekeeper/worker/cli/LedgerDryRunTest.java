@@ -10,13 +10,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the producer-tool's dry run is told, and what not. */
+/** Tests which environment variables are passed to the producer-tool's dry run. */
 class LedgerDryRunTest {
   @ParameterizedTest
   @ValueSource(
@@ -29,14 +28,14 @@ class LedgerDryRunTest {
         "LANEKEEPER_RECEIPTS",
         "LANEKEEPER_NEWER_SETTING"
       })
-  void workersSettingsStayWithTheWorker(String variable) {
+  void workerSettingsAreNotPassedOn(String variable) {
     assertThat(LedgerDryRun.isOwn(variable)).isTrue();
   }
 
-  /** Whatever decides how 'validate' reads a ledger decides it here. */
+  /** The dry run must parse a ledger with the same settings as {@code validate}. */
   @ParameterizedTest
   @MethodSource("optionsOfValidate")
-  void howALedgerIsReadIsPassedOn(String option) {
+  void parsingSettingsArePassedOn(String option) {
     String variable = "LANEKEEPER_" + option.toUpperCase(Locale.ROOT).replace('-', '_');
 
     assertThat(LedgerDryRun.isOwn(variable)).isFalse();
@@ -53,13 +52,12 @@ class LedgerDryRunTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"LANEKEEPER_ON_ERROR", "PATH", "JAVA_TOOL_OPTIONS"})
-  void whatIsNotTheWorkersIsPassedOn(String variable) {
+  void unrelatedVariablesArePassedOn(String variable) {
     assertThat(LedgerDryRun.isOwn(variable)).isFalse();
   }
 
-  @DisplayName("What a dry run leaves out is read of its summary, and of none nothing")
   @Test
-  void whatIsLeftOutIsReadOfTheSummary() {
+  void skippedOrdersAreParsedFromTheSummary() {
     String summary =
         "{\"left_out\":3,\"incomplete_orders\":[{\"order_id\":\"A\",\"left_out_from_seq\":2},"
             + "{\"order_id\":\"B\"}]}";

@@ -14,8 +14,8 @@ import picocli.CommandLine;
 import picocli.codegen.docgen.manpage.ManPageGenerator;
 
 /**
- * The man pages, made of what the commands say of themselves: in {@code target/man} as AsciiDoc,
- * and where asciidoctor is there as pages for man.
+ * Generates AsciiDoc from the commands' help into {@code target/man}, and converts it to man pages
+ * if asciidoctor is installed.
  */
 class ManPagesTest {
   private static final Path FOLDER = Path.of("target", "man");
@@ -38,14 +38,14 @@ class ManPagesTest {
   }
 
   @Test
-  void pagesAreTakenByMan() throws Exception {
+  void pagesPassMandocLint() throws Exception {
     Tool asciidoctor = Tool.onThePath("asciidoctor", "asciidoctor");
     Tool mandoc = Tool.onThePath("mandoc", "mandoc");
     generate();
     asciidoctor.run(FOLDER, arguments("-b", "manpage", "-a", "reproducible", pages("adoc")));
     List<Path> pages = pages("1");
     for (Path page : pages) {
-      leaveOutMacrosForLinks(page);
+      removeLinkMacros(page);
     }
     assertThat(pages).hasSameSizeAs(pages("adoc"));
     mandoc.run(FOLDER, arguments("-T", "lint", "-W", "error", pages));
@@ -59,8 +59,8 @@ class ManPagesTest {
     assertThat(code).isZero();
   }
 
-  /** Asciidoctor asks for those of groff, which not every man has; these pages have no links. */
-  private static void leaveOutMacrosForLinks(Path page) throws IOException {
+  /** Removes groff's link macros, which not every man supports. These pages have no links. */
+  private static void removeLinkMacros(Path page) throws IOException {
     List<String> lines =
         Files.readAllLines(page).stream()
             .filter(line -> !line.matches("\\.\\s*(mso|LINKSTYLE) .*"))

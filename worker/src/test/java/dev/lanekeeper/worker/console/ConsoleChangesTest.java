@@ -32,7 +32,7 @@ class ConsoleChangesTest {
   @BeforeAll
   static void start() {
     shop = new StuckShop(Engine.H2, Optional.of(Login.withToken(TOKEN)));
-    shop.losesAnAnswer("order-400");
+    shop.parkWithUnknownEffect("order-400");
   }
 
   @BeforeEach

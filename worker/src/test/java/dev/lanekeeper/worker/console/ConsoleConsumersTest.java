@@ -41,12 +41,12 @@ class ConsoleConsumersTest {
       page.navigate(console.url());
       assertThat(page.locator("h1")).hasText("tests: 13 groups are parked");
       assertThat(page.locator("a.open")).hasText(new String[] {"tests", OTHER});
-      Looks.check(page, "consumers");
+      PageChecks.check(page, "consumers");
 
       page.getByText(OTHER).click();
       assertThat(page.locator("h1")).hasText(OTHER + ": Nothing is stuck");
       assertThat(page.locator(".elsewhere")).containsText("tests: 13 groups are parked");
-      Looks.check(page, "overview-elsewhere");
+      PageChecks.check(page, "overview-elsewhere");
       page.getByLabel("Reason").fill("update");
       page.getByText("Pause them").click();
       assertThat(page.locator("#banner")).containsText("All workers are paused");

@@ -34,7 +34,7 @@ class ConsoleFormsTest {
     shop = new StuckShop(Engine.H2);
   }
 
-  /** Its sessions and its count of attempts are new. */
+  /** Opens a new console, so that tests share no sessions or sign-in attempts. */
   @BeforeEach
   void open() {
     console = console(Optional.empty(), Optional.of(Login.withToken(TOKEN)));
@@ -47,7 +47,7 @@ class ConsoleFormsTest {
   }
 
   @Test
-  void operatorIsRecordedAndLedBack() throws Exception {
+  void operatorIsRecordedAndRedirected() throws Exception {
     HttpResponse<String> signedIn = client.signIn(TOKEN);
     assertThat(signedIn.statusCode()).isEqualTo(303);
     assertThat(signedIn.headers().firstValue("Set-Cookie"))
@@ -91,7 +91,7 @@ class ConsoleFormsTest {
   }
 
   @Test
-  void tokenCannotBeGuessed() throws Exception {
+  void signInAttemptsAreRateLimited() throws Exception {
     for (int i = 0; i < SignInPage.ATTEMPTS_PER_MINUTE; i++) {
       client.signIn("guess " + i);
     }
@@ -99,11 +99,11 @@ class ConsoleFormsTest {
   }
 
   @Test
-  void formsLeadToPagesOfTheConsoleOnly() throws Exception {
+  void formsRedirectOnlyToConsolePages() throws Exception {
     client.signIn(TOKEN);
     for (String elsewhere : List.of("//other.example", "https://other.example", "groups\r\nX: y")) {
-      HttpResponse<String> answer = client.send("sign-out", Map.of("page", elsewhere));
-      assertThat(answer.headers().firstValue("Location")).contains("./");
+      HttpResponse<String> response = client.send("sign-out", Map.of("page", elsewhere));
+      assertThat(response.headers().firstValue("Location")).contains("./");
       client.signIn(TOKEN);
     }
   }
@@ -116,18 +116,18 @@ class ConsoleFormsTest {
   }
 
   @Test
-  void consoleOnlyReadsByDefault() throws Exception {
-    try (Console reading = console(Optional.empty(), Optional.empty())) {
+  void consoleIsReadOnlyByDefault() throws Exception {
+    try (Console readOnly = console(Optional.empty(), Optional.empty())) {
       assertRefused(
-          client.send(reading.url() + "pause-group", PAUSE, "http://127.0.0.1"),
+          client.send(readOnly.url() + "pause-group", PAUSE, "http://127.0.0.1"),
           403,
           "--allow-changes");
-      assertThat(client.get(reading.url())).doesNotContain("Sign in", "<form method=\"post\"");
+      assertThat(client.get(readOnly.url())).doesNotContain("Sign in", "<form method=\"post\"");
     }
   }
 
   @Test
-  void proxyNamesTheOperator() throws Exception {
+  void proxyHeaderIdentifiesTheOperator() throws Exception {
     String header = "X-Forwarded-User";
     try (Console console = console(Optional.of(PROXY), Optional.of(Login.atProxy(header)))) {
       String url = console.url() + "pause-group";
@@ -150,9 +150,10 @@ class ConsoleFormsTest {
         login.map(allowed -> name -> TestRequests.localClient(shop.fixture())));
   }
 
-  private static void assertRefused(HttpResponse<String> answer, int status, String why) {
-    assertThat(answer.statusCode()).isEqualTo(status);
-    assertThat(answer.body()).contains(why);
+  private static void assertRefused(
+      HttpResponse<String> response, int status, String expectedText) {
+    assertThat(response.statusCode()).isEqualTo(status);
+    assertThat(response.body()).contains(expectedText);
   }
 
   /** A form that pauses a group. */

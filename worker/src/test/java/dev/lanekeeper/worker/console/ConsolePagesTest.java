@@ -23,11 +23,11 @@ import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.ParameterizedClass;
 
-/** Every page answers on every database, and bad requests get a clear answer. */
+/** Every page renders on every database, and bad requests get a clear error. */
 @ParameterizedClass
 @EachDatabase
 class ConsolePagesTest {
-  @SuppressWarnings("NullAway.Init") // Each database has one before its first test.
+  @SuppressWarnings("NullAway.Init") // Initialized before each database's first test.
   private static StuckShop shop;
 
   private final Engine engine;
@@ -63,7 +63,7 @@ class ConsolePagesTest {
   }
 
   @Test
-  void everyPageAnswers() throws Exception {
+  void everyPageRenders() throws Exception {
     assertThat(get("")).contains("13 groups are parked", "order * has no currency", "orders-1");
     assertThat(get("failures")).contains("order * has no currency", ">12<");
     assertThat(get("group?topic=test&name=order-101")).contains("groups replace-head", "12.50");
@@ -100,21 +100,21 @@ class ConsolePagesTest {
   }
 
   @Test
-  void mistakesGetAClearAnswer() throws Exception {
-    assertThat(answer("group?topic=test&name=nobody")).isEqualTo(404);
+  void badRequestsGetAClearError() throws Exception {
+    assertThat(status("group?topic=test&name=nobody")).isEqualTo(404);
     assertThat(get("group?topic=test&name=nobody")).contains("was never seen");
-    assertThat(answer("groups?age=soon")).isEqualTo(400);
-    assertThat(answer("groups?error=x&after=soon")).isEqualTo(400);
+    assertThat(status("groups?age=soon")).isEqualTo(400);
+    assertThat(status("groups?error=x&after=soon")).isEqualTo(400);
     assertThat(get("groups?age=soon")).contains("write 30s, 10m or 2h");
-    assertThat(answer("groups?state=odd")).isEqualTo(400);
-    assertThat(answer("log?before=x")).isEqualTo(400);
-    assertThat(answer("nothing")).isEqualTo(404);
+    assertThat(status("groups?state=odd")).isEqualTo(400);
+    assertThat(status("log?before=x")).isEqualTo(400);
+    assertThat(status("nothing")).isEqualTo(404);
   }
 
   @Test
-  void pagesUnderTheNameOfAnotherSiteAreRefused() throws IOException {
-    assertThat(statusUnder("other.example")).contains(" 403 ");
-    assertThat(statusUnder("localhost")).contains(" 200 ");
+  void foreignHostHeaderIsRefused() throws IOException {
+    assertThat(statusLineForHost("other.example")).contains(" 403 ");
+    assertThat(statusLineForHost("localhost")).contains(" 200 ");
   }
 
   @Test
@@ -141,23 +141,23 @@ class ConsolePagesTest {
     return send(shop.url() + path).body();
   }
 
-  private int answer(String path) throws Exception {
+  private int status(String path) throws Exception {
     return send(shop.url() + path).statusCode();
   }
 
   private HttpResponse<String> send(String url) throws Exception {
-    HttpResponse<String> answer =
+    HttpResponse<String> response =
         client.send(
             HttpRequest.newBuilder(URI.create(url)).build(), HttpResponse.BodyHandlers.ofString());
-    assertThat(answer.headers().firstValue("Content-Security-Policy"))
+    assertThat(response.headers().firstValue("Content-Security-Policy"))
         .get()
         .asString()
         .doesNotContain("unsafe");
-    return answer;
+    return response;
   }
 
-  /** The JDK's client lets nobody choose the name. */
-  private String statusUnder(String host) throws IOException {
+  /** Uses a raw socket, because the JDK's client does not allow setting the Host header. */
+  private String statusLineForHost(String host) throws IOException {
     try (Socket socket =
         new Socket(InetAddress.getLoopbackAddress(), URI.create(shop.url()).getPort())) {
       socket

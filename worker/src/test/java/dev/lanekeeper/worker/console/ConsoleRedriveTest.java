@@ -107,7 +107,7 @@ class ConsoleRedriveTest {
     button("Redrive 50 groups").click();
     assertThat(page.locator("#done")).hasText("19");
 
-    Page other = tab.another();
+    Page other = tab.newPage();
     other.navigate(console.url());
     other.getByText("Show the progress").click();
     assertThat(other.locator("h1")).hasText("Redriving 50 groups");

@@ -51,7 +51,7 @@ class ConsoleSelectionTest {
   }
 
   @Test
-  void keysSelectAndRedrive() {
+  void keyboardShortcutsSelectAndRedriveGroups() {
     try (Tab tab = new Tab(shop.url())) {
       Page page = tab.page();
       tab.signIn(TOKEN);
@@ -70,7 +70,7 @@ class ConsoleSelectionTest {
   }
 
   @Test
-  void searchForAnErrorGoesOnUntilItFindsOne() {
+  void errorSearchScansUntilItFindsAMatch() {
     Jdbi jdbi = shop.fixture().database().jdbi();
     jdbi.useHandle(
         handle ->

@@ -42,7 +42,7 @@ class ConsoleTest {
   }
 
   @Test
-  void keysFindAndOpenAGroup() {
+  void keyboardShortcutsFindAndOpenAGroup() {
     page.navigate(shop.url());
     page.keyboard().press("/");
     page.keyboard().type("order-10");
@@ -60,14 +60,14 @@ class ConsoleTest {
   }
 
   @Test
-  void addressHasTheFilters() {
+  void filtersAreKeptInTheUrl() {
     page.navigate(shop.url() + "groups");
     page.getByLabel("State").selectOption("parked");
     page.getByLabel("Error contains").fill("no currency");
     page.getByText("Filter", new Page.GetByTextOptions().setExact(true)).click();
     assertThat(page.locator("tbody tr")).hasCount(12);
 
-    Page other = tab.another();
+    Page other = tab.newPage();
     other.navigate(page.url());
     assertThat(other.locator("tbody tr")).hasCount(12);
   }

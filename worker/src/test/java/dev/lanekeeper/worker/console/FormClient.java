@@ -18,14 +18,12 @@ public final class FormClient {
       HttpClient.newBuilder().cookieHandler(new CookieManager()).build();
   private final String url;
 
-  /**
-   * @param url of the console
-   */
+  /** Creates a client for the console at the given URL. */
   public FormClient(String url) {
     this.url = url;
   }
 
-  /** The site that the console's own forms come from. */
+  /** Returns the console's own origin. */
   String origin() {
     return url.replaceFirst("/$", "");
   }
@@ -34,7 +32,7 @@ public final class FormClient {
     return send("sign-in", Map.of("name", "grace", "token", token));
   }
 
-  /** The body of a page. */
+  /** Returns the body of a page. */
   public String get(String path) throws IOException, InterruptedException {
     URI page = URI.create(url).resolve(path);
     return client
@@ -42,17 +40,17 @@ public final class FormClient {
         .body();
   }
 
-  /** Sends a form of the console itself. */
+  /** Posts a form with the console's own origin. */
   public HttpResponse<String> send(String path, Map<String, String> form)
       throws IOException, InterruptedException {
     return send(path, form, origin());
   }
 
   /**
-   * Sends a form.
+   * Posts a form.
    *
-   * @param origin the site that it comes from; empty if the browser does not say
-   * @param headers names and values in turn
+   * @param origin the Origin header, or empty to omit it
+   * @param headers alternating names and values
    */
   public HttpResponse<String> send(
       String path, Map<String, String> form, String origin, String... headers)

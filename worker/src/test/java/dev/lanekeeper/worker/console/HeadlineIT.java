@@ -253,7 +253,7 @@ class HeadlineIT {
 
   private void awaitText(String selector, String text) {
     refreshUntil(() -> assertThat(page.locator(selector).textContent()).contains(text));
-    Looks.picture(page, text.replaceAll("\\W+", "-"));
+    PageChecks.screenshot(page, text.replaceAll("\\W+", "-"));
   }
 
   /** Triggers the page's own refresh more often than its timer does. */

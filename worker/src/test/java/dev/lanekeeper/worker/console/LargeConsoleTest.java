@@ -20,7 +20,10 @@ import org.jdbi.v3.core.Handle;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** Pages are quick on a large database. Making it takes minutes: {@code -Dconsole.large=true}. */
+/**
+ * Pages load quickly from a large database. Filling it takes minutes, so the test needs {@code
+ * -Dconsole.large=true}.
+ */
 @EnabledIfSystemProperty(named = "console.large", matches = "true")
 class LargeConsoleTest {
   private static final Duration LIMIT = Duration.ofMillis(200);

@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** How old the numbers of the console can be. */
+/** Tests how stale the console's cached figures can become. */
 class QueryCacheTest {
   private final ExecutorService executor = Executors.newSingleThreadExecutor();
   private final AtomicLong now = new AtomicLong();
@@ -22,18 +22,18 @@ class QueryCacheTest {
   private volatile CountDownLatch database = new CountDownLatch(0);
   private final QueryCache<Integer> cached = new QueryCache<>(this::read, executor, now::get);
 
-  /** Takes a second, and as long as the database does not answer. */
+  /** Blocks until the simulated database responds, and advances the clock by one second. */
   private int read() {
     try {
       database.await(10, TimeUnit.SECONDS);
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
     }
-    pass(Duration.ofSeconds(1));
+    advanceClock(Duration.ofSeconds(1));
     return reads.incrementAndGet();
   }
 
-  private void pass(Duration time) {
+  private void advanceClock(Duration time) {
     now.addAndGet(time.toNanos());
   }
 
@@ -43,12 +43,12 @@ class QueryCacheTest {
   }
 
   @Test
-  void slowQueryRestsForNineTimesAsLong() {
+  void refreshIsDelayedByNineTimesTheQueryDuration() {
     assertThat(cached.get()).isEqualTo(1);
-    await().until(cached::get, number -> number == 2); // The first one does not count.
-    pass(Duration.ofSeconds(8));
+    await().until(cached::get, number -> number == 2); // The first query causes no delay.
+    advanceClock(Duration.ofSeconds(8));
     assertThat(cached.get()).isEqualTo(2);
-    pass(Duration.ofSeconds(2));
+    advanceClock(Duration.ofSeconds(2));
     await().until(cached::get, number -> number == 3);
   }
 
@@ -60,13 +60,13 @@ class QueryCacheTest {
     database.countDown();
   }
 
-  /** Somebody opens the console after an alert at night. */
+  /** For example, an operator opens the console after an alert at night. */
   @Test
-  void whoeverComesAfterALongTimeDoesNotSeeTheOldState() {
+  void firstRequestAfterALongIdleTimeWaitsForFreshData() {
     cached.get();
-    pass(Duration.ofHours(8));
+    advanceClock(Duration.ofHours(8));
     database = new CountDownLatch(1);
-    // Later than an open page waits.
+    // Responds only after an open page would have stopped waiting.
     CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS).execute(database::countDown);
     assertThat(cached.get()).isEqualTo(2);
   }

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 @EachDatabase
 class RedriveFormsTest {
   private static final String TOKEN = "correct-horse-battery-staple";
-  private static final Duration SOON = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   @AutoClose private final StuckShop shop;
   private final FormClient client;
@@ -69,7 +69,7 @@ class RedriveFormsTest {
   }
 
   @Test
-  void restIsRedrivenAfterAStop() throws Exception {
+  void remainingGroupsAreRedrivenAfterAStop() throws Exception {
     CountDownLatch isStopped = new CountDownLatch(1);
     shop.fixture()
         .handlerDoes(
@@ -94,7 +94,7 @@ class RedriveFormsTest {
   }
 
   @Test
-  void redrivesOfWhatIsNotParkedAreRefused() throws Exception {
+  void redriveOfGroupsThatAreNotParkedIsRefused() throws Exception {
     for (String name : List.of("order-5", "nobody")) {
       client.send("redrive-group", Map.of("topic", "test", "name", name));
       assertThat(client.get("groups")).contains("The group is not parked any more.");
@@ -123,7 +123,7 @@ class RedriveFormsTest {
   }
 
   private void awaitPage(String page, String text) {
-    await().atMost(SOON).untilAsserted(() -> assertThat(client.get(page)).contains(text));
+    await().atMost(TIMEOUT).untilAsserted(() -> assertThat(client.get(page)).contains(text));
   }
 
   private List<String> parked() {

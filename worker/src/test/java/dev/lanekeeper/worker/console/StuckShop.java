@@ -25,14 +25,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** A consumer group with something of everything that an operator may see, and its console. */
+/** A console on a consumer group that has an example of each state an operator may see. */
 final class StuckShop implements AutoCloseable {
   static final String MARKUP = "<b id=\"injected\">bold</b><script>document.title='owned'</script>";
 
   private final ProcessingFixture fixture;
   private final Console console;
 
-  /** With a console that only reads. */
+  /** Creates the fixture with a read-only console. */
   StuckShop(Engine engine) {
     this(engine, Optional.empty());
   }
@@ -97,8 +97,8 @@ final class StuckShop implements AutoCloseable {
     return MARKUP.replace("\"", "\\\"");
   }
 
-  /** A call for this group gets no answer, so nobody knows whether it happened. */
-  void losesAnAnswer(String group) {
+  /** Parks the group with an external call whose outcome is unknown. */
+  void parkWithUnknownEffect(String group) {
     fixture.callsOutside(
         (message, key) -> {
           throw new UnknownOutcomeException("no answer from the bank", Duration.ZERO, null);

@@ -12,19 +12,17 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * A page that shares no cookies with those of other tests. When it closes, it fails if the console
- * has asked another host for something, or a script had an error.
+ * A browser tab that shares no cookies with other tests. Closing it fails the test if a page sent a
+ * request to another host or had a script error.
  */
 final class Tab implements AutoCloseable {
-  private final List<String> elsewhere = new CopyOnWriteArrayList<>();
+  private final List<String> externalRequests = new CopyOnWriteArrayList<>();
   private final List<String> problems = new CopyOnWriteArrayList<>();
   private final String url;
   private final BrowserContext context;
   private final Page page;
 
-  /**
-   * @param url of the console
-   */
+  /** Opens a tab for the console at the given URL. */
   Tab(String url) {
     this(url, new Browser.NewContextOptions());
   }
@@ -32,12 +30,12 @@ final class Tab implements AutoCloseable {
   Tab(String url, Browser.NewContextOptions options) {
     this.url = url;
     this.context = TestBrowser.get().newContext(options);
-    this.page = another();
+    this.page = newPage();
   }
 
-  /** Sends the form as grace. To open its page takes much longer, and one test does that. */
+  /** Signs in as "grace" by posting the form, which is much faster than using the page. */
   void signIn(String token) {
-    APIResponse answer =
+    APIResponse response =
         context
             .request()
             .post(
@@ -46,20 +44,20 @@ final class Tab implements AutoCloseable {
                     .setHeader("Origin", url.replaceFirst("/$", ""))
                     .setForm(FormData.create().set("name", "grace").set("token", token))
                     .setMaxRedirects(0));
-    assertThat(answer.status()).isEqualTo(303);
+    assertThat(response.status()).isEqualTo(303);
   }
 
   Page page() {
     return page;
   }
 
-  /** One more page of the same browser. */
-  Page another() {
+  /** Opens another page in the same browser context. */
+  Page newPage() {
     Page opened = context.newPage();
     opened.onRequest(
         request -> {
           if (!request.url().startsWith(url) && !request.url().startsWith("data:")) {
-            elsewhere.add(request.url());
+            externalRequests.add(request.url());
           }
         });
     opened.onPageError(problems::add);
@@ -75,7 +73,7 @@ final class Tab implements AutoCloseable {
   @Override
   public void close() {
     context.close();
-    assertThat(elsewhere).isEmpty();
+    assertThat(externalRequests).isEmpty();
     assertThat(problems).isEmpty();
   }
 }

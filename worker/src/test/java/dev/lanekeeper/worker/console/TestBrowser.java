@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The Chromium of this machine, which speaks to this machine alone. All tests of a JVM share it,
- * because a start takes longer than most tests. Only the thread that started it may use it.
+ * The locally installed Chromium, restricted to loopback. All tests in a JVM share it, because
+ * starting it takes longer than most tests. Only the thread that started it may use it.
  */
 final class TestBrowser {
   static {
@@ -39,7 +39,7 @@ final class TestBrowser {
 
   private TestBrowser() {}
 
-  /** Starts it when the first test asks; skips the test if there is none. */
+  /** Returns the browser, starting it on first use. Skips the test if none is installed. */
   static synchronized Browser get() {
     if (running.isEmpty()) {
       Optional<Path> program = program();

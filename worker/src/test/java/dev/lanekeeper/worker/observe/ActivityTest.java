@@ -14,7 +14,7 @@ class ActivityTest {
     activity.received(0);
     assertThat(activity.busy()).isZero();
 
-    activity.settled(); // One that was held.
+    activity.settled(); // A held message settles without a delivery.
     now += 5;
     activity.settled();
     assertThat(activity.busy()).isEqualTo(Duration.ofNanos(5));

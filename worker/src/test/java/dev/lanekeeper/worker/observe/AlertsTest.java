@@ -17,11 +17,11 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
-/** The alerts that ops/ ships: each has a runbook and a case, and asks for metrics that exist. */
+/** Each alert in ops/ has a runbook and a test case, and queries only existing metrics. */
 class AlertsTest {
   private static final Path PROMETHEUS = Path.of("..", "ops", "prometheus");
   private static final Pattern METRIC = Pattern.compile("\\b(lanekeeper_[a-z_]+)");
-  private static final Pattern TABLED = Pattern.compile("`(lanekeeper_[a-z_]+)`");
+  private static final Pattern DOCUMENTED_METRIC = Pattern.compile("`(lanekeeper_[a-z_]+)`");
 
   private final YAMLMapper yaml = new YAMLMapper();
 
@@ -42,7 +42,7 @@ class AlertsTest {
   }
 
   @Test
-  void eachAlertHasACase() throws IOException {
+  void eachAlertHasATestCase() throws IOException {
     JsonNode cases = yaml.readTree(PROMETHEUS.resolve("alerts_test.yml").toFile()).path("tests");
     Set<String> tested =
         cases.valueStream().map(it -> it.path("name").asString()).collect(Collectors.toSet());
@@ -56,16 +56,16 @@ class AlertsTest {
 
   @Test
   void metricsOfTheAlertsAreDocumented() throws IOException {
-    Set<String> documented = matches(TABLED, Files.readString(Path.of("reference.md")));
-    Set<String> asked = new TreeSet<>();
+    Set<String> documented = matches(DOCUMENTED_METRIC, Files.readString(Path.of("reference.md")));
+    Set<String> queried = new TreeSet<>();
     for (JsonNode rule : rules()) {
-      asked.addAll(matches(METRIC, rule.path("expr").asString()));
+      queried.addAll(matches(METRIC, rule.path("expr").asString()));
     }
-    assertThat(documented).containsAll(asked);
+    assertThat(documented).containsAll(queried);
   }
 
   @Test
-  void promtoolFindsThatTheyFireAsTheirCasesSay() throws Exception {
+  void rulesPassTheirPromtoolTests() throws Exception {
     Tool promtool = Tool.onThePath("promtool", "prometheus");
     promtool.run(PROMETHEUS, "check", "rules", "alerts.yml");
     promtool.run(PROMETHEUS, "test", "rules", "alerts_test.yml");

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The dashboard that ops/ ships: each panel asks for metrics that the worker has. */
+/** Each panel of the dashboard in ops/ queries only metrics that the worker exports. */
 class DashboardTest {
   private static final Pattern METRIC = Pattern.compile("\\b(lanekeeper_[a-z_]+)");
 
@@ -24,7 +24,7 @@ class DashboardTest {
       JsonMapper.shared().readTree(Path.of("..", "ops", "grafana", "dashboard.json").toFile());
 
   @Test
-  void everyPanelSaysWhatItShows() {
+  void everyPanelHasATitleADescriptionAndAQuery() {
     assertThat(panels()).hasSizeGreaterThan(15);
     assertThat(panels())
         .allSatisfy(

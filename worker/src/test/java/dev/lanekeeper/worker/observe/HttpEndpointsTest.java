@@ -80,7 +80,7 @@ class HttpEndpointsTest {
   }
 
   @Test
-  void startIsOverOnceAndForAll() throws Exception {
+  void startupProbeStaysUpOnceStarted() throws Exception {
     assertThat(get("/startupz").statusCode()).isEqualTo(503);
     health.receiving();
     assertThat(get("/startupz").statusCode()).isEqualTo(200);
@@ -90,9 +90,9 @@ class HttpEndpointsTest {
     assertThat(get("/startupz").statusCode()).isEqualTo(200);
   }
 
-  /** An outage of the database must restart nobody. */
+  /** A database outage must not cause workers to be restarted. */
   @Test
-  void outageTakesReadinessAndNotTheLife() throws Exception {
+  void outageFailsReadinessButNotLiveness() throws Exception {
     health.receiving();
     settling.set(true);
     assertThat(get("/readyz").statusCode()).isEqualTo(503);
@@ -106,7 +106,7 @@ class HttpEndpointsTest {
     assertThat(get("/readyz").statusCode()).isEqualTo(200);
   }
 
-  /** A rolling update during a pause has to go on. */
+  /** A rolling update must be able to proceed during a pause. */
   @Test
   void pausedWorkerIsReady() throws Exception {
     health.receiving();
@@ -146,9 +146,9 @@ class HttpEndpointsTest {
     }
   }
 
-  /** Each of them would hold a thread for as long as it likes. */
+  /** Each incomplete request could otherwise hold a server thread indefinitely. */
   @Test
-  void callersWhoNeverEndTheirRequestKeepNobodyOut() throws Exception {
+  void incompleteRequestsDoNotBlockProbes() throws Exception {
     List<Socket> slow = new ArrayList<>();
     try {
       for (int i = 0; i < 8; i++) {
@@ -166,8 +166,8 @@ class HttpEndpointsTest {
   }
 
   @Test
-  void whatCostsMoreThanAProbeIsAnsweredSoOftenAndNotMore() throws Exception {
-    RateLimiter twice =
+  void endpointsAreRateLimitedExceptForProbes() throws Exception {
+    RateLimiter limiter =
         RateLimiter.of(
             "test",
             RateLimiterConfig.custom()
@@ -175,20 +175,20 @@ class HttpEndpointsTest {
                 .limitRefreshPeriod(Duration.ofHours(1))
                 .timeoutDuration(Duration.ZERO)
                 .build());
-    try (HttpEndpoints few =
+    try (HttpEndpoints limited =
         HttpEndpoints.open(
-            "127.0.0.1", 0, registry::scrape, health, HttpEndpointsTest::headOfLine, twice)) {
-      assertThat(get(few, "/metrics").statusCode()).isEqualTo(200);
-      assertThat(get(few, "/api/groups/slowest").statusCode()).isEqualTo(200);
-      HttpResponse<String> tooMuch = get(few, "/metrics");
-      assertThat(tooMuch.statusCode()).isEqualTo(429);
-      assertThat(tooMuch.headers().firstValue("Retry-After")).contains("1");
-      assertThat(get(few, "/livez").statusCode()).isEqualTo(200);
+            "127.0.0.1", 0, registry::scrape, health, HttpEndpointsTest::headOfLine, limiter)) {
+      assertThat(get(limited, "/metrics").statusCode()).isEqualTo(200);
+      assertThat(get(limited, "/api/groups/slowest").statusCode()).isEqualTo(200);
+      HttpResponse<String> throttled = get(limited, "/metrics");
+      assertThat(throttled.statusCode()).isEqualTo(429);
+      assertThat(throttled.headers().firstValue("Retry-After")).contains("1");
+      assertThat(get(limited, "/livez").statusCode()).isEqualTo(200);
     }
   }
 
   @Test
-  void requestWithTooMuchInItsHeadIsNotRead() {
+  void oversizedHeadersAreRefused() {
     HttpRequest large =
         HttpRequest.newBuilder(URI.create(endpoints.url() + "/livez"))
             .header("X-Large", "x".repeat(100_000))
@@ -198,7 +198,7 @@ class HttpEndpointsTest {
   }
 
   @Test
-  void nothingIsChangedAndNothingElseIsThere() throws Exception {
+  void postsAndUnknownPathsAreRefused() throws Exception {
     HttpRequest post =
         HttpRequest.newBuilder(URI.create(endpoints.url() + "/metrics"))
             .POST(HttpRequest.BodyPublishers.ofString("x"))
@@ -209,7 +209,7 @@ class HttpEndpointsTest {
   }
 
   @Test
-  void headOfTheLineIsTold() throws Exception {
+  void slowestGroupsAreReported() throws Exception {
     JsonNode groups = detail("/api/groups/slowest").path("groups");
     assertThat(groups.size()).isEqualTo(2);
     assertThat(groups.get(0).path("message_group").asString()).isEqualTo("parked-one");
@@ -223,26 +223,26 @@ class HttpEndpointsTest {
 
   @Incident("messages-are-late")
   @Test
-  void topShowsWhatTheWorkersTell() {
+  void topCombinesTheReportsOfAllWorkers() {
     Result table = top("--url", endpoints.url() + "," + endpoints.url() + "/");
     assertThat(table.exitCode()).as(table.err()).isZero();
     assertThat(table.out().lines().findFirst().orElse(""))
         .contains("group", "state", "waited_s", "attempt", "next_try_s", "behind");
     assertThat(table.out()).containsOnlyOnce("parked-one").contains("retry?ing");
-    assertThat(table.out().lines()).hasSize(4); // A held group once, a lane of each worker.
+    assertThat(table.out().lines()).hasSize(4); // Header, held group, and a lane per worker.
     assertThat(top("--url", endpoints.url(), "--limit", "1").out().lines()).hasSize(2);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"http://127.0.0.1:%d/metrics", "127.0.0.1:%d", "localhost:%d/"})
-  void topTakesTheAddressAsPeopleCopyIt(String url) {
+  void topAcceptsCommonAddressFormats(String url) {
     Result table = top("--url", String.format(Locale.ROOT, url, endpoints.port()));
     assertThat(table.exitCode()).as(table.err()).isZero();
     assertThat(table.out()).contains("parked-one");
   }
 
   @Test
-  void topSaysWhenNoWorkerAnswers() {
+  void topReportsUnreachableWorkers() {
     int port = endpoints.port();
     endpoints.close();
     Result run = top("--url", "http://127.0.0.1:" + port);
@@ -282,10 +282,10 @@ class HttpEndpointsTest {
   }
 
   private JsonNode detail(String path) throws Exception {
-    HttpResponse<String> answer = get(path);
-    assertThat(answer.headers().firstValue("Content-Type"))
+    HttpResponse<String> response = get(path);
+    assertThat(response.headers().firstValue("Content-Type"))
         .contains("application/json; charset=utf-8");
-    return JsonMapper.shared().readTree(answer.body());
+    return JsonMapper.shared().readTree(response.body());
   }
 
   @Test
@@ -308,7 +308,7 @@ class HttpEndpointsTest {
   }
 
   @Test
-  void occupiedPortIsRefusedWithAMend() {
+  void occupiedPortErrorNamesTheOption() {
     assertThatThrownBy(
             () ->
                 HttpEndpoints.open(

@@ -43,7 +43,7 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The lines of the log as machines read them. */
+/** Tests the structured log output. */
 class LogEventTest {
   private final Logger logger = (Logger) LoggerFactory.getLogger("dev.lanekeeper.events");
   private final ListAppender<ILoggingEvent> written = new ListAppender<>();
@@ -77,7 +77,7 @@ class LogEventTest {
         3,
         "no such article");
 
-    JsonNode line = only();
+    JsonNode line = onlyLine();
     assertThat(line.path("event").asString()).isEqualTo("given_up");
     assertThat(line.path("level").asString()).isEqualTo("WARN");
     assertThat(line.path("topic").asString()).isEqualTo("test");
@@ -128,29 +128,29 @@ class LogEventTest {
   }
 
   @Test
-  void outageIsSaidInWords() {
+  void outageMessageIncludesTheCause() {
     outageLog.began(
         CircuitBreaker.Side.RECEIVING,
         Duration.ofSeconds(12),
         new IllegalStateException("the proxy is shutting down"));
-    assertThat(only().path("formattedMessage").asString())
+    assertThat(onlyLine().path("formattedMessage").asString())
         .endsWith(" (the proxy is shutting down)");
   }
 
   @Test
-  void rejectionIsSaidOnceAndInTheWordsOfTheHandler() {
+  void rejectionIsLoggedOnceWithTheHandlersMessage() {
     log.givenUp(
         sequenced("A", 3),
         Fate.REJECTED,
         Reason.REJECTED,
         1,
         ErrorText.of(new RejectedMessageException("the amount is negative")));
-    assertThat(only().path("formattedMessage").asString())
+    assertThat(onlyLine().path("formattedMessage").asString())
         .startsWith("rejected: the amount is negative: topic=test");
   }
 
   @Test
-  @SuppressWarnings("try") // What is current is asked for elsewhere.
+  @SuppressWarnings("try") // The scope only makes the span current.
   void lineWithinASpanNamesItsTraceOnce() {
     try (RecordedSpans recorded = new RecordedSpans()) {
       MessageTraces traces = new MessageTraces(recorded.spans(), "tests");
@@ -168,7 +168,7 @@ class LogEventTest {
       assertThat(written.list.get(0).getKeyValuePairs())
           .filteredOn(pair -> pair.key.equals("trace_id"))
           .hasSize(1);
-      assertThat(only().path("trace_id").asString())
+      assertThat(onlyLine().path("trace_id").asString())
           .isEqualTo(recorded.only("process test").getTraceId());
     }
   }
@@ -181,8 +181,8 @@ class LogEventTest {
       log.settled(decoder.grouped(under("", sequenced("A", i))), 1, new Outcome.Applied(false));
     }
 
-    assertThat(only().path("event").asString()).isEqualTo("ungrouped");
-    assertThat(only().path("formattedMessage").asString()).contains("--group-key");
+    assertThat(onlyLine().path("event").asString()).isEqualTo("ungrouped");
+    assertThat(onlyLine().path("formattedMessage").asString()).contains("--group-key");
   }
 
   @Test
@@ -196,8 +196,8 @@ class LogEventTest {
       listeners.notifyListeners(listener -> listener.resent(message));
     }
 
-    assertThat(only().path("event").asString()).isEqualTo("resent");
-    assertThat(only().path("event_id").asString()).isEqualTo("1");
+    assertThat(onlyLine().path("event").asString()).isEqualTo("resent");
+    assertThat(onlyLine().path("event_id").asString()).isEqualTo("1");
     assertThat(registry.get("lanekeeper.resent").counter().count()).isEqualTo(3);
   }
 
@@ -212,18 +212,18 @@ class LogEventTest {
       listeners.notifyListeners(listener -> listener.reordered(message, "it is late"));
     }
 
-    assertThat(only().path("event").asString()).isEqualTo("reordered");
+    assertThat(onlyLine().path("event").asString()).isEqualTo("reordered");
     assertThat(registry.get("lanekeeper.reordered").counter().count()).isEqualTo(2);
   }
 
   @Test
-  void stateOfAGroupIsToldOnceForEachChange() {
+  void groupStateChangeIsLoggedOnce() {
     log.groupChanged(
         new GroupKey("tests", "orders", "A"),
         GroupState.OPEN,
         GroupState.PARKED,
         Optional.of("rejected"));
-    JsonNode line = only();
+    JsonNode line = onlyLine();
     assertThat(line.path("event").asString()).isEqualTo("group_changed");
     assertThat(line.path("consumer_group").asString()).isEqualTo("tests");
     assertThat(line.path("state_before").asString()).isEqualTo("open");
@@ -254,7 +254,7 @@ class LogEventTest {
     return json(line).path("event").asString();
   }
 
-  private JsonNode only() {
+  private JsonNode onlyLine() {
     assertThat(written.list).hasSize(1);
     return json(written.list.get(0));
   }

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The metrics are those of the enum and no others. */
+/** The worker exports exactly the metrics of {@link Metric}. */
 class MetricsTest {
   private static final Pattern TYPE = Pattern.compile("# TYPE (lanekeeper_\\S+) (\\S+)");
   private static final Pattern SERIES = Pattern.compile("(lanekeeper_\\w+)(?:\\{(.*)})? \\S+");
@@ -76,7 +76,7 @@ class MetricsTest {
   }
 
   @Test
-  void registryShowsWhatTheEnumSays() {
+  void registryMatchesTheMetricEnum() {
     Map<String, String> types = new TreeMap<>();
     Map<String, TreeSet<String>> labels = new TreeMap<>();
     for (String line : registry.scrape().lines().toList()) {
@@ -92,7 +92,7 @@ class MetricsTest {
         while (label.find()) {
           names.add(label.group(1));
         }
-        names.remove("le"); // Of the buckets of a histogram.
+        names.remove("le"); // The label of histogram buckets.
       }
     }
     Map<String, String> documented = new TreeMap<>();
@@ -107,13 +107,13 @@ class MetricsTest {
 
   @Test
   void numberOfSeriesDoesNotDependOnTheMessages() {
-    eachKindOnce("first", "the first error");
+    recordEachEvent("first", "the first error");
     long before = series();
     for (int i = 0; i < 100_000; i++) {
       metrics.settled(sequenced("group-" + i, 1), 1, new Outcome.Applied(false));
     }
     for (int i = 0; i < 1000; i++) {
-      eachKindOnce("group-" + i, "error " + i);
+      recordEachEvent("group-" + i, "error " + i);
     }
     assertThat(series()).isEqualTo(before);
     assertThat(registry.scrape())
@@ -121,7 +121,7 @@ class MetricsTest {
         .doesNotContain("group-7", "error 7");
   }
 
-  private void eachKindOnce(String group, String error) {
+  private void recordEachEvent(String group, String error) {
     GroupKey key = new GroupKey("tests", "topic", group);
     metrics.settled(sequenced(group, 1), 1, new Outcome.Applied(false));
     metrics.settled(sequenced(group, 2), 3, new Outcome.Parked(Fate.HELD, Reason.ATTEMPTS));
@@ -145,9 +145,9 @@ class MetricsTest {
         .containsPattern("lanekeeper_backlog_oldest_seconds\\{.*} 36\\d\\d\\.");
   }
 
-  /** Two names of Micrometer's are against the rules, and stay, since programs may read them. */
+  /** Two Micrometer names break the naming rules. They are kept for compatibility. */
   @Test
-  void promtoolHasNothingElseAgainstTheMetrics(@TempDir Path folder) throws Exception {
+  void promtoolReportsOnlyKnownNamingViolations(@TempDir Path folder) throws Exception {
     Tool.onThePath("promtool", "prometheus");
     Files.writeString(folder.resolve("metrics"), registry.scrape());
 

@@ -54,9 +54,9 @@ class FailedStatementTest {
     assertNotApplied();
   }
 
-  /** As libraries do that take the connection. */
+  /** Third-party libraries use the JDBC connection directly. */
   @Test
-  void soDoesOneThatWorksWithTheConnection() {
+  void handlerThatSwallowsAPlainJdbcFailureCommitsNothing() {
     fixture.handlerDoes(
         (message, handle) -> {
           Connection connection = handle.getConnection();
@@ -151,7 +151,7 @@ class FailedStatementTest {
   }
 
   @Test
-  void savepointBeforeTheFailureMakesTheTransactionWholeAgain() {
+  void rollbackToASavepointRecoversTheTransaction() {
     fixture.handlerDoes(
         (message, handle) -> {
           handle.execute(WRITE);
@@ -165,9 +165,9 @@ class FailedStatementTest {
         .containsExactly("A");
   }
 
-  /** MariaDB undoes only the statement then, and the rest would commit. */
+  /** After a lock timeout MariaDB rolls back only the statement, so the rest would commit. */
   @Test
-  void swallowedLockTimeoutIsNoAttempt() {
+  void swallowedLockTimeoutCostsNoAttempt() {
     assumeThat(fixture.database().engine()).isEqualTo(Engine.MARIADB);
     fixture.process(sequenced("B", 1));
     fixture.handlerDoes(
@@ -186,9 +186,9 @@ class FailedStatementTest {
     assertThat(fixture.query("select message_group from inbox")).containsExactly("B");
   }
 
-  /** It would commit the inbox row, before the handler has ended. */
+  /** The implicit commit would store the inbox row before the handler has finished. */
   @Test
-  void changeOfTheSchemaIsRefusedWhereItCommits() {
+  void ddlIsRefusedWhereItCommitsImplicitly() {
     assumeThat(fixture.database().engine()).isEqualTo(Engine.MARIADB);
     fixture.handlerDoes(
         (message, handle) -> {

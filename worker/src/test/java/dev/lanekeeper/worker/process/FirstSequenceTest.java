@@ -15,7 +15,7 @@ class FirstSequenceTest {
 
   @ParameterizedTest
   @EachDatabase
-  void groupMayBeginAnywhereWhenItIsToldSo(Engine engine) {
+  void groupStartsAtAnySequenceIfConfigured(Engine engine) {
     try (ProcessingFixture fixture =
         new ProcessingFixture(engine, OnExhausted.PARK, FirstSequence.ANY)) {
       assertThat(fixture.process(sequenced("A", 41))).isInstanceOf(Outcome.Applied.class);

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 
-/** Which messages are the same, and to which group they belong: the same on every database. */
+/** Tests duplicate detection and group assignment on every database. */
 @ParameterizedClass
 @EachDatabase
 class IdentityTest {
@@ -42,7 +42,7 @@ class IdentityTest {
     fixture.close();
   }
 
-  /** Many databases think that some of these are the same. */
+  /** Many default collations treat some of these names as equal. */
   @Test
   void idsAndGroupsAreComparedByteForByte() {
     List<String> names =
@@ -89,7 +89,7 @@ class IdentityTest {
   }
 
   @Test
-  void duplicateThatTheProducerSentAgainIsToldApartFromARedelivery() {
+  void producerResendIsDistinguishedFromARedelivery() {
     RawMessage first = unsequenced("A", "7");
     fixture.process(first);
 
@@ -102,7 +102,7 @@ class IdentityTest {
   }
 
   @Test
-  void orderThatMovesToANewTopicGoesOnAfterItsDuplicates() {
+  void groupThatMovesToANewTopicContinuesAfterItsDuplicates() {
     fixture.process(sequenced("A", 1));
     fixture.process(sequenced("A", 2));
 

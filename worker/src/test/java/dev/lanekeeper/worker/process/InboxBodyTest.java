@@ -17,7 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 
-/** What stays of the content of applied messages: the same on every database. */
+/** Tests how the inbox stores the bodies of applied messages, on every database. */
 @ParameterizedClass
 @EachDatabase
 class InboxBodyTest {
@@ -57,7 +57,7 @@ class InboxBodyTest {
   }
 
   @Test
-  void repeatsAndConflictsAreRecognizedByTheHash() {
+  void duplicatesAndConflictsAreDetectedByHash() {
     fixture.keeps(InboxBody.HASH);
     fixture.process(sequenced("A", 1));
 
@@ -68,7 +68,7 @@ class InboxBodyTest {
   }
 
   @Test
-  void contentThatIsContradictedCanBeReadIfItIsKept() {
+  void originalBodyOfAConflictIsReadableIfStored() {
     fixture.process(sequenced("A", 1, "{\"first\":1}"));
     fixture.process(sequenced("A", 1, "{\"other\":1}"));
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Failures that people reported in public, with the ledger handler. */
+/** Reproduces publicly reported failures with the ledger handler. */
 @ParameterizedClass
 @EachDatabase
 class LedgerEdgeCasesTest {
@@ -42,7 +42,7 @@ class LedgerEdgeCasesTest {
   }
 
   @Test
-  void otherSpellingsAreDuplicatesAndOtherContentsAreNot() {
+  void equivalentJsonIsADuplicateAndDifferentContentIsAConflict() {
     List<RawMessage> lines = messages("duplicates-and-conflicts.jsonl");
 
     assertThat(lines.stream().limit(4).map(fixture::processToTheEnd))
@@ -58,7 +58,7 @@ class LedgerEdgeCasesTest {
     assertThat(balance("H-1")).isEqualTo("11");
   }
 
-  /** The ids that a producer lets pass, with their amounts. */
+  /** Uses only ids that the producer accepts. */
   @Test
   void idsThatDifferByCaseOrSpaceShareNoOrder() {
     Map<String, String> amounts = Map.of("ord-Ab1", "1", "ord-aB1", "2", "ord-Ab1 ", "4");
@@ -89,17 +89,17 @@ class LedgerEdgeCasesTest {
     assertThat(state("C-17a")).isEqualTo("parked rejected");
     assertThat(state("C-17b")).isEqualTo("open ");
     assertThat(balance("C-17b")).isEqualTo("30");
-    // What comes after the end is refused, and revives nothing.
+    // A message after the last one is refused and does not reopen the group.
     assertThat(state("C-17c")).isEqualTo("ended ");
     assertThat(balance("C-17c")).isEqualTo("0");
-    assertThat(why("C-17c")).containsExactly("dead ended");
+    assertThat(heldReasons("C-17c")).containsExactly("dead ended");
     assertThat(state("C-17d")).isEqualTo("parked rejected");
     // A second create is a conflict, and the rest of its order waits behind it.
     assertThat(state("C-17e")).isEqualTo("parked conflict");
-    assertThat(why("C-17e"))
+    assertThat(heldReasons("C-17e"))
         .containsExactly("held conflict", "held behind", "held behind", "held behind");
     assertThat(balance("C-17e")).isEqualTo("10");
-    // A sequence that is no integer from 1 is undecodable; none at all means order of arrival.
+    // A sequence must be a positive integer. Messages without one are applied in arrival order.
     assertThat(state("C-17f")).isEqualTo("parked rejected");
     assertThat(state("C-17g")).isEqualTo("open ");
     assertThat(state("C-17h")).isEqualTo("parked rejected");
@@ -121,7 +121,7 @@ class LedgerEdgeCasesTest {
         .get(0);
   }
 
-  private List<String> why(String group) {
+  private List<String> heldReasons(String group) {
     return fixture.query(
         "select status || ' ' || why from held_message where message_group = '"
             + group

@@ -16,7 +16,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** One message keeps losing its connection to a MariaDB or MySQL that answers. */
+/** One message keeps losing its connection although MariaDB or MySQL is available. */
 class LostConnectionTest {
   private final ProcessingFixture fixture =
       new ProcessingFixture(Engine.MARIADB, OnExhausted.PARK, FirstSequence.ONE);

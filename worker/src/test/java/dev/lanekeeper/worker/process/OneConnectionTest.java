@@ -27,7 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 
-/** Nothing takes a second connection of the pool while it has one. */
+/** No operation borrows a second connection from the pool while it holds one. */
 @ParameterizedClass
 @EachDatabase
 class OneConnectionTest {
@@ -35,7 +35,7 @@ class OneConnectionTest {
 
   private final ProcessingFixture fixture;
 
-  /** Beside the pool: an H2 database in memory would be gone with its last connection. */
+  /** Opened outside the pool, because in-memory H2 is dropped when its last connection closes. */
   private final Connection keptOpen;
 
   OneConnectionTest(Engine engine) throws SQLException {

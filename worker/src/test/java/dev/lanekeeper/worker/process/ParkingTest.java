@@ -22,7 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 
-/** Groups that keep their order when a message cannot be applied: the same on every database. */
+/** Groups keep their order when a message cannot be applied. */
 @ParameterizedClass
 @UsualDatabases
 class ParkingTest {
@@ -38,7 +38,7 @@ class ParkingTest {
   }
 
   @Test
-  void successorOfAParkedHeadIsHeldAndOtherGroupsGoOn() {
+  void successorOfAParkedHeadIsHeldAndOtherGroupsContinue() {
     park("A");
 
     assertThat(fixture.process(sequenced("A", 2))).isEqualTo(new Outcome.Held(Reason.BEHIND));
@@ -82,7 +82,7 @@ class ParkingTest {
   }
 
   @Test
-  void redriveStopsAtTheFirstFailureAndGoesOnLater() {
+  void redriveStopsAtTheFirstFailureAndCanBeRepeated() {
     park("A");
     fixture.process(sequenced("A", 2));
     fixture.process(sequenced("A", 3));
@@ -160,7 +160,7 @@ class ParkingTest {
   }
 
   @Test
-  void conflictWithAHeldMessageIsNoDuplicateEither() {
+  void conflictWithAHeldMessageParksTheGroup() {
     fixture.process(sequenced("A", 2, "{\"amount\":1}"));
 
     assertThat(fixture.process(sequenced("A", 2, "{\"amount\":2}")))
@@ -169,7 +169,7 @@ class ParkingTest {
   }
 
   @Test
-  void misroutedMessageIsParkedWithoutARun() {
+  void misroutedMessageIsParkedWithoutCallingTheHandler() {
     fixture.bodiesBelongTo("B");
 
     assertThat(fixture.process(sequenced("A", 1)))
@@ -200,7 +200,7 @@ class ParkingTest {
   }
 
   @Test
-  void whatIsHeldBehindTheLastBecomesADeadLetter() {
+  void messageHeldAfterTheLastOneBecomesADeadLetter() {
     fixture.process(sequenced("A", 3));
     fixture.process(sequenced("A", 1));
     fixture.process(last("A", 2));

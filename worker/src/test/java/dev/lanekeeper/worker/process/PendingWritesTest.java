@@ -8,13 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Attempts that are owed are taken off the record, whatever stands in the way of one of them. */
+/** Pending releases of unused attempts are written even if one of them is blocked. */
 class PendingWritesTest {
   private final PendingWrites pendingWrites = new PendingWrites();
   private final List<String> released = new ArrayList<>();
 
   @Test
-  void groupThatSomebodyWorksOnDoesNotKeepTheOthersWaiting() {
+  void lockedGroupDoesNotBlockOtherWrites() {
     pendingWrites.add("A", failing("55P03"));
     pendingWrites.add("B", () -> released.add("B"));
     pendingWrites.flush();
@@ -24,14 +24,14 @@ class PendingWritesTest {
   }
 
   @Test
-  void databaseThatIsAwayIsSaid() {
+  void databaseOutageIsThrownAndTheWriteStaysPending() {
     pendingWrites.add("A", failing("08006"));
     assertThatThrownBy(pendingWrites::flush).hasRootCauseMessage("as the test says");
     assertThat(pendingWrites.size()).isEqualTo(1);
   }
 
   @Test
-  void attemptThatIsUsedAfterAllIsNotTakenOff() {
+  void cancelledWriteIsNotFlushed() {
     pendingWrites.add("A", () -> released.add("A"));
     pendingWrites.cancel("A");
     pendingWrites.flush();

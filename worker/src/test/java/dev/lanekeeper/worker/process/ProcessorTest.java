@@ -48,7 +48,7 @@ class ProcessorTest {
   }
 
   @Test
-  void messageInTurnIsAppliedOnceAndItsResultGivenBack() {
+  void messageIsAppliedOnceAndDuplicatesReturnItsResult() {
     fixture.handlerDoes((message, handle) -> Optional.of("result of " + message.dedupKey().id()));
 
     assertThat(fixture.process(sequenced("A", 1))).isEqualTo(new Outcome.Applied(false));
@@ -161,18 +161,18 @@ class ProcessorTest {
   }
 
   @Test
-  void attemptsAreCountedOverProcessesThatDieOfTheMessage() {
+  void attemptsAreCountedAcrossCrashes() {
     RawMessage poison = again(sequenced("A", 1), 2);
-    for (int death = 1; death <= ProcessingFixture.MAX_ATTEMPTS; death++) {
+    for (int crash = 1; crash <= ProcessingFixture.MAX_ATTEMPTS; crash++) {
       fixture.handlerDoes(
           (message, handle) -> {
             // What another connection sees now is what would be left if the process died here.
             assertThat(fixture.query("select started from attempt"))
                 .containsExactly(String.valueOf(message.attempt()));
-            throw new Death();
+            throw new SimulatedCrash();
           });
       assertThatThrownBy(() -> fixture.process(poison, new ProcessingState(true)))
-          .isInstanceOf(Death.class);
+          .isInstanceOf(SimulatedCrash.class);
       fixture.processDies();
     }
     assertThat(fixture.process(poison, new ProcessingState(true)))
@@ -182,15 +182,14 @@ class ProcessorTest {
     assertThat(fixture.attempts()).last().isEqualTo(ProcessingFixture.MAX_ATTEMPTS);
   }
 
-  /** Stands for the end of the process: nobody handles it. */
   @Test
-  void messageIsNotBlamedForATableThatIsMissing() {
+  void missingWorkerTableCostsNoAttempt() {
     List<String> tables = List.of("inbox", "message_group");
     for (String table : tables) {
       rename(table, table + "_away");
-      ProcessingState run = new ProcessingState(false);
+      ProcessingState state = new ProcessingState(false);
       for (int i = 0; i <= ProcessingFixture.MAX_ATTEMPTS; i++) {
-        assertThat(fixture.process(sequenced("A", 1), run)).isInstanceOf(Outcome.TryAgain.class);
+        assertThat(fixture.process(sequenced("A", 1), state)).isInstanceOf(Outcome.TryAgain.class);
       }
       rename(table + "_away", table);
     }
@@ -208,14 +207,14 @@ class ProcessorTest {
   }
 
   @Test
-  void decisionThatTheDatabaseRefusesIsToldOnceForAMessage() {
+  void failureToRecordADecisionIsReportedOncePerMessage() {
     fixture
         .database()
         .jdbi()
         .useHandle(handle -> handle.execute("alter table attempt rename to attempt_away"));
-    ProcessingState run = new ProcessingState(true);
+    ProcessingState state = new ProcessingState(true);
     for (int i = 0; i < 3; i++) {
-      assertThat(fixture.process(sequenced("A", 1), run)).isInstanceOf(Outcome.TryAgain.class);
+      assertThat(fixture.process(sequenced("A", 1), state)).isInstanceOf(Outcome.TryAgain.class);
     }
     assertThat(fixture.undecided()).hasSize(1);
 
@@ -223,16 +222,17 @@ class ProcessorTest {
         .database()
         .jdbi()
         .useHandle(handle -> handle.execute("alter table attempt_away rename to attempt"));
-    assertThat(fixture.process(sequenced("A", 1), run)).isInstanceOf(Outcome.Applied.class);
+    assertThat(fixture.process(sequenced("A", 1), state)).isInstanceOf(Outcome.Applied.class);
     assertThat(fixture.query("select attempts from inbox")).containsExactly("1");
   }
 
-  private static final class Death extends VirtualMachineError {
+  /** Simulates a process crash: the worker does not handle this error. */
+  private static final class SimulatedCrash extends VirtualMachineError {
     private static final long serialVersionUID = 1L;
   }
 
   @Test
-  void attemptThatTheEnvironmentEndedIsNotCountedByTheNextProcess() {
+  void environmentFailureIsNotCountedByTheNextProcess() {
     RawMessage message = again(sequenced("A", 1), 2);
     for (int i = 0; i < 2 * ProcessingFixture.MAX_ATTEMPTS; i++) {
       fixture.handlerDoes(
@@ -249,25 +249,25 @@ class ProcessorTest {
   }
 
   @Test
-  void failureOfTheEnvironmentIsNoAttempt() {
-    ProcessingState run = new ProcessingState(true);
+  void environmentFailureCostsNoAttempt() {
+    ProcessingState state = new ProcessingState(true);
     fixture.handlerDoes(
         (message, handle) -> {
           throw new SQLTransientConnectionException("pool is empty");
         });
     for (int i = 0; i < 10; i++) {
-      assertThat(fixture.process(sequenced("A", 1), run)).isInstanceOf(Outcome.TryAgain.class);
+      assertThat(fixture.process(sequenced("A", 1), state)).isInstanceOf(Outcome.TryAgain.class);
     }
     fixture.handlerSucceeds();
 
-    assertThat(fixture.process(sequenced("A", 1), run)).isInstanceOf(Outcome.Applied.class);
+    assertThat(fixture.process(sequenced("A", 1), state)).isInstanceOf(Outcome.Applied.class);
     assertThat(fixture.failures()).containsOnly(FailureClassifier.Kind.ENVIRONMENT);
     assertThat(fixture.query("select attempts from inbox")).containsExactly("1");
   }
 
-  /** Its inbox row went with the rest: what is acknowledged then would be lost. */
+  /** The rollback also removes the inbox row, so acknowledging the message would lose it. */
   @Test
-  void handlerThatRollsBackByItselfHasFailed() {
+  void rollbackByTheHandlerIsAFailure() {
     fixture.handlerDoes(
         (message, handle) -> {
           handle.rollback();
@@ -279,35 +279,36 @@ class ProcessorTest {
   }
 
   @Test
-  void handlerSaysWhenToTryAgainAndItCountsAsAnAttempt() {
-    ProcessingState run = new ProcessingState(false);
+  void tryAgainExceptionSetsTheDelayAndCostsAnAttempt() {
+    ProcessingState state = new ProcessingState(false);
     fixture.handlerDoes(
         (message, handle) -> {
           Duration delay = message.attempt() == 1 ? Duration.ofSeconds(3) : Duration.ofHours(1);
           throw new TryAgainException("not yet", delay);
         });
 
-    assertThat(delayOf(fixture.process(sequenced("A", 1), run))).isEqualTo(Duration.ofSeconds(3));
-    assertThat(delayOf(fixture.process(sequenced("A", 1), run)))
+    assertThat(delayOf(fixture.process(sequenced("A", 1), state))).isEqualTo(Duration.ofSeconds(3));
+    assertThat(delayOf(fixture.process(sequenced("A", 1), state)))
         .isEqualTo(ProcessingFixture.LONGEST_ASKED_FOR);
-    assertThat(fixture.process(sequenced("A", 1), run))
+    assertThat(fixture.process(sequenced("A", 1), state))
         .isEqualTo(new Outcome.GivenUp(Fate.DEAD_LETTERED, Reason.ATTEMPTS, false));
     assertThat(fixture.query("select last_error from held_message").get(0)).contains("not yet");
   }
 
   @Test
-  void environmentThatSaysWhenToTryAgainIsNoAttempt() {
-    ProcessingState run = new ProcessingState(true);
+  void environmentExceptionSetsTheDelayAndCostsNoAttempt() {
+    ProcessingState state = new ProcessingState(true);
     fixture.handlerDoes(
         (message, handle) -> {
           throw new EnvironmentException("too many requests", Duration.ofSeconds(3), null);
         });
     for (int i = 0; i < 2 * ProcessingFixture.MAX_ATTEMPTS; i++) {
-      assertThat(delayOf(fixture.process(sequenced("A", 1), run))).isEqualTo(Duration.ofSeconds(3));
+      assertThat(delayOf(fixture.process(sequenced("A", 1), state)))
+          .isEqualTo(Duration.ofSeconds(3));
     }
     fixture.handlerSucceeds();
 
-    assertThat(fixture.process(sequenced("A", 1), run)).isInstanceOf(Outcome.Applied.class);
+    assertThat(fixture.process(sequenced("A", 1), state)).isInstanceOf(Outcome.Applied.class);
     assertThat(fixture.query("select attempts from inbox")).containsExactly("1");
   }
 
@@ -351,7 +352,7 @@ class ProcessorTest {
   @Test
   void twoCopiesAtTheSameMomentHaveOneEffect() throws Exception {
     CyclicBarrier barrier = new CyclicBarrier(2);
-    // Threads of our own: the common pool has one on a machine of two cores.
+    // The common pool has only one thread on a two-core machine.
     ExecutorService threads = Executors.newFixedThreadPool(2);
     try {
       Future<Outcome> first = threads.submit(() -> race(barrier));

@@ -40,7 +40,7 @@ class ReorderCheckTest {
 
   @ParameterizedTest
   @EachDatabase
-  void movesInOrderClocksWithinAQueueAndSequencesAreNotReported(Engine engine) {
+  void orderedQueueChangesSkewWithinAQueueAndSequencedMessagesAreNotReported(Engine engine) {
     try (ProcessingFixture fixture = fixture(engine, OnReordered.PARK)) {
       deliver(fixture, "a2", "a1", "b3", "c3", "a1");
       fixture.process(Messages.sentTo("a", 9, Messages.sequenced("B", 1)));

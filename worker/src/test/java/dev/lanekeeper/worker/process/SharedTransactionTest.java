@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 
@@ -41,14 +40,13 @@ class SharedTransactionTest {
   }
 
   @Test
-  @DisplayName("all are applied, in one transaction, and each is told")
-  void allAreApplied() {
+  void messagesAreAppliedInOneTransactionAndEachIsReported() {
     assertThat(apply(sequenced("C", 1), sequenced("A", 1), sequenced("B", 1))).isTrue();
 
     assertThat(fixture.query("select event_id from effect_log")).hasSize(3);
     assertThat(fixture.query("select message_group from inbox where fate = 'applied'"))
         .containsExactlyInAnyOrder("A", "B", "C");
-    if (fixture.database().engine() != Engine.MARIADB) { // It has the time of the statement.
+    if (fixture.database().engine() != Engine.MARIADB) { // MariaDB stores statement time.
       assertThat(fixture.query("select distinct settled_at from inbox"))
           .as("the time of the transaction")
           .hasSize(1);
@@ -59,16 +57,14 @@ class SharedTransactionTest {
   }
 
   @Test
-  @DisplayName("groups are entered in one order, whoever comes first")
-  void groupsAreEnteredInOneOrder() {
+  void groupsAreProcessedInSortedOrder() {
     apply(sequenced("C", 1), sequenced("A", 1), sequenced("B", 1));
     assertThat(fixture.query("select message_group from effect_log order by number"))
         .containsExactly("A", "B", "C");
   }
 
   @Test
-  @DisplayName("messages of one group share in their order, with a sequence and without")
-  void messagesOfOneGroupShareInTheirOrder() {
+  void messagesOfOneGroupKeepTheirOrder() {
     assertThat(
             apply(
                 sequenced("B", 1),
@@ -85,19 +81,17 @@ class SharedTransactionTest {
   }
 
   @Test
-  @DisplayName("a gap within a group leaves nothing of any of them")
-  void gapWithinAGroupLeavesNothing() {
+  void gapWithinAGroupRollsBackAllMessages() {
     assertThat(apply(sequenced("A", 1), sequenced("B", 1), sequenced("A", 3))).isFalse();
-    assertNothingIsLeft();
+    assertNothingCommitted();
   }
 
   @Test
-  @DisplayName("a handler that fails leaves nothing of any of them, and costs no attempt")
-  void failureLeavesNothing() {
+  void handlerFailureRollsBackAllMessagesAndCostsNoAttempt() {
     fixture.handlerDoes(failing("B"));
     assertThat(apply(sequenced("A", 1), sequenced("B", 1), sequenced("C", 1))).isFalse();
 
-    assertNothingIsLeft();
+    assertNothingCommitted();
     assertThat(fixture.failures()).isEmpty();
     assertThat(fixture.process(sequenced("A", 1))).isEqualTo(new Outcome.Applied(false));
     assertThat(fixture.processToTheEnd(sequenced("B", 1))).isInstanceOf(Outcome.Parked.class);
@@ -105,11 +99,10 @@ class SharedTransactionTest {
   }
 
   @Test
-  @DisplayName("one that is early, repeated or undecodable leaves nothing of the others")
-  void oneThatIsNotInTurnLeavesNothing() {
+  void earlyDuplicateOrUndecodableMessageRollsBackAllMessages() {
     assertThat(apply(sequenced("A", 1), sequenced("B", 2))).isFalse();
     assertThat(apply(sequenced("A", 1), with(sequenced("B", 1), "CE_source", ""))).isFalse();
-    assertNothingIsLeft();
+    assertNothingCommitted();
 
     fixture.process(sequenced("B", 1));
     assertThat(apply(sequenced("A", 1), sequenced("B", 1))).isFalse();
@@ -138,8 +131,7 @@ class SharedTransactionTest {
   }
 
   @Test
-  @DisplayName("an error of a handler that is asked for its effects is its own, and ends no worker")
-  void errorOfAHandlerThatIsAsked() {
+  void errorInHasEffectFailsOnlyThatMessage() {
     fixture.callsOutside(
         new EffectHandler() {
           @Override
@@ -163,14 +155,13 @@ class SharedTransactionTest {
         OnUnknownEffect.AUTO);
     assertThat(apply(sequenced("A", 1), sequenced("B", 1))).isFalse();
 
-    assertNothingIsLeft();
+    assertNothingCommitted();
     assertThat(fixture.process(sequenced("A", 1))).isEqualTo(new Outcome.Applied(false));
     assertThat(fixture.processToTheEnd(sequenced("B", 1))).isInstanceOf(Outcome.Parked.class);
   }
 
   @Test
-  @DisplayName("a handler that ends the transaction takes nothing away from the others")
-  void handlerThatEndsTheTransaction() {
+  void rollbackByOneHandlerLosesNoOtherMessage() {
     fixture.handlerDoes(
         (message, handle) -> {
           if (message.messageGroup().equals("B")) {
@@ -188,8 +179,7 @@ class SharedTransactionTest {
   }
 
   @Test
-  @DisplayName("only who is at fault goes alone, and no handler runs when one is not in turn")
-  void onlyWhoIsAtFaultGoesAlone() {
+  void onlyTheOffendingMessageIsExcludedFromSharing() {
     List<SharedTransaction.Part> parts =
         parts(sequenced("A", 1), sequenced("B", 2), sequenced("C", 1));
     assertThat(fixture.processing().shared().apply(parts)).isFalse();
@@ -226,7 +216,7 @@ class SharedTransactionTest {
         .toList();
   }
 
-  private void assertNothingIsLeft() {
+  private void assertNothingCommitted() {
     assertThat(fixture.query("select event_id from effect_log")).isEmpty();
     assertThat(fixture.query("select event_id from inbox")).isEmpty();
     assertThat(fixture.query("select name from message_group")).isEmpty();

@@ -20,11 +20,11 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 
-/** The worker's own statements to record a message that is new and next. */
+/** Counts the statements that the worker needs to record a new, in-order message. */
 @ParameterizedClass
 @EachDatabase
 class StatementsPerMessageTest {
-  private static final int OF_THE_HANDLER = 1;
+  private static final int HANDLER_STATEMENTS = 1;
 
   private final Engine engine;
   private final ProcessingFixture fixture;
@@ -73,12 +73,12 @@ class StatementsPerMessageTest {
     statements.set(0);
     assertThat(fixture.process(message)).isInstanceOf(Outcome.Applied.class);
     // Savepoints are plain JDBC statements, which Jdbi does not log.
-    int ofTheCheck =
+    int checkStatements =
         switch (Dialect.of(engine).transactionCheck()) {
           case SAVEPOINT -> 0;
           case INBOX_ROW -> 1;
           case TABLE_LOCK -> 2;
         };
-    return statements.get() - OF_THE_HANDLER - ofTheCheck;
+    return statements.get() - HANDLER_STATEMENTS - checkStatements;
   }
 }

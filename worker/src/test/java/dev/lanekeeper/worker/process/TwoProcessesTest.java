@@ -33,8 +33,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 
 /**
- * What a second process does between the moment at which the first has put a run on record and the
- * one at which it makes it: the first may stand still there for any time.
+ * A second process acts after the first has recorded an attempt, but before it calls the handler.
+ * The first process may stall at that point for any length of time.
  */
 @ParameterizedClass
 @EachDatabase
@@ -56,7 +56,7 @@ class TwoProcessesTest {
   }
 
   @Test
-  void positionOfAnAppliedMessageIsNotTakenForItsSuccessor() {
+  void reusedPositionIsNotMistakenForTheAppliedMessage() {
     hold(sequenced("A", 2));
     first.process(sequenced("A", 1));
     betweenRecordAndRun(
@@ -81,7 +81,7 @@ class TwoProcessesTest {
   }
 
   @Test
-  void headThatIsReplacedDuringARedriveIsNotAppliedAsItWas() {
+  void headReplacedDuringARedriveIsAppliedWithItsNewBody() {
     List<String> applied = new ArrayList<>();
     first.handlerFails();
     first.processToTheEnd(sequenced("A", 1));
@@ -105,7 +105,7 @@ class TwoProcessesTest {
   }
 
   @Test
-  void drainersOfOneGroupDoNotChargeEachOther() {
+  void concurrentDrainsOfOneGroupCostNoExtraAttempts() {
     hold(sequenced("A", 2));
     first.process(sequenced("A", 1));
     List<Outcome> meanwhile = new ArrayList<>();
@@ -124,7 +124,7 @@ class TwoProcessesTest {
   }
 
   @Test
-  void redeliveryDoesNotChargeTheOneThatIsAtWork() {
+  void redeliveryOfARunningMessageCostsNoAttempt() {
     List<Outcome> meanwhile = new ArrayList<>();
     betweenRecordAndRun(
         () -> {
@@ -141,7 +141,7 @@ class TwoProcessesTest {
   }
 
   @Test
-  void gapOfAGroupThatIsBusyDoesNotKeepTheOthers() {
+  void lockedGroupDoesNotBlockTheGapTimeoutOfOthers() {
     for (String group : List.of("A", "B", "C")) {
       assertThat(second.process(sequenced(group, 2))).isInstanceOf(Outcome.Held.class);
     }
@@ -163,7 +163,7 @@ class TwoProcessesTest {
   }
 
   @Test
-  void startThatWasLongAgoIsTakenForADeath() {
+  void staleAttemptIsTreatedAsACrash() {
     betweenRecordAndRun(
         () -> {
           second.aWhilePasses();
@@ -179,7 +179,7 @@ class TwoProcessesTest {
   }
 
   @Test
-  void failureOfOneWhoseMessageAnotherHasAppliedLeavesNoCountBehind() {
+  void failureAfterAnotherProcessAppliedTheMessageLeavesNoAttemptRow() {
     RawMessage raw = sequenced("A", 1);
     second.process(raw);
     Message message =
@@ -193,9 +193,9 @@ class TwoProcessesTest {
   }
 
   @Test
-  void runThatWasPutOnRecordAndNotMadeIsMadeByTheNextPass() {
+  void recordedButUnusedAttemptIsReused() {
     ProcessingState given = new ProcessingState(true);
-    first.database().jdbi().setSqlLogger(new Away());
+    first.database().jdbi().setSqlLogger(new OutageAfterRecord());
     assertThat(first.process(sequenced("A", 1), given)).isInstanceOf(Outcome.TryAgain.class);
     first.database().jdbi().setSqlLogger(SqlLogger.NOP_SQL_LOGGER);
     assertThat(first.query("select started from attempt")).containsExactly("1");
@@ -209,43 +209,43 @@ class TwoProcessesTest {
     assertThat(second.process(early)).isInstanceOf(Outcome.Held.class);
   }
 
-  private void betweenRecordAndRun(Runnable what) {
-    first.database().jdbi().setSqlLogger(new Between(what));
+  private void betweenRecordAndRun(Runnable action) {
+    first.database().jdbi().setSqlLogger(new ActionAfterRecord(action));
   }
 
-  private static boolean isStart(StatementContext context) {
-    String sql = String.valueOf(context.getRawSql()); // A batch of several has none.
+  private static boolean recordsAttempt(StatementContext context) {
+    String sql = String.valueOf(context.getRawSql()); // Null for a batch of statements.
     return sql.contains("started_by = :process")
         || (sql.contains("insert into attempt") && sql.contains(":started_by"));
   }
 
-  /** Runs something once, before the first statement of the transaction after the record. */
-  private static final class Between implements SqlLogger {
-    private final Runnable what;
+  /** Runs an action once, before the first statement after the attempt is recorded. */
+  private static final class ActionAfterRecord implements SqlLogger {
+    private final Runnable action;
     private final AtomicBoolean recorded = new AtomicBoolean();
     private final AtomicBoolean done = new AtomicBoolean();
 
-    private Between(Runnable what) {
-      this.what = what;
+    private ActionAfterRecord(Runnable action) {
+      this.action = action;
     }
 
     @Override
     public void logBeforeExecution(StatementContext context) {
       if (recorded.get() && done.compareAndSet(false, true)) {
-        what.run();
+        action.run();
       }
     }
 
     @Override
     public void logAfterExecution(StatementContext context) {
-      if (isStart(context)) {
+      if (recordsAttempt(context)) {
         recorded.set(true);
       }
     }
   }
 
-  /** The database is away for all that follows the record. */
-  private static final class Away implements SqlLogger {
+  /** Simulates a database outage that starts once the attempt is recorded. */
+  private static final class OutageAfterRecord implements SqlLogger {
     private final AtomicInteger after = new AtomicInteger();
 
     @Override
@@ -257,7 +257,7 @@ class TwoProcessesTest {
 
     @Override
     public void logAfterExecution(StatementContext context) {
-      if (isStart(context)) {
+      if (recordsAttempt(context)) {
         after.incrementAndGet();
       }
     }

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Handlers that PostgreSQL cuts off, for one long statement or for none. */
-class CutOffTest {
+/** Tests handlers that exceed PostgreSQL's statement or idle-in-transaction timeout. */
+class DatabaseTimeoutAttemptsTest {
   private static final String LONG_STATEMENT = "set local statement_timeout = 20";
   private static final String LONG_PAUSE = "set local idle_in_transaction_session_timeout = 20";
 
@@ -37,17 +37,17 @@ class CutOffTest {
 
   @ParameterizedTest
   @ValueSource(strings = {LONG_STATEMENT, LONG_PAUSE})
-  void countsOnceItIsAlwaysTheSameMessageWhileOthersAreSettled(String how) {
-    ProcessingState run = new ProcessingState(false);
+  void repeatedTimeoutsCountAsAttemptsWhileOtherMessagesSucceed(String timeoutSql) {
+    ProcessingState state = new ProcessingState(false);
     for (int i = 1; i < TimeoutStreak.THRESHOLD; i++) {
-      assertThat(cutOff(run, how)).isInstanceOf(Outcome.TryAgain.class);
+      assertThat(processWithTimeout(state, timeoutSql)).isInstanceOf(Outcome.TryAgain.class);
       assertThat(fixture.process(sequenced("B", i))).isInstanceOf(Outcome.Applied.class);
     }
     assertThat(fixture.query("select started from attempt")).isEmpty();
     for (int i = 1; i < ProcessingFixture.MAX_ATTEMPTS; i++) {
-      assertThat(cutOff(run, how)).isInstanceOf(Outcome.TryAgain.class);
+      assertThat(processWithTimeout(state, timeoutSql)).isInstanceOf(Outcome.TryAgain.class);
     }
-    assertThat(cutOff(run, how)).isInstanceOf(Outcome.Parked.class);
+    assertThat(processWithTimeout(state, timeoutSql)).isInstanceOf(Outcome.Parked.class);
     assertThat(fixture.failures())
         .containsExactly(Kind.ENVIRONMENT, Kind.ENVIRONMENT, Kind.FAILED, Kind.FAILED, Kind.FAILED);
     assertThat(fixture.query("select state || ' ' || reason from message_group where name = 'A'"))
@@ -55,48 +55,48 @@ class CutOffTest {
   }
 
   @Test
-  void countsLaterWhileNothingElseIsSettled() {
-    ProcessingState run = new ProcessingState(false);
+  void thresholdIsHigherWhileNoOtherMessageSucceeds() {
+    ProcessingState state = new ProcessingState(false);
     for (int i = 1; i < TimeoutStreak.THRESHOLD_WITHOUT_PROGRESS; i++) {
-      cutOff(run, LONG_STATEMENT);
+      processWithTimeout(state, LONG_STATEMENT);
     }
     assertThat(fixture.failures())
         .isEqualTo(
             Collections.nCopies(TimeoutStreak.THRESHOLD_WITHOUT_PROGRESS - 1, Kind.ENVIRONMENT));
-    cutOff(run, LONG_STATEMENT);
+    processWithTimeout(state, LONG_STATEMENT);
     assertThat(fixture.failures()).endsWith(Kind.FAILED);
   }
 
   @Test
-  void doesNotCountWhenAnythingElseFailedInBetween() {
-    ProcessingState run = new ProcessingState(true);
+  void otherFailureResetsTheTimeoutStreak() {
+    ProcessingState state = new ProcessingState(true);
     fixture.process(sequenced("B", 1));
     for (int i = 0; i < 2; i++) {
-      cutOff(run, LONG_STATEMENT);
-      cutOff(run, LONG_STATEMENT);
+      processWithTimeout(state, LONG_STATEMENT);
+      processWithTimeout(state, LONG_STATEMENT);
       fixture.process(sequenced("B", 2 + i));
       fixture.handlerDoes(
           (message, handle) -> {
             throw new SQLTransientConnectionException("no connection");
           });
-      fixture.process(sequenced("A", 1), run);
+      fixture.process(sequenced("A", 1), state);
       fixture.handlerSucceeds();
     }
     assertThat(fixture.failures()).hasSize(6).containsOnly(Kind.ENVIRONMENT);
-    assertThat(fixture.process(sequenced("A", 1), run)).isInstanceOf(Outcome.Applied.class);
+    assertThat(fixture.process(sequenced("A", 1), state)).isInstanceOf(Outcome.Applied.class);
     assertThat(fixture.query("select attempts from inbox where message_group = 'A'"))
         .containsExactly("1");
   }
 
-  private Outcome cutOff(ProcessingState run, String how) {
+  private Outcome processWithTimeout(ProcessingState state, String timeoutSql) {
     fixture.handlerDoes(
         (message, handle) -> {
-          handle.execute(how);
-          if (how.equals(LONG_STATEMENT)) {
+          handle.execute(timeoutSql);
+          if (timeoutSql.equals(LONG_STATEMENT)) {
             handle.execute("select pg_sleep(9)");
           }
           int backend = handle.select("select pg_backend_pid()").mapTo(Integer.class).one();
-          if (how.equals(LONG_PAUSE)) {
+          if (timeoutSql.equals(LONG_PAUSE)) {
             await()
                 .until(
                     () ->
@@ -106,7 +106,7 @@ class CutOffTest {
           }
           return Optional.empty();
         });
-    Outcome outcome = fixture.process(sequenced("A", 1), run);
+    Outcome outcome = fixture.process(sequenced("A", 1), state);
     fixture.handlerSucceeds();
     return outcome;
   }

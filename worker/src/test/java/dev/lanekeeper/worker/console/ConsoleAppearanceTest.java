@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
  * Every kind of page is readable and accessible, and shows markup of messages as text. Operators
  * see all that readers see, except for commands.
  */
-class ConsoleLooksTest {
+class ConsoleAppearanceTest {
   private static final String TOKEN = "correct-horse-battery-staple";
 
   @AutoClose
@@ -38,43 +38,43 @@ class ConsoleLooksTest {
   }
 
   @Test
-  void pagesWithCommandsAndWithForms() {
-    shop.losesAnAnswer("order-400");
+  void pagesWithCommandsAndFormsAreAccessible() {
+    shop.parkWithUnknownEffect("order-400");
     String effect =
         "effect?key=" + shop.fixture().query("select idempotency_key from effect").get(0);
-    look("sign-in", "sign-in");
-    look("group", "group?topic=test&name=order-200");
-    look("dead-letter", "dead-letter?topic=test&name=order-300%2F1");
-    look("effect", effect);
-    look("find", "find?q=order-101");
-    look("message", "message?source=/test/order-200&id=1");
+    checkPage("sign-in", "sign-in");
+    checkPage("group", "group?topic=test&name=order-200");
+    checkPage("dead-letter", "dead-letter?topic=test&name=order-300%2F1");
+    checkPage("effect", effect);
+    checkPage("find", "find?q=order-101");
+    checkPage("message", "message?source=/test/order-200&id=1");
 
     tab.signIn(TOKEN);
-    look("overview-forms", "");
-    look("groups-forms", "groups");
-    look("groups-none", "groups?name=nobody");
+    checkPage("overview-forms", "");
+    checkPage("groups-forms", "groups");
+    checkPage("groups-none", "groups?name=nobody");
     new GroupOperations(shop.fixture().database().jdbi())
         .replaceHead(
             ProcessingFixture.key("order-200"),
             new Payload("{\"amount\": 12.50, \"currency\": \"EUR\"}".getBytes(UTF_8)),
             Operator.of("ada", ""));
-    look("group-forms", "group?topic=test&name=order-200");
-    look("failures-forms", "failures");
-    look("dead-letters", "dead-letters");
-    look("dead-letter-forms", "dead-letter?topic=test&name=order-300%2F1");
-    look("effects", "effects");
-    look("effect-forms", effect);
-    look("error", "nothing");
+    checkPage("group-forms", "group?topic=test&name=order-200");
+    checkPage("failures-forms", "failures");
+    checkPage("dead-letters", "dead-letters");
+    checkPage("dead-letter-forms", "dead-letter?topic=test&name=order-300%2F1");
+    checkPage("effects", "effects");
+    checkPage("effect-forms", effect);
+    checkPage("error", "nothing");
     new ConsumerOperations(shop.fixture().database().jdbi())
         .pause(
             ProcessingFixture.CONSUMER_GROUP,
             new Operator("ada", "PostgreSQL update"),
             Optional.empty());
-    look("log-paused", "log");
+    checkPage("log-paused", "log");
   }
 
   @Test
-  void pagesOfARedrive() {
+  void redrivePagesAreAccessible() {
     CountDownLatch isSeen = new CountDownLatch(1);
     shop.fixture()
         .handlerDoes(
@@ -84,26 +84,26 @@ class ConsoleLooksTest {
             });
     try {
       tab.signIn(TOKEN);
-      look("redrive-unknown", "redrive?id=old");
+      checkPage("redrive-unknown", "redrive?id=old");
       page.navigate(shop.url() + "groups");
       page.getByText("Redrive all parked groups").click();
       assertThat(page.locator("h1")).containsText("Redrive ");
-      Looks.check(page, "redrive-plan");
+      PageChecks.check(page, "redrive-plan");
       page.locator(".plan button").click();
       assertThat(page.locator("h1")).containsText("Redriving ");
-      Looks.check(page, "redrive-running");
-      look("redrive-elsewhere", "groups");
+      PageChecks.check(page, "redrive-running");
+      checkPage("redrive-elsewhere", "groups");
       assertThat(page.getByText("Show the progress")).isVisible();
     } finally {
       isSeen.countDown();
     }
     page.navigate(shop.url() + "redrive");
     assertThat(page.locator("h1")).containsText("Stopped, because a group");
-    Looks.check(page, "redrive-end");
+    PageChecks.check(page, "redrive-end");
   }
 
-  private void look(String name, String path) {
+  private void checkPage(String name, String path) {
     page.navigate(shop.url() + path);
-    Looks.check(page, name);
+    PageChecks.check(page, name);
   }
 }

@@ -14,21 +14,23 @@ import java.util.List;
 import java.util.Locale;
 
 /** Checks pages as people see them: light and dark, on wide and narrow screens. */
-final class Looks {
+final class PageChecks {
   private static final String AXE = script();
   private static final int WIDE = 1280;
   private static final int NARROW = 390;
 
-  /** Rules that depend on colors, or on what has to scroll. The others only see the elements. */
-  private static final String OF_THE_SCREEN = ", runOnly: ['cat.color', 'cat.keyboard']";
+  /**
+   * Selects the axe rules that depend on colors or scrolling. The others depend only on the DOM.
+   */
+  private static final String VISUAL_RULES = ", runOnly: ['cat.color', 'cat.keyboard']";
 
-  private Looks() {}
+  private PageChecks() {}
 
   /**
-   * Fails if axe has a serious finding on the open page, the page is wider than the screen, or
-   * markup of a message has become an element.
+   * Fails if axe reports a serious violation, the page is wider than the screen, or markup in a
+   * message was rendered as HTML.
    *
-   * @param name of the page, for people
+   * @param name the page's name in failure messages and screenshots
    */
   static void check(Page page, String name) {
     // A page with selected text does not refresh itself.
@@ -40,10 +42,10 @@ final class Looks {
     show(page, name, ColorScheme.LIGHT, NARROW);
     show(page, name, ColorScheme.LIGHT, WIDE);
     page.evaluate(AXE);
-    requireAccess(page, name, "");
+    assertAccessible(page, name, "");
     show(page, name, ColorScheme.DARK, WIDE);
     show(page, name, ColorScheme.DARK, NARROW);
-    requireAccess(page, name, OF_THE_SCREEN);
+    assertAccessible(page, name, VISUAL_RULES);
   }
 
   private static void show(Page page, String name, ColorScheme colors, int width) {
@@ -52,10 +54,10 @@ final class Looks {
     assertThat(page.evaluate("document.documentElement.scrollWidth"))
         .as("width of " + name)
         .isEqualTo(width);
-    picture(page, name + "-" + colors.name().toLowerCase(Locale.ROOT) + "-" + width);
+    screenshot(page, name + "-" + colors.name().toLowerCase(Locale.ROOT) + "-" + width);
   }
 
-  private static void requireAccess(Page page, String name, String options) {
+  private static void assertAccessible(Page page, String name, String options) {
     Object findings =
         page.evaluate(
             "async () => (await axe.run({resultTypes: ['violations']"
@@ -66,8 +68,8 @@ final class Looks {
     assertThat((List<?>) findings).as(name).isEmpty();
   }
 
-  /** Pictures for people: {@code -Dconsole.pictures=FOLDER}. */
-  static void picture(Page page, String name) {
+  /** Saves a screenshot if {@code -Dconsole.pictures=FOLDER} is set. */
+  static void screenshot(Page page, String name) {
     String folder = System.getProperty("console.pictures");
     if (folder != null) {
       page.screenshot(
@@ -80,7 +82,7 @@ final class Looks {
 
   private static String script() {
     String file = "/META-INF/resources/webjars/axe-core/4.6.3/axe.min.js";
-    try (InputStream script = Looks.class.getResourceAsStream(file)) {
+    try (InputStream script = PageChecks.class.getResourceAsStream(file)) {
       return new String(script.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);
