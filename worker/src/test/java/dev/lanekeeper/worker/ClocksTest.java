@@ -14,12 +14,12 @@ import java.util.Date;
 import java.util.Map;
 
 /**
- * A clock that jumps changes nothing: what is stored has the database's time, and what is waited
- * for is measured on the monotonic clock.
+ * Ensures that wall-clock jumps are harmless: stored times come from the database, and waits use
+ * the monotonic clock.
  */
 @AnalyzeClasses(packages = "dev.lanekeeper", importOptions = ImportOption.DoNotIncludeTests.class)
 class ClocksTest {
-  /** Who reads the wall clock, and why it does no harm there. */
+  /** The classes that may read the wall clock, each with the reason why that is safe. */
   private static final Map<String, String> EXCEPTIONS =
       Map.of(
           "dev.lanekeeper.worker.trace.MessageTraces",

@@ -10,7 +10,7 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import java.util.List;
 
-/** Holds the packages to their order in worker/design.md, "Packages". */
+/** Enforces the package order described in worker/design.md, "Packages". */
 @AnalyzeClasses(packages = "dev.lanekeeper", importOptions = ImportOption.DoNotIncludeTests.class)
 class LayersTest {
 
@@ -63,7 +63,7 @@ class LayersTest {
   }
 
   @ArchTest
-  static final ArchRule everyPackageHasItsPlace =
+  static final ArchRule everyPackageBelongsToALayer =
       noClasses()
           .should()
           .resideOutsideOfPackages(
@@ -76,7 +76,7 @@ class LayersTest {
       slices().matching("dev.lanekeeper.worker.(*)..").should().beFreeOfCycles();
 
   @ArchTest
-  static final ArchRule handlersOfOthersNeedTheApiAlone =
+  static final ArchRule apiDoesNotDependOnTheImplementation =
       noClasses()
           .that()
           .resideInAPackage("dev.lanekeeper.api..")
@@ -110,7 +110,7 @@ class LayersTest {
               "org.h2..");
 
   @ArchTest
-  static final ArchRule statementsNeedNothingOfTheProgram =
+  static final ArchRule jdbcPackageDoesNotDependOnTheProgram =
       noClasses()
           .that()
           .resideInAPackage("dev.lanekeeper.program.jdbc")

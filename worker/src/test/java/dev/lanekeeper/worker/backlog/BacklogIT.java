@@ -36,10 +36,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
-/** The backlog as a broker tells it, and a queue that stands still. */
+/** Tests reading the backlog from a broker and detecting a blocked queue. */
 @ExtendWith(BrokerExtension.class)
 class BacklogIT {
-  private static final Duration SOON = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final String NAME = "backlog";
   private static final Duration INVISIBLE = Duration.ofSeconds(30);
 
@@ -49,8 +49,7 @@ class BacklogIT {
 
   @Incident("a-queue-is-blocked")
   @Test
-  @DisplayName("a queue whose head is not acknowledged for long is told once, and so is its end")
-  void queueThatStandsStillIsTold(TestBroker anyBroker) throws Exception {
+  void blockedQueueAndItsRecoveryAreEachLoggedOnce(TestBroker anyBroker) throws Exception {
     assumeThat(anyBroker).isInstanceOf(LocalTestBroker.class); // Its NameServer can be reached.
     LocalTestBroker broker = (LocalTestBroker) anyBroker;
     broker.createTopic(NAME, 2);
@@ -76,7 +75,7 @@ class BacklogIT {
                 "--log-format=json",
                 "--client-log-dir=" + Files.createFile(folder.resolve("in-the-way")) + "/log");
         HealthWatch health = HealthWatch.of(worker)) {
-      await().atMost(SOON).until(() -> health.metric("lanekeeper_backlog{") == 3);
+      await().atMost(TIMEOUT).until(() -> health.metric("lanekeeper_backlog{") == 3);
       assertThat(health.metric("lanekeeper_queues_blocked{")).isZero();
       assertThat(backlog(reader)).isEqualTo(3).isEqualTo(broker.lag(NAME, NAME));
 
@@ -89,10 +88,10 @@ class BacklogIT {
       queues.update(reader.read());
       assertThat(queues.blocked()).isEqualTo(1);
       Files.createFile(folder.resolve("go-on"));
-      await().atMost(SOON).until(() -> backlog(reader) == 0);
+      await().atMost(TIMEOUT).until(() -> backlog(reader) == 0);
       queues.update(reader.read());
       assertThat(queues.blocked()).isZero();
-      await().atMost(SOON).untilAsserted(() -> assertLogIsJson(worker.stderr()));
+      await().atMost(TIMEOUT).untilAsserted(() -> assertLogIsJson(worker.stderr()));
       assertThat(worker.stderr())
           .contains("'backlog' is new: it starts at the first of 3 messages");
     } finally {
@@ -134,19 +133,18 @@ class BacklogIT {
   }
 
   @Test
-  @DisplayName("a NameServer that is away, and one that is none, are told")
-  void whatCannotBeReadIsSaid(TestBroker broker) throws IOException {
-    try (ClosedPort nobody = new ClosedPort()) {
-      assertThatThrownBy(() -> reader(nobody.address()).read())
+  void unreachableOrInvalidNameServerIsReported(TestBroker broker) throws IOException {
+    try (ClosedPort closedPort = new ClosedPort()) {
+      assertThatThrownBy(() -> reader(closedPort.address()).read())
           .isInstanceOf(IOException.class)
-          .hasMessageContaining("NameServer " + nobody.address());
+          .hasMessageContaining("NameServer " + closedPort.address());
     }
     assertThatThrownBy(() -> reader(broker.endpoints()).read()).isInstanceOf(IOException.class);
   }
 
   /**
-   * The folder of the client's log cannot be written, and the worker talks on. A JVM from 24 on
-   * warns of the client's Netty in its own words.
+   * Asserts that the worker keeps logging JSON although the client's log folder is not writable.
+   * Ignores the plain-text warnings that JDK 24 and later print about the client's Netty.
    */
   private static void assertLogIsJson(String log) {
     assertThat(log.lines().filter(line -> !line.isBlank() && !line.startsWith("WARNING: ")))

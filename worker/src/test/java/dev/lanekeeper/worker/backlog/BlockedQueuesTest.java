@@ -11,10 +11,10 @@ import org.junit.jupiter.api.Test;
 
 class BlockedQueuesTest {
   private static final Duration INVISIBLE = Duration.ofSeconds(30);
-  private static final Duration PATIENCE = INVISIBLE.plusMinutes(3);
+  private static final Duration THRESHOLD = INVISIBLE.plusMinutes(3);
 
-  private final List<String> told = new ArrayList<>();
-  private long now = Long.MAX_VALUE - Duration.ofMinutes(1).toNanos(); // It may overflow.
+  private final List<String> events = new ArrayList<>();
+  private long now = Long.MAX_VALUE - Duration.ofMinutes(1).toNanos(); // Tests overflow.
   private final BlockedQueues queues =
       new BlockedQueues(
           INVISIBLE,
@@ -22,62 +22,62 @@ class BlockedQueuesTest {
           new BlockedQueues.Listener() {
             @Override
             public void blocked(QueueState queue, Duration since) {
-              told.add(queue.name() + " is blocked");
+              events.add(queue.name() + " is blocked");
             }
 
             @Override
             public void moves(QueueState queue, Duration after) {
-              told.add(queue.name() + " moves after " + after);
+              events.add(queue.name() + " moves after " + after);
             }
           });
 
   @Test
-  void backlogWithoutProgressIsToldOnceAndSoIsItsEnd() {
+  void blockedQueueAndItsRecoveryAreEachReportedOnce() {
     queues.update(List.of(queue(0, 9, 4)));
-    for (int look = 0; look < 3; look++) {
-      pass(PATIENCE);
+    for (int poll = 0; poll < 3; poll++) {
+      advance(THRESHOLD);
       queues.update(List.of(queue(0, 9, 4)));
-      assertThat(queues.blocked()).as("look " + look).isEqualTo(look == 0 ? 0 : 1);
+      assertThat(queues.blocked()).as("poll " + poll).isEqualTo(poll == 0 ? 0 : 1);
     }
-    pass(Duration.ofSeconds(1));
+    advance(Duration.ofSeconds(1));
     queues.update(List.of(queue(0, 9, 5)));
     queues.update(List.of(queue(0, 9, 5)));
     assertThat(queues.blocked()).isZero();
-    assertThat(told).containsExactly("broker/0 is blocked", "broker/0 moves after PT10M31S");
+    assertThat(events).containsExactly("broker/0 is blocked", "broker/0 moves after PT10M31S");
   }
 
   @Test
-  void queueThatMovesOrIsEmptyIsNotBlockedHoweverLongAnotherIs() {
-    for (int look = 0; look < 20; look++) {
-      queues.update(List.of(queue(0, 100, look), queue(1, 7, 7), queue(2, 8, 3)));
-      pass(Duration.ofMinutes(1));
+  void advancingAndEmptyQueuesAreNotReportedAsBlocked() {
+    for (int poll = 0; poll < 20; poll++) {
+      queues.update(List.of(queue(0, 100, poll), queue(1, 7, 7), queue(2, 8, 3)));
+      advance(Duration.ofMinutes(1));
     }
-    assertThat(told).containsExactly("broker/2 is blocked");
+    assertThat(events).containsExactly("broker/2 is blocked");
     assertThat(queues.blocked()).isEqualTo(1);
     assertThat(queues.backlog()).isEqualTo(81 + 5);
   }
 
   @Test
-  void emptyQueueHasItsFullTimeWhenAMessageComes() {
+  void timeSpentEmptyDoesNotCountAsBlocked() {
     queues.update(List.of(queue(0, 5, 5)));
-    pass(Duration.ofHours(1));
+    advance(Duration.ofHours(1));
     queues.update(List.of(queue(0, 5, 5)));
     queues.update(List.of(queue(0, 6, 5)));
-    pass(PATIENCE);
+    advance(THRESHOLD);
     queues.update(List.of(queue(0, 6, 5)));
-    assertThat(told).isEmpty();
+    assertThat(events).isEmpty();
   }
 
   @Test
-  void outageDoesNotCount() {
+  void outageDoesNotCountAsBlocked() {
     queues.update(List.of(queue(0, 9, 4)));
-    pass(PATIENCE.multipliedBy(5));
+    advance(THRESHOLD.multipliedBy(5));
     queues.skipTime();
     queues.update(List.of(queue(0, 9, 4)));
-    assertThat(told).isEmpty();
-    pass(PATIENCE.plusSeconds(1));
+    assertThat(events).isEmpty();
+    advance(THRESHOLD.plusSeconds(1));
     queues.update(List.of(queue(0, 9, 4)));
-    assertThat(told).containsExactly("broker/0 is blocked");
+    assertThat(events).containsExactly("broker/0 is blocked");
   }
 
   @Test
@@ -94,16 +94,16 @@ class BlockedQueuesTest {
   }
 
   @Test
-  void queueThatIsGoneIsForgotten() {
+  void removedQueueIsForgotten() {
     queues.update(List.of(queue(0, 9, 4)));
-    pass(PATIENCE.plusSeconds(1));
+    advance(THRESHOLD.plusSeconds(1));
     queues.update(List.of(queue(0, 9, 4)));
     queues.update(List.of());
     assertThat(queues.blocked()).isZero();
     assertThat(queues.backlog()).isZero();
   }
 
-  private void pass(Duration time) {
+  private void advance(Duration time) {
     now += time.toNanos();
   }
 

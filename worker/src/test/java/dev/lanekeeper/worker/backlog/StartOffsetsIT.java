@@ -16,17 +16,19 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** On a broker of its own, since the setting would make new groups of other tests skip messages. */
+/**
+ * Uses a dedicated broker, since its setting would make new groups of other tests skip messages.
+ */
 @EnabledIfSystemProperty(
     named = "lanekeeper.broker",
     matches = "local",
     disabledReason = "only the local broker's own port can be reached")
 class StartOffsetsIT {
-  private static final Duration SOON = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final String TOPIC = "sent-before";
 
   @Test
-  @DisplayName("a group that is newer than the messages gets the last one only, or all of them")
+  @DisplayName("a new group skips older messages unless its start offsets are stored")
   void newGroupStartsAtTheFirstMessage() throws Exception {
     try (LocalTestBroker broker = LocalTestBroker.start()) {
       broker.startNewGroupsNearTheEnd();
@@ -41,7 +43,7 @@ class StartOffsetsIT {
       new StartOffsets(NameServers.parse(broker.nameServer()), TOPIC, "with")
           .ensureStored(() -> false);
 
-      assertThat(firstReceived(broker, "without")).as("what RocketMQ does").isEqualTo("3");
+      assertThat(firstReceived(broker, "without")).as("RocketMQ's own start offset").isEqualTo("3");
       assertThat(firstReceived(broker, "with")).isEqualTo("1");
     }
   }
@@ -60,7 +62,7 @@ class StartOffsetsIT {
             .setSubscriptionExpressions(Map.of(TOPIC, FilterExpression.SUB_ALL))
             .build()) {
       return await()
-          .atMost(SOON)
+          .atMost(TIMEOUT)
           .until(() -> consumer.receive(1, Duration.ofMinutes(1)), views -> !views.isEmpty())
           .get(0)
           .getProperties()

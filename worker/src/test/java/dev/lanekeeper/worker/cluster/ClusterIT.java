@@ -44,7 +44,7 @@ class ClusterIT {
   }
 
   @Test
-  void brokerFails() throws Exception {
+  void guaranteesHoldWhenABrokerFails() throws Exception {
     StockCluster cluster = twoBrokersAndProxies();
     Deployment orders = deploy(cluster, "orders", Map.of(), Node.A, Node.B);
     cluster.admin("updateTopic -c DefaultCluster -t ledger -a +message.type=FIFO");
@@ -90,7 +90,7 @@ class ClusterIT {
   }
 
   @Test
-  void clusterChanges() throws Exception {
+  void guaranteesHoldWhenBrokersAndProxiesChange() throws Exception {
     StockCluster cluster = twoBrokersAndProxies();
     Deployment orders = deploy(cluster, "orders", Map.of(), Node.A, Node.B);
     orders.start();
@@ -130,8 +130,8 @@ class ClusterIT {
   }
 
   @Test
-  void controllerFailover() throws Exception {
-    StockCluster cluster = own(new StockCluster(CURRENT, CURRENT, Feature.CONTROLLER));
+  void guaranteesHoldDuringAControllerFailover() throws Exception {
+    StockCluster cluster = closeAfterTest(new StockCluster(CURRENT, CURRENT, Feature.CONTROLLER));
     cluster.boot(Node.A, Node.A_REPLICA);
     Deployment orders = deploy(cluster, "orders", Map.of(), Node.A);
     orders.start();
@@ -150,8 +150,8 @@ class ClusterIT {
   }
 
   @Test
-  void accessControl() throws Exception {
-    StockCluster cluster = own(new StockCluster(CURRENT, CURRENT, Feature.ACL));
+  void lateStartAndRewindWorkWithAccessControl() throws Exception {
+    StockCluster cluster = closeAfterTest(new StockCluster(CURRENT, CURRENT, Feature.ACL));
     cluster.boot(Node.A);
     Deployment orders = deploy(cluster, "orders", createUser(cluster), Node.A);
     Instant start = Instant.now();
@@ -176,7 +176,7 @@ class ClusterIT {
 
   @Test
   void brokerThatDeliversNothingIsExplained() throws Exception {
-    StockCluster cluster = own(new StockCluster("5.3.3", "5.3.3", Feature.ACL));
+    StockCluster cluster = closeAfterTest(new StockCluster("5.3.3", "5.3.3", Feature.ACL));
     cluster.boot(Node.A);
     Deployment orders = deploy(cluster, "orders", createUser(cluster), Node.A);
 
@@ -192,7 +192,7 @@ class ClusterIT {
 
   @Test
   void rewindOnAnOldBrokerNamesItsSetting() throws Exception {
-    StockCluster cluster = own(new StockCluster("5.1.4", "5.1.3"));
+    StockCluster cluster = closeAfterTest(new StockCluster("5.1.4", "5.1.3"));
     cluster.boot(Node.A);
     Deployment orders = deploy(cluster, "orders", Map.of(), Node.A);
     orders.start();
@@ -216,8 +216,8 @@ class ClusterIT {
 
   /** Measures both topics at the same time, so that other work on the machine affects both. */
   @Test
-  void delayOfABusyGroup() throws Exception {
-    StockCluster cluster = own(new StockCluster(CURRENT, CURRENT));
+  void secondBrokerAtMostDoublesTheDelayOfABusyGroup() throws Exception {
+    StockCluster cluster = closeAfterTest(new StockCluster(CURRENT, CURRENT));
     cluster.boot(Node.A, Node.B);
     Deployment one = deploy(cluster, "one", Map.of(), Node.A);
     Deployment two = deploy(cluster, "two", Map.of(), Node.A, Node.B);
@@ -246,7 +246,7 @@ class ClusterIT {
   }
 
   private StockCluster twoBrokersAndProxies() throws IOException {
-    StockCluster cluster = own(new StockCluster(CURRENT, CURRENT));
+    StockCluster cluster = closeAfterTest(new StockCluster(CURRENT, CURRENT));
     cluster.boot(Node.A, Node.B);
     cluster.start(Node.PROXY_2);
     return cluster;
@@ -255,7 +255,7 @@ class ClusterIT {
   private Deployment deploy(
       StockCluster cluster, String topic, Map<String, String> environment, Node... brokers)
       throws IOException {
-    Deployment deployment = own(new Deployment(cluster, topic, RESULTS, environment));
+    Deployment deployment = closeAfterTest(new Deployment(cluster, topic, RESULTS, environment));
     deployment.createTopic(brokers);
     return deployment;
   }
@@ -265,7 +265,7 @@ class ClusterIT {
     Path folder = Files.createTempDirectory(cluster.folder(), "replay");
     Path receipts = folder.resolve("receipts");
     JavaProcess replay =
-        own(
+        closeAfterTest(
             new Programs(folder, cluster.endpoints(), "ledger", "unused", Map.of())
                 .startReplay(
                     TestLedger.interleaved(30, 5, 1), "--rate=10", "--receipts=" + receipts));
@@ -288,7 +288,7 @@ class ClusterIT {
             + actions);
   }
 
-  private <T extends AutoCloseable> T own(T resource) {
+  private <T extends AutoCloseable> T closeAfterTest(T resource) {
     resources.push(resource);
     return resource;
   }

@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.model;
 
-/** What happens to the programs, or is done by an operator, while messages are in work. */
+/** A failure or an operator action that occurs while messages are being processed. */
 enum Fault {
   NONE,
   KILL_WORKER,
@@ -13,7 +13,7 @@ enum Fault {
   RESUME_ORDERS,
   REDRIVE;
 
-  /** Whether an attempt that is under way may be left on record without an end. */
+  /** Returns whether the fault can leave a recorded attempt unfinished. */
   boolean mayCostAnAttempt() {
     return this == KILL_WORKER || this == KILL_DATABASE || this == RESTART_DATABASE;
   }
@@ -22,7 +22,7 @@ enum Fault {
     return this == KILL_WORKER || this == KILL_BROKER || this == KILL_DATABASE;
   }
 
-  /** Whether a process has to start or to stop for it. */
+  /** Returns whether the fault starts or stops a process. */
   boolean takesSeconds() {
     return switch (this) {
       case NONE, PAUSE_ORDER, RESUME_ORDERS -> false;

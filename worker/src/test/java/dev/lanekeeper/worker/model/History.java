@@ -18,14 +18,17 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.awaitility.core.ThrowingRunnable;
 
-/** Runs one scenario with real programs, mends all that is broken, and compares with the model. */
+/**
+ * Runs one scenario with real programs, repairs parked orders, and compares the result with the
+ * model.
+ */
 final class History {
   /**
    * A push client that was killed keeps its queues for two minutes, a simple one for ten seconds.
    */
-  private static final Duration LONG = Duration.ofSeconds(180);
+  private static final Duration TIMEOUT = Duration.ofSeconds(180);
 
-  private static final Duration OFTEN = Duration.ofMillis(200);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
   private static final int QUEUES = 4;
 
   private final Scenario scenario;
@@ -54,7 +57,7 @@ final class History {
     this.ledger = new Ledger(database, name);
   }
 
-  /** Runs it to its end, in one of the worker's modes. */
+  /** Runs the scenario to completion in the given receive mode. */
   void run(String mode) throws Exception {
     broker.createTopic(name, QUEUES);
     broker.createGroup(name, true);
@@ -66,12 +69,12 @@ final class History {
           step.sends().forEach(operation -> send(sender, operation));
           sent.addAll(step.sends());
           awaitProgress(workers, sent.size() - step.backlog());
-          strike(step, workers);
+          injectFault(step, workers);
         }
         resumeOrders();
-        awaitQuiet(workers);
+        awaitQuiescence(workers);
         repair(workers);
-        awaitEnd(workers);
+        awaitFinalState(workers);
         workers.stopAll();
       } catch (Exception | Error failure) {
         failure.addSuppressed(new AssertionError(workers.logs()));
@@ -114,7 +117,7 @@ final class History {
     assertThat(model.ordersThatPark()).as("orders that park").containsAll(ledger.parked().keySet());
   }
 
-  private void strike(Step step, Workers workers) throws Exception {
+  private void injectFault(Step step, Workers workers) throws Exception {
     switch (step.fault()) {
       case NONE -> {}
       case KILL_WORKER -> workers.kill(step.target());
@@ -145,17 +148,15 @@ final class History {
     ledger.paused().forEach(ledger::resume);
   }
 
-  /** In the operator's process no handler fails as the notes say. */
+  /** Redrives with the regular ledger handler, which ignores the failure notes. */
   private void redrive() throws InterruptedException {
     JavaProcess.Result result =
         programs.operate(database, "groups", "redrive", "--all-parked", "--handler", "ledger");
     assertThat(result.exitCode()).as(result.stderr()).isIn(0, 65);
   }
 
-  /**
-   * What can move has moved; what is parked is what the model says, for the reason that it says.
-   */
-  private void awaitQuiet(Workers workers) {
+  /** Waits until processing stops with the parked orders and reasons that the model predicts. */
+  private void awaitQuiescence(Workers workers) {
     awaitThat(
         workers,
         () -> {
@@ -176,14 +177,14 @@ final class History {
         .collect(Collectors.toSet());
   }
 
-  /** One operation after the other, as an operator would, until no order is parked. */
+  /** Repairs one operation at a time, as an operator would, until no order is parked. */
   private void repair(Workers workers) throws Exception {
-    Set<String> mended = new HashSet<>(redriven());
+    Set<String> repaired = new HashSet<>(redriven());
     Map<String, String> parked = ledger.parked();
     while (!parked.isEmpty()) {
       for (String order : parked.keySet()) {
-        Operation head = head(order, mended);
-        mended.add(order + "#" + head.sequence());
+        Operation head = head(order, repaired);
+        repaired.add(order + "#" + head.sequence());
         if (head.trouble() == Trouble.REPLACED) {
           ledger.replaceHead(head);
         } else if (head.trouble() == Trouble.SKIPPED) {
@@ -191,43 +192,43 @@ final class History {
         }
       }
       redrive();
-      // A redrive also brings through those that fail in workers only.
+      // A redrive also applies the operations that fail only in workers.
       awaitThat(
           workers,
           () -> {
-            Set<String> through = new HashSet<>(mended);
-            through.addAll(redriven());
-            assertThat(ledger.parked()).as("parked").isEqualTo(model.parked(through));
-            assertThat(ledger.commits()).as("commits").isEqualTo(model.commits(through));
+            Set<String> resolved = new HashSet<>(repaired);
+            resolved.addAll(redriven());
+            assertThat(ledger.parked()).as("parked").isEqualTo(model.parked(resolved));
+            assertThat(ledger.commits()).as("commits").isEqualTo(model.commits(resolved));
           });
-      mended.addAll(redriven());
+      repaired.addAll(redriven());
       parked = ledger.parked();
     }
   }
 
-  private Operation head(String order, Set<String> mended) {
+  private Operation head(String order, Set<String> repaired) {
     return scenario.operations().stream()
         .filter(operation -> operation.order().equals(order) && operation.parks())
-        .filter(operation -> !mended.contains(order + "#" + operation.sequence()))
+        .filter(operation -> !repaired.contains(order + "#" + operation.sequence()))
         .findFirst()
         .orElseThrow(() -> new AssertionError(order + " is parked without a reason"));
   }
 
-  private void awaitEnd(Workers workers) {
+  private void awaitFinalState(Workers workers) {
     awaitThat(
         workers,
         () -> {
           assertThat(ledger.pending()).as("pending").isEmpty();
           assertThat(ledger.states()).as("states").isEqualTo(model.states());
           assertThat(ledger.fates()).as("fates").isEqualTo(model.fates());
-          assertThat(ledger.commits()).as("commits").isEqualTo(model.commits(everything()));
+          assertThat(ledger.commits()).as("commits").isEqualTo(model.commits(allOperationKeys()));
           assertThat(ledger.balances()).as("balances").isEqualTo(model.balances());
           assertThat(ledger.deadLetters()).as("dead letters").isEqualTo(model.deadLetters());
           assertThat(broker.lag(name, name)).as("not acknowledged").isZero();
         });
   }
 
-  private Set<String> everything() {
+  private Set<String> allOperationKeys() {
     return scenario.operations().stream()
         .map(operation -> operation.order() + "#" + operation.sequence())
         .collect(Collectors.toSet());
@@ -235,8 +236,8 @@ final class History {
 
   private static void awaitThat(Workers workers, ThrowingRunnable assertion) {
     await()
-        .atMost(LONG)
-        .pollInterval(OFTEN)
+        .atMost(TIMEOUT)
+        .pollInterval(POLL_INTERVAL)
         .pollDelay(Duration.ZERO)
         .untilAsserted(
             () -> {

@@ -16,22 +16,20 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/** The database of one history, as the test reads it and its operator changes it. */
+/** Queries and operator actions on the database of one history. */
 final class Ledger {
   private static final Operator OPERATOR = new Operator("model", "drawn from a seed");
 
   private final LedgerDatabase database;
   private final String name;
 
-  /**
-   * @param name of topic and consumer group
-   */
+  /** Uses {@code name} for both the topic and the consumer group. */
   Ledger(LedgerDatabase database, String name) {
     this.database = database;
     this.name = name;
   }
 
-  /** How many operations were applied, given up or held; one that is sent twice counts once. */
+  /** Returns the number of distinct operations that were applied, dead-lettered or held. */
   int settled() {
     return Integer.parseInt(
         rows("""
@@ -43,7 +41,7 @@ final class Ledger {
             .get(0));
   }
 
-  /** The state of every order; the reason with those that are parked. */
+  /** Returns the state of each order, or the reason if the order is parked. */
   Map<String, String> states() {
     return pairs(
         """
@@ -52,7 +50,7 @@ final class Ledger {
         """);
   }
 
-  /** The orders that are parked, and why. */
+  /** Returns the orders that are parked, and why. */
   Map<String, String> parked() {
     return pairs("select name || '=' || reason from message_group where state = 'parked'");
   }
@@ -61,7 +59,7 @@ final class Ledger {
     return new TreeSet<>(rows("select name from message_group where state = 'paused'"));
   }
 
-  /** The sequences of each order in the order of their commits. */
+  /** Returns the sequences of each order in the order of their commits. */
   Map<String, List<Long>> commits() {
     Map<String, List<Long>> commits = new TreeMap<>();
     for (String row :
@@ -78,7 +76,7 @@ final class Ledger {
     return new TreeSet<>(rows("select order_id || '#' || sequence from ledger_transaction"));
   }
 
-  /** What became of every operation; more than one fate of one is kept side by side. */
+  /** Returns the fate of each operation. Multiple fates are joined with spaces. */
   Map<String, String> fates() {
     Map<String, String> fates = new TreeMap<>();
     for (String row :
@@ -96,7 +94,7 @@ final class Ledger {
     return balances;
   }
 
-  /** What is not finished: held messages, and attempts of messages that are not settled. */
+  /** Returns unfinished work: held messages, and attempts of unsettled messages. */
   List<String> pending() {
     return rows(
         """

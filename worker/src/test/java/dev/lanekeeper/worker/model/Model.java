@@ -10,9 +10,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What has to come of a scenario, whatever goes wrong on the way: every order's operations once and
- * in their sequence, up to the first that cannot be applied. Knows nothing of the worker.
- * Immutable.
+ * The expected result of a scenario under any fault: each order's operations are applied once and
+ * in sequence, up to the first that cannot be applied. Independent of the worker's code. Immutable.
  */
 final class Model {
   private final List<List<Operation>> orders;
@@ -21,7 +20,7 @@ final class Model {
     this.orders = scenario.orders();
   }
 
-  /** The orders that some operation parks. */
+  /** Returns the orders that some operation parks. */
   Set<String> ordersThatPark() {
     Set<String> names = new TreeSet<>();
     orders.forEach(
@@ -31,9 +30,9 @@ final class Model {
   }
 
   /**
-   * The orders that are parked when nothing moves any more.
+   * Returns the orders that are parked once processing stops, with their reasons.
    *
-   * @param redriven what operators have brought through so far
+   * @param redriven the operations that operators have resolved so far
    */
   Map<String, String> parked(Set<String> redriven) {
     Map<String, String> parked = new TreeMap<>();
@@ -47,7 +46,7 @@ final class Model {
     return parked;
   }
 
-  /** The sequences that are applied when nothing moves any more, in the order of their commits. */
+  /** Returns the sequences that are applied once processing stops, in commit order. */
   Map<String, List<Long>> commits(Set<String> redriven) {
     Map<String, List<Long>> commits = new TreeMap<>();
     for (List<Operation> order : orders) {
@@ -65,7 +64,7 @@ final class Model {
     return commits;
   }
 
-  /** What becomes of every operation in the end. */
+  /** Returns the final fate of each operation. */
   Map<String, String> fates() {
     Map<String, String> fates = new TreeMap<>();
     orders.forEach(
@@ -78,7 +77,7 @@ final class Model {
     return fates;
   }
 
-  /** The messages that were not applied as they were sent. */
+  /** Returns the messages that were not applied as they were sent. */
   List<String> deadLetters() {
     List<String> letters = new ArrayList<>();
     orders.forEach(
@@ -97,7 +96,7 @@ final class Model {
     return letters.stream().sorted().toList();
   }
 
-  /** The state of every order in the end. */
+  /** Returns the final state of each order. */
   Map<String, String> states() {
     Map<String, String> states = new TreeMap<>();
     orders.forEach(
@@ -108,7 +107,7 @@ final class Model {
     return states;
   }
 
-  /** The balance of every order in the end. */
+  /** Returns the final balance of each order. */
   Map<String, BigDecimal> balances() {
     Map<String, BigDecimal> balances = new TreeMap<>();
     for (List<Operation> order : orders) {

@@ -22,8 +22,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Real workers under kills, restarts, resends, disorder, failing handlers and operators, drawn from
- * a seed, end where a simple model does (CONTRIBUTING.md).
+ * Checks real workers against a simple model, under seeded random kills, restarts, resends,
+ * reordering, handler failures and operator actions (CONTRIBUTING.md).
  */
 @EnabledIfSystemProperty(
     named = "lanekeeper.broker",
@@ -33,19 +33,18 @@ class ModelIT {
   private static final String MODE = System.getProperty("model.mode", "simple");
   private static final String DATABASE = System.getProperty("model.database", "");
 
-  /** Those that failed once, after what they found was mended. */
-  private static final long[] FAILED_ONCE = {};
+  /** Seeds that exposed a bug that has since been fixed. */
+  private static final long[] REGRESSION_SEEDS = {};
 
   @TempDir Path folder = Path.of("");
 
   @ParameterizedTest(name = "seed {0}")
-  @DisplayName("what a history comes to is what the model says")
   @MethodSource("seeds")
   @DisabledIfSystemProperty(
       named = "model.minutes",
       matches = ".+",
       disabledReason = "the long run draws seeds of its own")
-  void historyEndsWhereTheModelDoes(long seed) throws Exception {
+  void historyMatchesTheModel(long seed) throws Exception {
     try (LocalTestBroker broker = LocalTestBroker.start();
         RestartableServer server = RestartableServer.start(engine(seed))) {
       run(seed, broker, server);
@@ -53,12 +52,12 @@ class ModelIT {
   }
 
   @Test
-  @DisplayName("so do all that are drawn in -Dmodel.minutes")
+  @DisplayName("random histories match the model: -Dmodel.minutes=N")
   @EnabledIfSystemProperty(
       named = "model.minutes",
       matches = "\\d+",
       disabledReason = "the long run: set -Dmodel.minutes=N")
-  void longRun() throws Exception {
+  void randomHistoriesMatchTheModel() throws Exception {
     long end = System.nanoTime() + Duration.ofMinutes(Long.getLong("model.minutes", 1)).toNanos();
     try (LocalTestBroker broker = LocalTestBroker.start();
         RestartableServer postgres = RestartableServer.start(Engine.POSTGRESQL);
@@ -80,12 +79,14 @@ class ModelIT {
     }
   }
 
-  /** A run that names no seed draws one, so that each looks somewhere else. */
+  /**
+   * Returns the configured seed, or else the regression seeds and a random one for new coverage.
+   */
   static LongStream seeds() {
-    Long one = Long.getLong("model.seed");
-    return one == null
-        ? LongStream.concat(LongStream.of(FAILED_ONCE), LongStream.of(drawShort()))
-        : LongStream.of(one);
+    Long configured = Long.getLong("model.seed");
+    return configured == null
+        ? LongStream.concat(LongStream.of(REGRESSION_SEEDS), LongStream.of(drawShort()))
+        : LongStream.of(configured);
   }
 
   private static long drawShort() {
@@ -99,7 +100,7 @@ class ModelIT {
     return ThreadLocalRandom.current().nextLong(Integer.MAX_VALUE);
   }
 
-  /** Histories take turns on the servers, unless one is named. */
+  /** Returns the configured database, or else chooses one by the parity of the seed. */
   private static Engine engine(long seed) {
     if (!DATABASE.isEmpty()) {
       return Engine.valueOf(DATABASE.toUpperCase(Locale.ROOT));
@@ -111,22 +112,22 @@ class ModelIT {
     Scenario scenario = Scenario.draw(seed);
     System.out.println("model check on " + server.engine() + ": " + scenario);
     long start = System.nanoTime();
-    Path own = Files.createTempDirectory(folder, "seed");
+    Path runFolder = Files.createTempDirectory(folder, "seed");
     try {
-      new History(scenario, "model-" + seed, own, broker, server).run(MODE);
+      new History(scenario, "model-" + seed, runFolder, broker, server).run(MODE);
     } catch (Exception | Error failure) {
       throw new AssertionError(
           "seed "
               + seed
               + " does not end where the model does; run it again with\n  "
-              + again(seed),
+              + reproductionCommand(seed),
           failure);
     }
     System.out.printf(
         "model check: seed %d took %d s%n", seed, (System.nanoTime() - start) / 1_000_000_000);
   }
 
-  private static String again(long seed) {
+  private static String reproductionCommand(long seed) {
     return "mvn verify -pl worker -am -Dtest=NoSuch -Dsurefire.failIfNoSpecifiedTests=false"
         + " -Dfailsafe.failIfNoSpecifiedTests=false -Dit.test=ModelIT -Dmodel.seed="
         + seed

@@ -1,13 +1,13 @@
 package dev.lanekeeper.worker.model;
 
 /**
- * One operation of an order, and what the handler will do with it. Immutable.
+ * One operation of an order, and how the handler will treat it. Immutable.
  *
  * @param kind create, add, modify or delete
  * @param transaction empty for a delete
- * @param note what {@code FaultyWorker} is told to do: fail, pause, or nothing
- * @param trouble whether it parks its order, and how an operator mends that
- * @param last whether the order ends with it
+ * @param note the instruction for {@code FaultyWorker}: fail, pause, or empty
+ * @param trouble whether the operation parks its order, and how an operator fixes that
+ * @param last whether this is the order's last operation
  */
 record Operation(
     String order,
@@ -25,9 +25,9 @@ record Operation(
     NONE,
     /** Fails in every attempt of a worker; an operator's redrive succeeds. */
     FAILS,
-    /** Rejected by the handler; an operator gives it a payload that is not. */
+    /** Rejected by the handler; an operator replaces the payload with a valid one. */
     REPLACED,
-    /** Rejected by the handler; an operator leaves it out. */
+    /** Rejected by the handler; an operator skips it. */
     SKIPPED
   }
 
@@ -39,12 +39,12 @@ record Operation(
     return trouble == Trouble.REPLACED || trouble == Trouble.SKIPPED;
   }
 
-  /** The payload that is sent: a rejected one modifies a transaction that does not exist. */
+  /** Returns the payload to send. A rejected one modifies a transaction that does not exist. */
   String body() {
     return isRejected() ? json("modify", "missing") : json(kind, transaction);
   }
 
-  /** The payload that an operator puts in the place of a rejected one. */
+  /** Returns the payload with which an operator replaces a rejected one. */
   String correctedBody() {
     return json(kind, transaction);
   }

@@ -75,7 +75,7 @@ class PlainModelIT {
           int backlog = 10 + random.nextInt(MESSAGES_PER_ROUND);
           await().atMost(TIMEOUT).until(() -> stream.pending() <= backlog);
           faultsWithDeferredMessages += Integer.signum(stream.deferred());
-          strike(workers, stream, random);
+          injectFault(workers, stream, random);
         }
         await().atMost(TIMEOUT).until(() -> stream.pending() == 0 && stream.deferred() == 0);
         workers.stopAll();
@@ -87,7 +87,7 @@ class PlainModelIT {
     }
   }
 
-  private static void strike(Workers workers, PlainStream stream, Random random)
+  private static void injectFault(Workers workers, PlainStream stream, Random random)
       throws InterruptedException {
     int target = random.nextInt(2);
     switch (random.nextInt(5)) {

@@ -8,11 +8,11 @@ import java.util.Random;
 import java.util.stream.Collectors;
 
 /**
- * A history drawn from a seed: the same seed gives the same one. Immutable.
+ * A scenario that is generated deterministically from a seed. Immutable.
  *
- * @param orders the operations of each order, in their sequence
- * @param steps what happens, one after the other
- * @param messagesPerTransaction how many the workers let share one
+ * @param orders the operations of each order, in sequence
+ * @param steps the sends and faults, in order
+ * @param messagesPerTransaction the maximum number of messages in one transaction
  */
 record Scenario(
     long seed,
@@ -20,14 +20,14 @@ record Scenario(
     List<List<Operation>> orders,
     List<Step> steps,
     int messagesPerTransaction) {
-  /** Above what a fail note of {@link #note} and all faults of a history together can use up. */
+  /** More attempts than a failure {@link #note} and all faults of a history can use together. */
   static final int MAX_ATTEMPTS = 7;
 
-  private static final int SHARING = 4;
-  private static final int MOST_COSTLY_FAULTS = 3;
-  private static final int MOST_WORKERS_OF_A_SHORT_ONE = 2;
-  private static final int MOST_SLOW_FAULTS_OF_A_SHORT_ONE = 3;
-  private static final int MOST_REPAIRS_OF_A_SHORT_ONE = 3;
+  private static final int SHARED_TRANSACTION_SIZE = 4;
+  private static final int MAX_COSTLY_FAULTS = 3;
+  private static final int MAX_SHORT_RUN_WORKERS = 2;
+  private static final int MAX_SHORT_RUN_SLOW_FAULTS = 3;
+  private static final int MAX_SHORT_RUN_REPAIRS = 3;
 
   static Scenario draw(long seed) {
     Random random = new Random(seed);
@@ -38,16 +38,17 @@ record Scenario(
       orders.add(order("O-" + i, 5 + random.nextInt(6), random));
     }
     List<Step> steps = steps(sends(orders, random), random);
-    return new Scenario(seed, workers, orders, steps, random.nextBoolean() ? SHARING : 1);
+    return new Scenario(
+        seed, workers, orders, steps, random.nextBoolean() ? SHARED_TRANSACTION_SIZE : 1);
   }
 
-  /** Whether it takes less than a minute, though something is killed. */
+  /** Returns whether the scenario includes a kill and still takes less than a minute. */
   boolean isShort() {
     long slow = steps.stream().filter(step -> step.fault().takesSeconds()).count();
     long repairs = operations().stream().filter(Operation::parks).count();
-    return workers <= MOST_WORKERS_OF_A_SHORT_ONE
-        && slow <= MOST_SLOW_FAULTS_OF_A_SHORT_ONE
-        && repairs <= MOST_REPAIRS_OF_A_SHORT_ONE
+    return workers <= MAX_SHORT_RUN_WORKERS
+        && slow <= MAX_SHORT_RUN_SLOW_FAULTS
+        && repairs <= MAX_SHORT_RUN_REPAIRS
         && steps.stream().anyMatch(step -> step.fault().kills());
   }
 
@@ -100,7 +101,7 @@ record Scenario(
     };
   }
 
-  /** Orders interleaved, some messages out of their turn, some sent twice, at once or later. */
+  /** Interleaves the orders, swaps some messages, and duplicates some immediately or later. */
   private static List<Operation> sends(List<List<Operation>> orders, Random random) {
     List<String> turns = new ArrayList<>();
     orders.forEach(order -> order.forEach(operation -> turns.add(operation.order())));
@@ -131,7 +132,7 @@ record Scenario(
       List<Operation> part =
           List.copyOf(sends.subList(i * sends.size() / count, (i + 1) * sends.size() / count));
       Fault fault = Fault.values()[random.nextInt(Fault.values().length)];
-      if (fault.mayCostAnAttempt() && ++costly > MOST_COSTLY_FAULTS) {
+      if (fault.mayCostAnAttempt() && ++costly > MAX_COSTLY_FAULTS) {
         fault = Fault.NONE;
       }
       steps.add(new Step(part, random.nextInt(1 + part.size()), fault, random.nextInt(100)));

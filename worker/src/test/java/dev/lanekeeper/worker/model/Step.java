@@ -3,11 +3,11 @@ package dev.lanekeeper.worker.model;
 import java.util.List;
 
 /**
- * Messages that are sent, and a fault that strikes when all but some of what was sent so far is
- * settled. Progress is counted, not time, so a history repeats itself as well as it can. Immutable.
+ * Messages to send, and a fault to inject once the backlog has shrunk to a given size. Using
+ * progress instead of time makes a history as reproducible as possible. Immutable.
  *
- * @param backlog how many operations are not settled yet when the fault strikes
- * @param target which worker or order it strikes, to be taken modulo their number
+ * @param backlog the number of unsettled operations at which the fault is injected
+ * @param target the index of the affected worker or order, modulo their count
  */
 record Step(List<Operation> sends, int backlog, Fault fault, int target) {
   @Override

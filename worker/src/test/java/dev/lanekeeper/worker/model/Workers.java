@@ -9,9 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** The worker processes of a history, kept running as a service manager would. For one thread. */
+/** Keeps the worker processes of a history running, like a service manager. Not thread-safe. */
 final class Workers implements AutoCloseable {
-  private static final Duration SOON = Duration.ofSeconds(90);
+  private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
   private final Supplier<JavaProcess> starter;
   private final List<JavaProcess> running = new ArrayList<>();
@@ -21,22 +21,22 @@ final class Workers implements AutoCloseable {
     for (int i = 0; i < count; i++) {
       running.add(starter.get());
     }
-    running.forEach(worker -> await().atMost(SOON).until(() -> isReceiving(worker)));
+    running.forEach(worker -> await().atMost(TIMEOUT).until(() -> isReceiving(worker)));
   }
 
-  /** SIGKILL; another one takes its place. */
+  /** Kills a worker with SIGKILL and starts a replacement. */
   void kill(int number) throws InterruptedException {
     int index = number % running.size();
     running.get(index).kill();
     running.set(index, starter.get());
   }
 
-  /** SIGTERM; another one takes its place when it has ended, which it does with success. */
+  /** Stops a worker with SIGTERM, asserts a clean exit, and starts a replacement. */
   void restart(int number) throws InterruptedException {
     int index = number % running.size();
     JavaProcess worker = running.get(index);
-    // Before it listens to the signal its end would be the JVM's own.
-    await().atMost(SOON).until(() -> isReceiving(worker));
+    // Until the worker has installed its signal handler, the JVM's default handler would end it.
+    await().atMost(TIMEOUT).until(() -> isReceiving(worker));
     stop(worker);
     running.set(index, starter.get());
   }
@@ -44,7 +44,7 @@ final class Workers implements AutoCloseable {
   /** Freezes a worker while the action runs, so that it loses its leases and claims. */
   void freeze(int number, Runnable meanwhile) throws InterruptedException {
     JavaProcess worker = running.get(number % running.size());
-    await().atMost(SOON).until(() -> isReceiving(worker));
+    await().atMost(TIMEOUT).until(() -> isReceiving(worker));
     worker.standStill();
     try {
       meanwhile.run();
@@ -53,7 +53,7 @@ final class Workers implements AutoCloseable {
     }
   }
 
-  /** Starts anew what could not start for lack of a broker or a database. */
+  /** Restarts workers that failed to start because the broker or database was unavailable. */
   void keepRunning() {
     for (int i = 0; i < running.size(); i++) {
       JavaProcess worker = running.get(i);
@@ -66,18 +66,18 @@ final class Workers implements AutoCloseable {
     }
   }
 
-  /** Stops them all, with success. */
+  /** Stops all workers and asserts that they exit cleanly. */
   void stopAll() throws InterruptedException {
     for (JavaProcess worker : running) {
-      await().atMost(SOON).until(() -> isReceiving(worker));
+      await().atMost(TIMEOUT).until(() -> isReceiving(worker));
       worker.terminate();
     }
     for (JavaProcess worker : running) {
-      awaitEnd(worker);
+      awaitCleanExit(worker);
     }
   }
 
-  /** The last lines that each of them wrote. */
+  /** Returns the last log lines of each worker. */
   String logs() {
     StringBuilder logs = new StringBuilder();
     for (JavaProcess worker : running) {
@@ -94,12 +94,12 @@ final class Workers implements AutoCloseable {
     if (worker.isAlive()) {
       worker.terminate();
     }
-    awaitEnd(worker);
+    awaitCleanExit(worker);
   }
 
-  /** A second signal would end it at once. */
-  private static void awaitEnd(JavaProcess worker) throws InterruptedException {
-    assertThat(worker.await(SOON).exitCode()).as(worker.stderr()).isZero();
+  /** Waits for a clean exit without a second signal, which would abort the worker. */
+  private static void awaitCleanExit(JavaProcess worker) throws InterruptedException {
+    assertThat(worker.await(TIMEOUT).exitCode()).as(worker.stderr()).isZero();
   }
 
   private static boolean isReceiving(JavaProcess worker) {

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 
 /** Acknowledgements and returns of a message, during and after its lease. */
 class AcknowledgerTest {
-  private static final Duration LENGTH = Duration.ofSeconds(30);
-  private static final String EXTENSION = " " + LENGTH;
+  private static final Duration LEASE_DURATION = Duration.ofSeconds(30);
+  private static final String EXTENSION = " " + LEASE_DURATION;
 
   private final ManualTimer timer = new ManualTimer();
   private final ScriptedConsumer consumer = new ScriptedConsumer();
@@ -33,7 +33,12 @@ class AcknowledgerTest {
       BrokerCalls.of(consumer, (batch, unused) -> batch, Duration.ofSeconds(3));
   private final Lease lease =
       new Lease(
-          calls::changeInvisibleTime, view, LENGTH, timer::nanoTime, timer, metrics::extended);
+          calls::changeInvisibleTime,
+          view,
+          LEASE_DURATION,
+          timer::nanoTime,
+          timer,
+          metrics::extended);
   private final Delivery delivery =
       new Delivery(view, Views.raw(view), Optional.of(lease), DeliveryTrace.NONE);
   private final Acknowledger acknowledger =
@@ -45,19 +50,19 @@ class AcknowledgerTest {
   }
 
   @Test
-  void extensionsAreCountedWhileItIsInHand() {
-    timer.pass(LENGTH.multipliedBy(10));
+  void extensionsAreCountedWhileTheLeaseIsHeld() {
+    timer.advance(LEASE_DURATION.multipliedBy(10));
     assertThat(delivery.isOurs()).isTrue();
     assertThat(count("lanekeeper.lease.extensions", "accepted")).isGreaterThan(20);
     assertThat(count("lanekeeper.lease.extensions", "refused")).isZero();
   }
 
   @Test
-  void handleIsKeptOverAFailedExtension() throws InterruptedException {
+  void receiptHandleSurvivesAFailedExtension() throws InterruptedException {
     consumer.refuses(true);
-    timer.pass(LENGTH.dividedBy(2));
+    timer.advance(LEASE_DURATION.dividedBy(2));
     consumer.refuses(false);
-    timer.pass(LENGTH.dividedBy(3));
+    timer.advance(LEASE_DURATION.dividedBy(3));
     acknowledge();
 
     assertThat(consumer.calls())
@@ -68,8 +73,8 @@ class AcknowledgerTest {
   }
 
   @Test
-  void lateAcknowledgeIsCountedAndNotSent() throws InterruptedException {
-    timer.standStill(LENGTH);
+  void lateAcknowledgementIsCountedAndNotSent() throws InterruptedException {
+    timer.advanceWithoutRunningTasks(LEASE_DURATION);
     acknowledge();
 
     assertThat(consumer.calls()).isEmpty();
@@ -79,8 +84,7 @@ class AcknowledgerTest {
   }
 
   @Test
-  void acknowledgeThatTheBrokerDoesNotTakeIsTriedAgainWithTheSameHandle()
-      throws InterruptedException {
+  void refusedAcknowledgementIsRetriedWithTheSameHandle() throws InterruptedException {
     consumer.refuses(true);
     acknowledge();
 
@@ -91,20 +95,20 @@ class AcknowledgerTest {
   }
 
   @Test
-  void acknowledgeIsNotTriedBeyondTheLease() throws InterruptedException {
+  void acknowledgementIsNotRetriedAfterTheLeaseExpires() throws InterruptedException {
     consumer.refuses(true);
-    timer.pass(LENGTH.minusMillis(50));
+    timer.advance(LEASE_DURATION.minusMillis(50));
     int extensions = consumer.calls().size();
-    acknowledge(); // Its first pause is longer than what is left.
+    acknowledge(); // The first retry delay exceeds the remaining lease.
 
     assertThat(consumer.calls()).hasSize(extensions + 1);
     assertThat(count("lanekeeper.acknowledgements", "refused")).isEqualTo(1);
   }
 
   @Test
-  void messageThatIsHandedBackComesAgainAtOnce() throws InterruptedException {
+  void handedBackMessageBecomesVisibleImmediately() throws InterruptedException {
     acknowledger.handBack(List.of(delivery));
-    timer.pass(LENGTH);
+    timer.advance(LEASE_DURATION);
 
     assertThat(consumer.calls()).containsExactly("change handle-0 PT0.01S");
     assertThat(registry.get("lanekeeper.handed.back").counter().count()).isEqualTo(1);
@@ -112,7 +116,7 @@ class AcknowledgerTest {
 
   @Test
   void messageWhoseLeaseIsLostIsNotHandedBack() throws InterruptedException {
-    timer.standStill(LENGTH);
+    timer.advanceWithoutRunningTasks(LEASE_DURATION);
     acknowledger.handBack(List.of(delivery));
 
     assertThat(consumer.calls()).isEmpty();
@@ -121,12 +125,12 @@ class AcknowledgerTest {
   }
 
   @Test
-  void extensionThatFailsLateLeavesTheHandleOfALaterOne() throws InterruptedException {
+  void lateExtensionFailureKeepsTheNewerHandle() throws InterruptedException {
     consumer.holdsExtensions(true);
-    timer.pass(LENGTH.dividedBy(2));
+    timer.advance(LEASE_DURATION.dividedBy(2));
     consumer.holdsExtensions(false);
-    timer.pass(LENGTH.dividedBy(3));
-    consumer.failsLate();
+    timer.advance(LEASE_DURATION.dividedBy(3));
+    consumer.failOldestExtension();
     acknowledge();
 
     assertThat(consumer.calls()).endsWith("acknowledge handle-1");
@@ -135,7 +139,7 @@ class AcknowledgerTest {
 
   private void sleep(Duration duration) {
     slept.add(duration);
-    timer.standStill(duration);
+    timer.advanceWithoutRunningTasks(duration);
   }
 
   private void acknowledge() throws InterruptedException {

@@ -26,7 +26,7 @@ import org.apache.rocketmq.client.java.message.MessageViewImpl;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** What the broker makes of one request that acknowledges several messages. */
+/** Tests how the broker handles one request that acknowledges several messages. */
 @ExtendWith(BrokerExtension.class)
 class BatchAcknowledgeIT {
   private static final String NAME = "batch-acknowledge";
@@ -34,26 +34,26 @@ class BatchAcknowledgeIT {
   private final ClientServiceProvider client = ClientServiceProvider.loadService();
 
   @Test
-  void eachMessageHasItsOwnAnswer(TestBroker broker) throws Exception {
+  void eachMessageHasItsOwnResult(TestBroker broker) throws Exception {
     broker.createTopic(NAME, 1);
     broker.createGroup(NAME, true);
     ClientConfiguration configuration =
         ClientConfiguration.newBuilder().setEndpoints(broker.endpoints()).enableSsl(false).build();
     send(configuration, "1", "2", "3", "4");
     try (SimpleConsumer consumer = consumer(configuration)) {
-      BatchAcknowledge together =
+      BatchAcknowledge batchAcknowledge =
           new BatchAcknowledge((ClientImpl) consumer, consumer.getConsumerGroup());
 
       List<MessageView> first = receive(consumer, 3);
-      together.send(first).forEach(answer -> assertThat(answer).succeedsWithin(5, SECONDS));
+      batchAcknowledge.send(first).forEach(answer -> assertThat(answer).succeedsWithin(5, SECONDS));
 
-      // Had one of them not been acknowledged, the queue would give nothing, or that one.
+      // If an acknowledgement had been lost, the queue would block or redeliver that message.
       send(configuration, "5");
       List<MessageView> second = receive(consumer, 2);
       assertThat(second).flatExtracting(MessageView::getKeys).containsExactly("4", "5");
       String handle = ((MessageViewImpl) second.get(1)).getReceiptHandle();
       ((MessageViewImpl) second.get(1)).setReceiptHandle("");
-      List<CompletableFuture<Void>> answers = together.send(second);
+      List<CompletableFuture<Void>> answers = batchAcknowledge.send(second);
       assertThat(answers.get(0)).succeedsWithin(5, SECONDS);
       assertThatThrownBy(() -> answers.get(1).get(5, SECONDS))
           .hasCauseInstanceOf(ClientException.class);

@@ -15,17 +15,17 @@ class BatchSizeTest {
   private final BatchSize size = new BatchSize(OptionalInt.empty());
 
   @Test
-  void quickMessagesShareAReceive() {
+  void sizeGrowsForFastMessages() {
     assertThat(sizes(QUICK, 6)).containsExactly(1, 2, 4, 8, 16, 16);
   }
 
   @Test
-  void slowMessagesComeOneAtATime() {
+  void sizeShrinksToOneForSlowMessages() {
     sizes(QUICK, 6);
     assertThat(sizes(SLOW, 6)).containsExactly(16, 8, 4, 2, 1, 1);
   }
 
-  /** Few that came tell nothing of many. */
+  /** The duration of a small batch does not predict that of a full one. */
   @Test
   void batchThatWasNotFullChangesNothing() {
     sizes(QUICK, 3);
@@ -35,7 +35,7 @@ class BatchSizeTest {
   }
 
   @Test
-  void numberThatIsAskedForStays() {
+  void configuredSizeNeverChanges() {
     BatchSize fixed = new BatchSize(OptionalInt.of(5));
     fixed.settled(5, QUICK);
     assertThat(fixed.next(0)).isEqualTo(5);
@@ -43,7 +43,7 @@ class BatchSizeTest {
     assertThat(fixed.next(0)).isEqualTo(5);
   }
 
-  /** What is asked for, batch after batch, when all are full and take so long. */
+  /** Returns the successive requested sizes when every batch is full and takes the given time. */
   private List<Integer> sizes(Duration took, int batches) {
     List<Integer> sizes = new ArrayList<>();
     for (int i = 0; i < batches; i++) {

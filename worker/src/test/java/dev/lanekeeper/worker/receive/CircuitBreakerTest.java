@@ -10,9 +10,9 @@ import org.junit.jupiter.api.Test;
 class CircuitBreakerTest {
   private static final Duration THRESHOLD = Duration.ofSeconds(10);
 
-  private final List<String> told = new ArrayList<>();
-  private long now = Long.MAX_VALUE - Duration.ofSeconds(5).toNanos(); // It may overflow.
-  private final CircuitBreaker outage =
+  private final List<String> events = new ArrayList<>();
+  private long now = Long.MAX_VALUE - Duration.ofSeconds(5).toNanos(); // Tests overflow.
+  private final CircuitBreaker breaker =
       new CircuitBreaker(
           CircuitBreaker.Side.SETTLING,
           THRESHOLD,
@@ -20,98 +20,98 @@ class CircuitBreakerTest {
           new CircuitBreaker.Listener() {
             @Override
             public void began(CircuitBreaker.Side side, Duration failing, Throwable cause) {
-              told.add("began after " + failing + ": " + cause.getMessage());
+              events.add("began after " + failing + ": " + cause.getMessage());
             }
 
             @Override
             public void ended(CircuitBreaker.Side side, Duration length) {
-              told.add("ended after " + length);
+              events.add("ended after " + length);
             }
           });
 
   @Test
-  void failuresThatPassAreNone() {
+  void transientFailuresDoNotOpenTheBreaker() {
     fail();
-    outage.worked();
-    after(20);
+    breaker.worked();
+    advanceSeconds(20);
     fail();
-    after(9);
+    advanceSeconds(9);
     fail();
-    outage.worked();
-    assertThat(outage.isOpen()).isFalse();
-    assertThat(told).isEmpty();
+    breaker.worked();
+    assertThat(breaker.isOpen()).isFalse();
+    assertThat(events).isEmpty();
   }
 
   @Test
-  void failuresForAsLongAsTheThresholdAreToldOnceAndSoIsTheEnd() {
+  void outageAndRecoveryAreEachReportedOnce() {
     for (int second = 0; second <= 30; second += 5) {
       fail();
-      assertThat(outage.isOpen()).isEqualTo(second >= 10);
-      after(5);
+      assertThat(breaker.isOpen()).isEqualTo(second >= 10);
+      advanceSeconds(5);
     }
-    outage.worked();
-    outage.worked();
-    assertThat(outage.isOpen()).isFalse();
-    assertThat(told).containsExactly("began after PT10S: away", "ended after PT35S");
+    breaker.worked();
+    breaker.worked();
+    assertThat(breaker.isOpen()).isFalse();
+    assertThat(events).containsExactly("began after PT10S: away", "ended after PT35S");
   }
 
   @Test
-  void twoFailuresFarApartAreNoSpell() {
+  void twoFailuresFarApartDoNotOpenTheBreaker() {
     fail();
-    after(3600);
+    advanceSeconds(3600);
     fail();
-    assertThat(outage.isOpen()).isFalse();
-    assertThat(told).isEmpty();
+    assertThat(breaker.isOpen()).isFalse();
+    assertThat(events).isEmpty();
   }
 
-  /** Such as upkeep, on a worker to which no message comes. */
+  /** An example is a maintenance task on a worker that receives no messages. */
   @Test
-  void witnessWhoFailsForAsLongAsTheThresholdOpensIt() {
-    CircuitBreaker.TaskReporter taskReporter = outage.taskReporter();
+  void taskThatFailsUntilTheThresholdOpensTheBreaker() {
+    CircuitBreaker.TaskReporter taskReporter = breaker.taskReporter();
     for (int second = 0; second <= 10; second += 5) {
-      assertThat(outage.isOpen()).isFalse();
+      assertThat(breaker.isOpen()).isFalse();
       taskReporter.failed(new IllegalStateException("away"));
-      after(5);
+      advanceSeconds(5);
     }
-    assertThat(outage.isOpen()).isTrue();
-    outage.worked();
-    assertThat(told).containsExactly("began after PT10S: away", "ended after PT15S");
+    assertThat(breaker.isOpen()).isTrue();
+    breaker.worked();
+    assertThat(events).containsExactly("began after PT10S: away", "ended after PT15S");
 
     taskReporter.failed(new IllegalStateException("away"));
-    assertThat(outage.isOpen()).as("a blip soon after").isFalse();
+    assertThat(breaker.isOpen()).as("open after a single failure following recovery").isFalse();
   }
 
   @Test
-  void failuresOfAWitnessWithSuccessInBetweenAreNoSpell() {
-    CircuitBreaker.TaskReporter taskReporter = outage.taskReporter();
+  void intermittentTaskFailuresDoNotOpenTheBreaker() {
+    CircuitBreaker.TaskReporter taskReporter = breaker.taskReporter();
     for (int i = 0; i < 5; i++) {
       taskReporter.failed(new IllegalStateException("away"));
-      after(20);
+      advanceSeconds(20);
       taskReporter.worked();
-      after(20);
+      advanceSeconds(20);
     }
-    assertThat(outage.isOpen()).isFalse();
-    assertThat(told).isEmpty();
+    assertThat(breaker.isOpen()).isFalse();
+    assertThat(events).isEmpty();
   }
 
-  /** The database is well, and what a handler depends on is not. */
+  /** The database is healthy, but a dependency of the handler is not. */
   @Test
-  void successOfAWitnessHidesNoFailureOfOthers() {
-    CircuitBreaker.TaskReporter taskReporter = outage.taskReporter();
+  void taskSuccessDoesNotHideOtherFailures() {
+    CircuitBreaker.TaskReporter taskReporter = breaker.taskReporter();
     fail();
-    after(5);
+    advanceSeconds(5);
     taskReporter.worked();
-    after(5);
+    advanceSeconds(5);
     fail();
     taskReporter.worked();
-    assertThat(outage.isOpen()).isTrue();
+    assertThat(breaker.isOpen()).isTrue();
   }
 
   private void fail() {
-    outage.failed(new IllegalStateException("away"));
+    breaker.failed(new IllegalStateException("away"));
   }
 
-  private void after(int seconds) {
+  private void advanceSeconds(int seconds) {
     now += Duration.ofSeconds(seconds).toNanos();
   }
 }

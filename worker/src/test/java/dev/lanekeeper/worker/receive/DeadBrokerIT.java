@@ -15,33 +15,31 @@ import java.io.StringWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A proxy that answers, while the broker behind it cannot be reached. On a broker of its own: a
- * proxy sends the first acknowledge after a change of the broker's address to the old one.
+ * Tests a responsive proxy whose broker is unreachable. Uses a dedicated broker, because a proxy
+ * sends the first acknowledgement after an address change to the broker's old address.
  */
 @EnabledIfSystemProperty(
     named = "lanekeeper.broker",
     matches = "local",
     disabledReason = "only the local broker lets a fault proxy stand between proxy and broker")
 class DeadBrokerIT {
-  private static final Duration SOON = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   @TempDir Path folder = Path.of("");
 
   @Test
-  @DisplayName("a living proxy before a dead broker: an outage in both modes")
-  void livingProxyBeforeADeadBroker() throws Exception {
+  void unreachableBrokerBehindALiveProxyIsAnOutageInBothModes() throws Exception {
     try (LocalTestBroker broker = LocalTestBroker.start();
         ReceiverFixture simple = new ReceiverFixture(broker, "dead-broker");
         ReceiverFixture push = new ReceiverFixture(broker, "dead-broker-push");
         Sender toSimple = new Sender(broker.endpoints(), "dead-broker");
         Sender toPush = new Sender(broker.endpoints(), "dead-broker-push");
-        FaultProxy way = broker.disturbed()) {
+        FaultProxy faultProxy = broker.disturbed()) {
       Receiver simpleReceiver = simple.simple();
       Receiver pushReceiver = push.push();
       simpleReceiver.start();
@@ -49,21 +47,21 @@ class DeadBrokerIT {
       toSimple.send("A", 1, "test.v1", "{}");
       toPush.send("A", 1, "test.v1", "{}");
       awaitApplied(1, simple, push);
-      await().atMost(SOON).until(way::isInUse);
+      await().atMost(TIMEOUT).until(faultProxy::isInUse);
 
-      way.set(Fault.REFUSING);
-      await().atMost(SOON).until(() -> simple.isOutageOpen() && push.isOutageOpen());
-      // Over gRPC nothing is seen of it: the proxy answers for the topic from its caches.
+      faultProxy.set(Fault.REFUSING);
+      await().atMost(TIMEOUT).until(() -> simple.isOutageOpen() && push.isOutageOpen());
+      // The outage is invisible over gRPC, because the proxy serves the topic from its caches.
       assertThat(doctor(broker))
-          .contains("not known: broker local-broker at 127.0.0.1:" + way.port());
+          .contains("not known: broker local-broker at 127.0.0.1:" + faultProxy.port());
       simple.awaitFailures(1);
       push.awaitFailures(1);
-      way.set(Fault.NONE);
+      faultProxy.set(Fault.NONE);
       toSimple.send("A", 2, "test.v1", "{}");
       toPush.send("A", 2, "test.v1", "{}");
       awaitApplied(2, simple, push);
 
-      await().atMost(SOON).until(() -> !simple.isOutageOpen() && !push.isOutageOpen());
+      await().atMost(TIMEOUT).until(() -> !simple.isOutageOpen() && !push.isOutageOpen());
       assertThat(simple.fatal()).isEmpty();
       simple.close(simpleReceiver);
       push.close(pushReceiver);
@@ -72,7 +70,7 @@ class DeadBrokerIT {
 
   private static void awaitApplied(int messages, ReceiverFixture... fixtures) {
     for (ReceiverFixture fixture : fixtures) {
-      await().atMost(SOON).until(() -> fixture.processing().effects("A").size() == messages);
+      await().atMost(TIMEOUT).until(() -> fixture.processing().effects("A").size() == messages);
     }
   }
 

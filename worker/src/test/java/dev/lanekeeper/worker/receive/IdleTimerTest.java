@@ -28,7 +28,7 @@ class IdleTimerTest {
   }
 
   @Test
-  void longPollFromBeforeTheLastAcknowledgementIsNoIdleTime() {
+  void longPollFromBeforeTheLastAcknowledgementIsNotIdleTime() {
     timer.receiveStarted();
     timer.acknowledged(Acknowledgement.ACCEPTED);
     now.addAndGet(Duration.ofSeconds(19).toNanos());
@@ -37,14 +37,14 @@ class IdleTimerTest {
   }
 
   @Test
-  void leaseOfAFailedReceiveIsNoIdleTime() {
+  void leaseOfAFailedReceiveIsNotIdleTime() {
     timer.receiveFailed(new IllegalStateException("cannot decompress"));
     timer.received(1);
     assertIdleOnlyAfterTheLease();
   }
 
   @Test
-  void leaseAfterARefusedAcknowledgementIsNoIdleTime() {
+  void leaseAfterARefusedAcknowledgementIsNotIdleTime() {
     timer.acknowledged(Acknowledgement.REFUSED);
     assertIdleOnlyAfterTheLease();
   }

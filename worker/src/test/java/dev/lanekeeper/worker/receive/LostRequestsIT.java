@@ -19,29 +19,29 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * Networks that lose requests, or cut connections, between a receiver and the broker. Waits for
- * long, so it starts first.
+ * Tests lost requests and cut connections between a receiver and the broker. Runs first because it
+ * waits a long time.
  */
 @Order(1)
 @ExtendWith(BrokerExtension.class)
 class LostRequestsIT {
-  private static final Duration SOON = Duration.ofSeconds(90);
+  private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
   @Execution(ExecutionMode.CONCURRENT)
   @Test
   @DisplayName(
       "a receive, an acknowledge and an extension are lost without a reset: each is applied once")
-  void requestsAreLost(TestBroker broker) throws Exception {
-    CountDownLatch goOnA = new CountDownLatch(1);
-    CountDownLatch goOnB = new CountDownLatch(1);
+  void messagesAreAppliedOnceDespiteLostRequests(TestBroker broker) throws Exception {
+    CountDownLatch releaseA = new CountDownLatch(1);
+    CountDownLatch releaseB = new CountDownLatch(1);
     try (ReceiverFixture fixture = new ReceiverFixture(broker, "lost-requests");
         Sender sender = new Sender(broker.endpoints(), "lost-requests")) {
       fixture
           .processing()
           .handlerDoes(
               (message, handle) -> {
-                CountDownLatch goOn = message.messageGroup().equals("A") ? goOnA : goOnB;
-                while (!goOn.await(1, TimeUnit.SECONDS)) {
+                CountDownLatch release = message.messageGroup().equals("A") ? releaseA : releaseB;
+                while (!release.await(1, TimeUnit.SECONDS)) {
                   handle.execute("select 1"); // PostgreSQL ends a transaction that idles.
                 }
                 return Optional.empty();
@@ -50,22 +50,22 @@ class LostRequestsIT {
       receiver.start();
       sender.send("A", 1, "test.v1", "{}");
       sender.send("B", 1, "test.v1", "{}");
-      await().atMost(SOON).until(() -> fixture.processing().runs() == 2);
+      await().atMost(TIMEOUT).until(() -> fixture.processing().runs() == 2);
 
       fixture.proxy().set(Fault.LOSING_REQUESTS);
-      goOnB.countDown();
+      releaseB.countDown();
       await()
-          .atMost(SOON)
+          .atMost(TIMEOUT)
           .until(
               () ->
                   fixture.count("lanekeeper.acknowledgements", "refused") == 1
                       && fixture.count("lanekeeper.lease.extensions", "refused") >= 1);
       fixture.proxy().set(Fault.NONE); // For new connections.
-      // The client notices that by itself; both come again, A while its handler runs.
-      await().atMost(SOON).until(() -> fixture.count("lanekeeper.received") == 4);
-      goOnA.countDown();
+      // The client reconnects by itself. Both messages are redelivered, A while its handler runs.
+      await().atMost(TIMEOUT).until(() -> fixture.count("lanekeeper.received") == 4);
+      releaseA.countDown();
       await()
-          .atMost(SOON)
+          .atMost(TIMEOUT)
           .until(() -> fixture.count("lanekeeper.acknowledgements", "accepted") == 2);
 
       assertThat(fixture.processing().failures()).isEmpty();
@@ -80,23 +80,22 @@ class LostRequestsIT {
 
   @Execution(ExecutionMode.CONCURRENT)
   @Test
-  @DisplayName("push mode: connections that are cut at once are an outage, which ends with them")
-  void cutConnectionsAreAnOutage(TestBroker broker) throws Exception {
+  void cutConnectionsCauseATemporaryOutageInPushMode(TestBroker broker) throws Exception {
     try (ReceiverFixture fixture = new ReceiverFixture(broker, "errors-at-once");
         Sender sender = new Sender(broker.endpoints(), "errors-at-once")) {
       Receiver receiver = fixture.push();
       receiver.start();
       sender.send("A", 1, "test.v1", "{}");
-      await().atMost(SOON).until(() -> fixture.processing().effects("A").size() == 1);
+      await().atMost(TIMEOUT).until(() -> fixture.processing().effects("A").size() == 1);
 
       fixture.proxy().set(Fault.CUTTING);
-      await().atMost(SOON).until(fixture::isOutageOpen);
-      fixture.putOn(Duration.ofMinutes(2));
+      await().atMost(TIMEOUT).until(fixture::isOutageOpen);
+      fixture.advanceClock(Duration.ofMinutes(2));
       assertThat(receiver.isReceiving()).isFalse();
       fixture.proxy().set(Fault.NONE);
 
       sender.send("A", 2, "test.v1", "{}");
-      await().atMost(SOON).until(() -> fixture.processing().effects("A").size() == 2);
+      await().atMost(TIMEOUT).until(() -> fixture.processing().effects("A").size() == 2);
       assertThat(fixture.isOutageOpen()).isFalse();
       fixture.close(receiver);
     }

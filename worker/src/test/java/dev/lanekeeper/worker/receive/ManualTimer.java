@@ -8,27 +8,27 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A monotonic clock and the timer that follows it, which move only when a test says so. Repeated
- * tasks run in the thread of the test.
+ * A monotonic clock and scheduler that the test advances manually. Periodic tasks run on the test's
+ * thread.
  */
 final class ManualTimer extends ScheduledThreadPoolExecutor {
-  private final List<Repeated> tasks = new ArrayList<>();
-  private volatile long now = Long.MAX_VALUE - TimeUnit.SECONDS.toNanos(15); // It may overflow.
+  private final List<PeriodicTask> tasks = new ArrayList<>();
+  private volatile long now = Long.MAX_VALUE - TimeUnit.SECONDS.toNanos(15); // Tests overflow.
 
   ManualTimer() {
     super(1);
   }
 
-  private static final class Repeated {
+  private static final class PeriodicTask {
     private final Runnable task;
     private final ScheduledFuture<?> handle;
-    private final long pause;
+    private final long delayNanos;
     private long next;
 
-    Repeated(Runnable task, ScheduledFuture<?> handle, long pause, long next) {
+    PeriodicTask(Runnable task, ScheduledFuture<?> handle, long delayNanos, long next) {
       this.task = task;
       this.handle = handle;
-      this.pause = pause;
+      this.delayNanos = delayNanos;
       this.next = next;
     }
   }
@@ -41,26 +41,27 @@ final class ManualTimer extends ScheduledThreadPoolExecutor {
   public ScheduledFuture<?> scheduleWithFixedDelay(
       Runnable task, long initialDelay, long delay, TimeUnit unit) {
     ScheduledFuture<?> handle = schedule(() -> {}, 1, TimeUnit.DAYS);
-    tasks.add(new Repeated(task, handle, unit.toNanos(delay), now + unit.toNanos(initialDelay)));
+    tasks.add(
+        new PeriodicTask(task, handle, unit.toNanos(delay), now + unit.toNanos(initialDelay)));
     return handle;
   }
 
-  /** Lets time pass, and runs what is due, each at its time. */
-  void pass(Duration time) {
+  /** Advances the clock and runs each task at its scheduled time. */
+  void advance(Duration time) {
     long end = now + time.toNanos();
     while (end - now > 0) {
       now += Math.min(end - now, Duration.ofMillis(1).toNanos());
-      for (Repeated repeated : tasks) {
-        if (!repeated.handle.isCancelled() && repeated.next - now <= 0) {
-          repeated.next = now + repeated.pause;
-          repeated.task.run();
+      for (PeriodicTask periodic : tasks) {
+        if (!periodic.handle.isCancelled() && periodic.next - now <= 0) {
+          periodic.next = now + periodic.delayNanos;
+          periodic.task.run();
         }
       }
     }
   }
 
-  /** Lets time pass in which the timer does not get to run: the process stands still. */
-  void standStill(Duration time) {
+  /** Advances the clock as if the process were suspended. */
+  void advanceWithoutRunningTasks(Duration time) {
     now += time.toNanos();
   }
 }

@@ -30,7 +30,7 @@ class ReceiptHandleIT {
   private static final String NAME = "receipt-handle";
   private static final Duration LONG_POLL = Duration.ofSeconds(5);
 
-  /** More than a proxy grants: it answers with an error. */
+  /** Exceeds the proxy's limit, so that the extension fails. */
   private static final Duration TOO_LONG = Duration.ofHours(13);
 
   private final ClientServiceProvider client = ClientServiceProvider.loadService();
@@ -38,7 +38,7 @@ class ReceiptHandleIT {
 
   @Test
   @DisplayName("the client wipes the handle; the lease keeps it, and the message is acknowledged")
-  void handleIsKeptOverAFailedExtension(TestBroker broker) throws Exception {
+  void receiptHandleSurvivesAFailedExtension(TestBroker broker) throws Exception {
     broker.createTopic(NAME, 1);
     broker.createGroup(NAME, true);
     ClientConfiguration configuration =
@@ -56,20 +56,20 @@ class ReceiptHandleIT {
               timer::nanoTime,
               timer,
               new WorkerMetrics(registry, Clock.systemUTC(), timer::nanoTime)::extended);
-      timer.pass(TOO_LONG.dividedBy(2));
+      timer.advance(TOO_LONG.dividedBy(2));
       await()
           .atMost(Duration.ofSeconds(30))
           .until(() -> count("lanekeeper.lease.extensions", "refused") == 1);
       lease.release().join();
       consumer.ack(first);
 
-      // Had the first not been acknowledged, its queue would give nothing.
+      // The queue would be blocked if the first message had not been acknowledged.
       MessageView second = receive(consumer);
       assertThat(second.getKeys()).containsExactly("2");
       assertThatThrownBy(() -> consumer.changeInvisibleDuration(second, TOO_LONG))
           .isInstanceOf(ClientException.class);
       assertThatThrownBy(() -> consumer.ack(second))
-          .as("without the lease: if this works, the client is mended, and the lease need not")
+          .as("if this succeeds, the client is fixed and Lease need not restore the handle")
           .isInstanceOf(ClientException.class);
     } finally {
       timer.shutdownNow();

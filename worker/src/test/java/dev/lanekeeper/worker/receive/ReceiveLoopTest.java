@@ -32,10 +32,13 @@ import org.apache.rocketmq.client.java.exception.NotFoundException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A batch of two messages of one group on its way through a receive loop, the first in work. */
+/**
+ * Tests the receive loop, mostly with a batch of two messages of one group whose first is being
+ * processed.
+ */
 class ReceiveLoopTest {
   private static final Duration LEASE = ScriptedReceiver.LEASE;
-  private static final Duration SOON = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final ProcessingFixture fixture =
       new ProcessingFixture(Engine.POSTGRESQL, OnExhausted.PARK, FirstSequence.ONE);
@@ -56,8 +59,8 @@ class ReceiveLoopTest {
   private final ScriptedConsumer consumer = new ScriptedConsumer();
   private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
   private final List<CompletableFuture<List<MessageView>>> unanswered = new ArrayList<>();
-  private final CountDownLatch inWork = new CountDownLatch(1);
-  private final CountDownLatch goOn = new CountDownLatch(1);
+  private final CountDownLatch handlerStarted = new CountDownLatch(1);
+  private final CountDownLatch releaseHandler = new CountDownLatch(1);
   private final SimpleReceiver receiver =
       ScriptedReceiver.create(
           lanes,
@@ -69,10 +72,10 @@ class ReceiveLoopTest {
   @AfterEach
   void close() throws InterruptedException {
     receiver.stopReceiving();
-    goOn.countDown();
+    releaseHandler.countDown();
     unanswered.forEach(receive -> receive.complete(List.of()));
-    receiver.close(Duration.ZERO, SOON);
-    assertThat(lanes.awaitIdle(SOON)).isTrue();
+    receiver.close(Duration.ZERO, TIMEOUT);
+    assertThat(lanes.awaitIdle(TIMEOUT)).isTrue();
     threads.shutdownNow();
     timer.shutdownNow();
     fixture.close();
@@ -80,10 +83,10 @@ class ReceiveLoopTest {
   }
 
   @Test
-  void handlerNeverStartsOnALeaseThatHasEnded() throws Exception {
-    takeTwo();
-    timer.standStill(LEASE);
-    goOn.countDown();
+  void handlerNeverStartsOnAnExpiredLease() throws Exception {
+    receiveTwo();
+    timer.advanceWithoutRunningTasks(LEASE);
+    releaseHandler.countDown();
     awaitEndOfBatch();
 
     assertThat(fixture.effects("A")).containsExactly("1");
@@ -95,9 +98,9 @@ class ReceiveLoopTest {
 
   @Test
   void waitingMessageIsExtendedToo() throws Exception {
-    takeTwo();
-    timer.pass(LEASE.multipliedBy(3));
-    goOn.countDown();
+    receiveTwo();
+    timer.advance(LEASE.multipliedBy(3));
+    releaseHandler.countDown();
     awaitEndOfBatch();
 
     assertThat(fixture.effects("A")).containsExactly("1", "2");
@@ -105,29 +108,29 @@ class ReceiveLoopTest {
     assertThat(registry.get("lanekeeper.leases.lost").counter().count()).isZero();
   }
 
-  /** One that is committed by its offset would take those before it along (worker/design.md). */
+  /** Committing an offset would also acknowledge the earlier messages (worker/design.md). */
   @Test
-  void noneIsAcknowledgedBeforeThoseBeforeItAreSettled() throws Exception {
+  void messageIsNotAcknowledgedUntilEarlierOnesAreSettled() throws Exception {
     handlerOfGroupAWaits();
     consumer.delivers(views(sequenced("A", 1), sequenced("B", 1), sequenced("C", 1)));
     start();
-    await().atMost(SOON).until(() -> fixture.effects("C").equals(List.of("1")));
+    await().atMost(TIMEOUT).until(() -> fixture.effects("C").equals(List.of("1")));
 
     assertThat(fixture.effects("B")).containsExactly("1");
     assertThat(consumer.calls()).isEmpty();
 
-    goOn.countDown();
+    releaseHandler.countDown();
     awaitEndOfBatch();
     assertThat(acknowledged("accepted")).isEqualTo(3);
   }
 
   @Test
   void blockedBatchDoesNotBlockTheLoopWhileAHandlerIsIdle() throws Exception {
-    takeTwo();
+    receiveTwo();
 
     consumer.delivers(views(sequenced("B", 1)));
 
-    await().atMost(SOON).until(() -> acknowledged("accepted") == 1);
+    await().atMost(TIMEOUT).until(() -> acknowledged("accepted") == 1);
     assertThat(fixture.effects("B")).containsExactly("1");
     assertThat(fixture.effects("A")).isEmpty();
   }
@@ -136,8 +139,8 @@ class ReceiveLoopTest {
   void loopDoesNotReceiveWhileAllHandlersAreBusy() throws Exception {
     fixture.handlerDoes(
         (message, handle) -> {
-          inWork.countDown();
-          goOn.await();
+          handlerStarted.countDown();
+          releaseHandler.await();
           return Optional.empty();
         });
     consumer.delivers(views(sequenced("A", 1), sequenced("B", 1)));
@@ -148,46 +151,44 @@ class ReceiveLoopTest {
     await().during(Duration.ofMillis(600)).until(() -> lanes.lanes() == 2);
   }
 
-  /** Its lease would end while others of its batch are in work. */
+  /** Otherwise its lease would expire while the rest of the batch is processed. */
   @Test
-  void acknowledgeThatFailsIsTriedAgainWhileTheNextMessageIsInWork() throws Exception {
+  void failedAcknowledgementIsRetriedWhileTheNextMessageRuns() throws Exception {
     handlerOfGroupAWaits();
     consumer.refuses(true);
     consumer.delivers(views(sequenced("B", 1), sequenced("A", 1)));
     start();
-    await().atMost(SOON).until(() -> acknowledged("refused") == 1);
+    await().atMost(TIMEOUT).until(() -> acknowledged("refused") == 1);
 
     assertThat(fixture.effects("A")).isEmpty();
     assertThat(consumer.calls()).hasSizeGreaterThan(1).containsOnly("acknowledge handle-0");
 
     consumer.refuses(false);
-    goOn.countDown();
+    releaseHandler.countDown();
     awaitEndOfBatch();
     assertThat(acknowledged("accepted")).isEqualTo(1);
   }
 
   @Test
-  void acknowledgeThatIsUnderWayIsCountedWhenTheLoopIsCutOff() throws Exception {
+  void pendingAcknowledgementIsCountedOnAbort() throws Exception {
     consumer.holdsAcknowledges(true);
     consumer.delivers(views(sequenced("B", 1)));
     receiver.start(consumer, 1, Duration.ZERO);
-    await().atMost(SOON).until(() -> consumer.calls().size() == 1);
-    assertThat(cutOff()).as("its message is settled").isFalse();
+    await().atMost(TIMEOUT).until(() -> consumer.calls().size() == 1);
+    assertThat(abort()).as("its message is settled").isFalse();
 
     assertThat(acknowledged("refused")).isEqualTo(1);
   }
 
   @Test
-  void stopAcknowledgesWhatIsInWorkAndHandsBackWhatWaits() throws Exception {
-    takeTwo();
+  void stopAcknowledgesRunningMessagesAndHandsBackWaitingOnes() throws Exception {
+    receiveTwo();
     receiver.stopReceiving();
     lanes.stop();
     assertFirstIsAcknowledgedAndSecondHandedBack();
   }
 
-  /**
-   * A proxy that answers nothing costs a stop the time of one hand-back, and not of one for each.
-   */
+  /** An unresponsive proxy then delays shutdown by one request timeout, not one per message. */
   @Test
   void messagesOfABatchAreHandedBackTogether() throws Exception {
     handlerOfGroupAWaits();
@@ -197,66 +198,66 @@ class ReceiveLoopTest {
     start();
     receiver.stopReceiving();
     lanes.stop();
-    goOn.countDown();
-    await().atMost(SOON).until(() -> consumer.calls().size() == 3);
-    assertThat(receiver.isReceiving()).as("no return is answered yet").isFalse();
+    releaseHandler.countDown();
+    await().atMost(TIMEOUT).until(() -> consumer.calls().size() == 3);
+    assertThat(receiver.isReceiving()).as("the hand-backs are still pending").isFalse();
     assertThat(handedBack()).isEqualTo(2);
   }
 
   @Test
-  void cutOffCountsEachOnceWhileHandBacksAreUnderWay() throws Exception {
+  void abortCountsEachMessageOnceWhileHandBacksArePending() throws Exception {
     handlerOfGroupAWaits();
     consumer.holdsExtensions(true);
     consumer.delivers(views(sequenced("A", 1), sequenced("A", 2)));
     start();
     receiver.stopReceiving();
     lanes.stop();
-    goOn.countDown();
-    await().atMost(SOON).until(() -> acknowledged("accepted") == 1);
-    cutOff();
+    releaseHandler.countDown();
+    await().atMost(TIMEOUT).until(() -> acknowledged("accepted") == 1);
+    abort();
 
     assertThat(acknowledged("accepted")).isEqualTo(1);
     assertThat(handedBack()).isEqualTo(1);
   }
 
   @Test
-  void outageHandsBackWhatWaits() throws Exception {
-    takeTwo();
+  void outageHandsBackWaitingMessages() throws Exception {
+    receiveTwo();
     lanes.pause();
     assertFirstIsAcknowledgedAndSecondHandedBack();
   }
 
   /**
-   * The time to stop is over: what is left of the batch comes again at once, not with its lease.
+   * After the drain timeout, the rest of the batch is redelivered without waiting for its lease.
    */
   @Test
-  void cutOffHandsBackWhatIsInWorkAndWhatWaitsBehindIt() throws Exception {
-    takeTwo();
-    assertThat(cutOff()).isTrue();
+  void abortHandsBackRunningAndWaitingMessages() throws Exception {
+    receiveTwo();
+    assertThat(abort()).isTrue();
 
     assertThat(consumer.calls())
         .containsExactly("change handle-0 PT0.01S", "change handle-0 PT0.01S");
     assertThat(handedBack()).isEqualTo(2);
 
-    goOn.countDown();
-    assertThat(lanes.awaitIdle(SOON)).isTrue();
+    releaseHandler.countDown();
+    assertThat(lanes.awaitIdle(TIMEOUT)).isTrue();
     assertThat(fixture.effects("A")).as("no other handler starts").containsExactly("1");
   }
 
   @Test
-  void loopThatHasNothingInHandIsNotCutOff() throws Exception {
+  void abortOfAnIdleLoopReportsNoUnfinishedMessage() throws Exception {
     unanswered.add(consumer.leavesUnanswered());
     receiver.start(consumer, 1, Duration.ZERO);
-    assertThat(cutOff()).isFalse();
+    assertThat(abort()).isFalse();
   }
 
-  /** A client that is closed while a receive is under way may leave it without an end. */
+  /** Closing a client may leave a pending receive call incomplete forever. */
   @Test
-  void receiveThatIsNeverAnsweredIsLeftAndWhatItBringsLateIsHandedBack() throws Exception {
+  void unansweredReceiveIsAbandonedAndItsLateMessagesAreHandedBack() throws Exception {
     CompletableFuture<List<MessageView>> unanswered = consumer.leavesUnanswered();
-    takeTwo();
+    receiveTwo();
     unanswered.complete(views(sequenced("B", 1)));
-    goOn.countDown();
+    releaseHandler.countDown();
     awaitEndOfBatch();
 
     assertThat(fixture.effects("A")).containsExactly("1", "2");
@@ -265,14 +266,14 @@ class ReceiveLoopTest {
     assertThat(failures()).isEqualTo(1);
   }
 
-  /** The proxy answers so while the only broker that has the topic is down. */
+  /** The proxy returns this error while the topic's only broker is down. */
   @Test
-  void topicThatIsNotFoundIsAskedForAgain() throws Exception {
+  void receiveIsRetriedWhenTheTopicIsNotFound() throws Exception {
     consumer
         .leavesUnanswered()
         .completeExceptionally(new NotFoundException(40402, "r", "no topic route info"));
-    takeTwo();
-    goOn.countDown();
+    receiveTwo();
+    releaseHandler.countDown();
     awaitEndOfBatch();
 
     assertThat(failures()).isEqualTo(1);
@@ -280,7 +281,7 @@ class ReceiveLoopTest {
   }
 
   private void assertFirstIsAcknowledgedAndSecondHandedBack() throws InterruptedException {
-    goOn.countDown();
+    releaseHandler.countDown();
     awaitEndOfBatch();
 
     assertThat(fixture.effects("A")).containsExactly("1");
@@ -289,7 +290,7 @@ class ReceiveLoopTest {
     assertThat(handedBack()).isEqualTo(1);
   }
 
-  private void takeTwo() throws InterruptedException {
+  private void receiveTwo() throws InterruptedException {
     handlerOfGroupAWaits();
     consumer.delivers(views(sequenced("A", 1), sequenced("A", 2)));
     start();
@@ -299,8 +300,8 @@ class ReceiveLoopTest {
     fixture.handlerDoes(
         (message, handle) -> {
           if (message.messageGroup().equals("A")) {
-            inWork.countDown();
-            goOn.await();
+            handlerStarted.countDown();
+            releaseHandler.await();
           }
           return Optional.empty();
         });
@@ -308,7 +309,7 @@ class ReceiveLoopTest {
 
   private void start() throws InterruptedException {
     receiver.start(consumer, 1, Duration.ZERO);
-    assertThat(inWork.await(SOON.toSeconds(), TimeUnit.SECONDS)).isTrue();
+    assertThat(handlerStarted.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
   }
 
   private static List<MessageView> views(RawMessage... messages) {
@@ -317,13 +318,13 @@ class ReceiveLoopTest {
 
   private void awaitEndOfBatch() throws InterruptedException {
     receiver.stopReceiving();
-    assertThat(receiver.close(SOON, SOON)).isTrue();
+    assertThat(receiver.close(TIMEOUT, TIMEOUT)).isTrue();
   }
 
   /** Stops at once, and returns whether a message was unfinished. */
-  private boolean cutOff() {
+  private boolean abort() {
     receiver.stopReceiving();
-    return !receiver.close(Duration.ZERO, SOON);
+    return !receiver.close(Duration.ZERO, TIMEOUT);
   }
 
   private double failures() {

@@ -37,19 +37,19 @@ import org.apache.rocketmq.client.apis.ClientConfiguration;
 import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 
 /**
- * A receiver in this process, put together as a worker does, with a fault proxy on its way to a
- * real broker, and with lanes over H2. Its clock can be put on.
+ * An in-process receiver wired as in a worker, with a fault proxy in front of a real broker and
+ * lanes on PostgreSQL. Its clock can be advanced.
  */
 final class ReceiverFixture implements AutoCloseable {
   static final int QUEUES = 8;
   private static final Duration INVISIBLE_TIME = Duration.ofSeconds(10);
   private static final Duration OUTAGE_THRESHOLD = Duration.ofSeconds(1);
-  private static final Duration SOON = Duration.ofSeconds(40);
+  private static final Duration TIMEOUT = Duration.ofSeconds(40);
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(1);
   private static final Duration WATCHDOG = Duration.ofSeconds(45);
   private static final int LOOPS = 3;
 
-  private final AtomicLong putOn = new AtomicLong();
+  private final AtomicLong clockOffset = new AtomicLong();
   private final List<Throwable> fatal = new CopyOnWriteArrayList<>();
   private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
   private final ThreadPoolExecutor threads =
@@ -101,7 +101,7 @@ final class ReceiverFixture implements AutoCloseable {
             .build();
     this.start =
         new ClientStart(
-            Endpoints.parse(proxy.endpoints()), false, false, name, Optional.of(name), SOON);
+            Endpoints.parse(proxy.endpoints()), false, false, name, Optional.of(name), TIMEOUT);
   }
 
   Receiver simple() {
@@ -146,14 +146,14 @@ final class ReceiverFixture implements AutoCloseable {
   }
 
   private long nanoTime() {
-    return System.nanoTime() + putOn.get();
+    return System.nanoTime() + clockOffset.get();
   }
 
-  void putOn(Duration time) {
-    putOn.addAndGet(time.toNanos());
+  void advanceClock(Duration time) {
+    clockOffset.addAndGet(time.toNanos());
   }
 
-  /** The count of all counters of a name, whatever their tags. */
+  /** Returns the sum of all counters with this name, regardless of tags. */
   int count(String name) {
     return (int) registry.get(name).counters().stream().mapToDouble(Counter::count).sum();
   }
@@ -162,22 +162,22 @@ final class ReceiverFixture implements AutoCloseable {
     return (int) registry.get(name).tag("result", result).counter().count();
   }
 
-  /** Waits until so many more receives have failed. */
+  /** Waits until the given number of additional receive calls have failed. */
   void awaitFailures(int more) {
     int failures = count("lanekeeper.receive.failures");
-    await().atMost(SOON).until(() -> count("lanekeeper.receive.failures") >= failures + more);
+    await().atMost(TIMEOUT).until(() -> count("lanekeeper.receive.failures") >= failures + more);
   }
 
   List<Throwable> fatal() {
     return fatal;
   }
 
-  /** Does not wait for receives that are under way: they end with their connections. */
+  /** Closes the receiver. Pending receive calls are not awaited but fail with their connections. */
   void close(Receiver receiver) {
     receiver.stopReceiving();
     lanes.stop();
     proxy.close();
-    receiver.close(SOON, SOON);
+    receiver.close(TIMEOUT, TIMEOUT);
   }
 
   @Override
@@ -186,6 +186,6 @@ final class ReceiverFixture implements AutoCloseable {
     timer.shutdownNow();
     processing.close();
     proxy.close();
-    await().atMost(SOON).until(threads::isTerminated);
+    await().atMost(TIMEOUT).until(threads::isTerminated);
   }
 }

@@ -46,19 +46,19 @@ class RecoveryTest {
           timer,
           System::nanoTime,
           fatal::add);
-  private final Tap tap = new Tap();
+  private final FakeReceiver receiver = new FakeReceiver();
   private long now;
   private final AtomicBoolean paused = new AtomicBoolean();
-  private boolean databaseAway;
+  private boolean databaseDown;
   private int probes;
   private final CircuitBreaker settling =
       new CircuitBreaker(
           CircuitBreaker.Side.SETTLING, Duration.ofSeconds(10), () -> now, new OutageLog());
   private final Recovery recovery =
-      new Recovery(settling, tap, lanes, paused::get, this::probe, () -> now, fatal::add);
+      new Recovery(settling, receiver, lanes, paused::get, this::probe, () -> now, fatal::add);
 
-  /** Where the broker would be. */
-  private static final class Tap implements Receiver {
+  /** A receiver without a broker that records whether it is paused. */
+  private static final class FakeReceiver implements Receiver {
     private boolean open = true;
 
     @Override
@@ -97,128 +97,128 @@ class RecoveryTest {
   }
 
   @Test
-  void whileTheDatabaseIsAwayNothingIsReceivedAndLanesGiveBack() throws Exception {
-    databaseAway = true;
-    open();
-    assertThat(tap.open).isFalse();
+  void databaseOutageStopsReceivingAndReleasesMessages() throws Exception {
+    databaseDown = true;
+    openBreaker();
+    assertThat(receiver.open).isFalse();
     assertThat(lanes.submit(new Delivered(sequenced("A", 1), () -> true)).get(30, TimeUnit.SECONDS))
         .isInstanceOf(Outcome.Nothing.class);
     assertThat(fixture.runs()).isZero();
   }
 
   @Test
-  void probesAreFurtherAndFurtherApartWithACap() {
-    databaseAway = true;
-    open();
+  void probesBackOffUpToALimit() {
+    databaseDown = true;
+    openBreaker();
     runFor(Duration.ofMinutes(5));
     assertThat(probes).isBetween(5 * 60 / 15, 50);
-    assertThat(tap.open).isFalse();
-    databaseAway = false;
+    assertThat(receiver.open).isFalse();
+    databaseDown = false;
     runFor(Duration.ofSeconds(15));
-    assertThat(tap.open).isTrue();
+    assertThat(receiver.open).isTrue();
   }
 
   @Test
-  void pauseByAnOperatorStopsReceivingUntilItIsOver() throws Exception {
+  void operatorPauseStopsReceivingUntilResumed() throws Exception {
     paused.set(true);
     recovery.run();
-    assertThat(tap.open).isFalse();
-    databaseAway = true;
+    assertThat(receiver.open).isFalse();
+    databaseDown = true;
     runFor(Duration.ofMinutes(5));
     assertThat(probes).as("the database may be stopped").isZero();
     assertThat(lanes.submit(new Delivered(sequenced("A", 1), () -> true)).get(30, TimeUnit.SECONDS))
         .isInstanceOf(Outcome.Nothing.class);
 
-    databaseAway = false;
+    databaseDown = false;
     paused.set(false);
     runFor(Duration.ofMillis(200));
-    assertThat(tap.open).isTrue();
+    assertThat(receiver.open).isTrue();
     assertThat(lanes.submit(new Delivered(sequenced("A", 1), () -> true)).get(30, TimeUnit.SECONDS))
         .isInstanceOf(Outcome.Applied.class);
   }
 
   @Test
-  void oneSettledMessageEndsIt() {
-    open();
+  void oneSettledMessageEndsTheOutage() {
+    openBreaker();
     runFor(Duration.ofSeconds(2));
-    assertThat(tap.open).isTrue();
+    assertThat(receiver.open).isTrue();
     assertThat(settling.isOpen()).isTrue();
     settling.worked();
     runFor(Duration.ofSeconds(1));
     assertThat(settling.isOpen()).isFalse();
-    assertThat(tap.open).isTrue();
+    assertThat(receiver.open).isTrue();
   }
 
   @Test
-  void failureOfAnotherKindWhileTheDatabaseIsWellKeepsItOneOutage() {
-    open();
+  void downstreamFailuresKeepTheOutageOpenWhileTheDatabaseIsHealthy() {
+    openBreaker();
     for (int trial = 0; trial < 5; trial++) {
-      runFor(Duration.ofSeconds(15), () -> tap.open);
-      assertThat(tap.open).isTrue();
+      runFor(Duration.ofSeconds(15), () -> receiver.open);
+      assertThat(receiver.open).isTrue();
       settling.failed(new IllegalStateException("the service downstream is away"));
       recovery.run();
-      assertThat(tap.open).isFalse();
+      assertThat(receiver.open).isFalse();
       assertThat(settling.isOpen()).isTrue();
     }
   }
 
   @Test
-  void trialWithNothingToSettleEndsItToo() {
-    open();
+  void trialWithoutMessagesEndsTheOutage() {
+    openBreaker();
     runFor(Duration.ofSeconds(10));
     assertThat(settling.isOpen()).isFalse();
-    assertThat(tap.open).isTrue();
+    assertThat(receiver.open).isTrue();
   }
 
-  /** It was in work when receiving paused: a sign of life, but the worker is not ready by it. */
+  /** The message was running when receiving paused. Its success does not make the worker ready. */
   @Test
-  void messageThatSettlesDuringThePauseHurriesTheProbeAndEndsNothing() {
-    databaseAway = true;
-    open();
+  void messageSettledDuringThePauseTriggersAProbeButDoesNotEndTheOutage() {
+    databaseDown = true;
+    openBreaker();
     settling.worked();
     recovery.run();
     assertThat(probes).isEqualTo(1);
     runFor(Duration.ofMillis(400)); // The second pause is 500 ms at least.
     assertThat(probes).isEqualTo(1);
     assertThat(settling.isOpen()).isTrue();
-    assertThat(tap.open).isFalse();
+    assertThat(receiver.open).isFalse();
 
-    databaseAway = false;
-    runFor(Duration.ofSeconds(15), () -> tap.open);
-    assertThat(settling.isOpen()).as("on trial").isTrue();
+    databaseDown = false;
+    runFor(Duration.ofSeconds(15), () -> receiver.open);
+    assertThat(settling.isOpen()).as("open during the trial").isTrue();
     settling.worked();
     assertThat(settling.isOpen()).isFalse();
   }
 
   @Test
   void trialEndsWhileTheOnlyHandlerTakesVeryLong() throws Exception {
-    CountDownLatch inWork = new CountDownLatch(1);
-    CountDownLatch goOn = new CountDownLatch(1);
+    CountDownLatch handlerStarted = new CountDownLatch(1);
+    CountDownLatch releaseHandler = new CountDownLatch(1);
     fixture.handlerDoes(
         (message, handle) -> {
-          inWork.countDown();
-          goOn.await();
+          handlerStarted.countDown();
+          releaseHandler.await();
           return Optional.empty();
         });
-    open();
-    runFor(Duration.ofSeconds(15), () -> tap.open);
+    openBreaker();
+    runFor(Duration.ofSeconds(15), () -> receiver.open);
     CompletableFuture<Outcome> outcome = lanes.submit(new Delivered(sequenced("A", 1), () -> true));
-    assertThat(inWork.await(30, TimeUnit.SECONDS)).isTrue();
+    assertThat(handlerStarted.await(30, TimeUnit.SECONDS)).isTrue();
     runFor(Duration.ofSeconds(100));
-    assertThat(settling.isOpen()).as("it may still fail").isTrue();
+    assertThat(settling.isOpen()).as("the handler may still fail").isTrue();
     runFor(Duration.ofSeconds(30));
     assertThat(settling.isOpen()).isFalse();
-    goOn.countDown();
+    releaseHandler.countDown();
     assertThat(outcome.get(30, TimeUnit.SECONDS)).isInstanceOf(Outcome.Applied.class);
   }
 
   @Test
   void trialEndsWhileTheOnlyGroupIsFull() throws Exception {
-    open();
+    openBreaker();
     for (int sequence = 2; sequence < 2 + ProcessingFixture.MAX_HELD; sequence++) {
       fixture.process(sequenced("A", sequence));
     }
-    runFor(Duration.ofSeconds(15), () -> tap.open);
+    runFor(Duration.ofSeconds(15), () -> receiver.open);
     CompletableFuture<Outcome> full = lanes.submit(new Delivered(sequenced("A", 99), () -> true));
     await().atMost(Duration.ofSeconds(30)).until(() -> fixture.changes().contains("full"));
     runFor(Duration.ofMinutes(3));
@@ -229,12 +229,12 @@ class RecoveryTest {
 
   private void probe() {
     probes++;
-    if (databaseAway) {
+    if (databaseDown) {
       throw new IllegalStateException("away");
     }
   }
 
-  private void open() {
+  private void openBreaker() {
     for (int i = 0; i < 2; i++) {
       settling.failed(new IllegalStateException("away"));
       now += Duration.ofSeconds(10).toNanos();
@@ -247,9 +247,9 @@ class RecoveryTest {
     runFor(duration, () -> false);
   }
 
-  private void runFor(Duration duration, java.util.function.BooleanSupplier enough) {
+  private void runFor(Duration duration, java.util.function.BooleanSupplier stopCondition) {
     long end = now + duration.toNanos();
-    while (now < end && !enough.getAsBoolean()) {
+    while (now < end && !stopCondition.getAsBoolean()) {
       now += Duration.ofMillis(100).toNanos();
       recovery.run();
     }

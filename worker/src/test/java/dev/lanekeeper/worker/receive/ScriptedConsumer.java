@@ -15,78 +15,77 @@ import org.apache.rocketmq.client.apis.message.MessageView;
 import org.apache.rocketmq.client.java.message.MessageViewImpl;
 
 /**
- * Answers as a broker would that a test cannot make do so at will: late, or not at all. Handles are
- * treated as by rocketmq-client-java 5.2.2, which ReceiptHandleIT shows with the real one: an
- * extension gives a new one, and one that fails leaves none. Thread-safe.
+ * A consumer that responds late or never, which a real broker cannot be made to do on demand. It
+ * treats receipt handles like rocketmq-client-java 5.2.2, as ReceiptHandleIT verifies: a successful
+ * extension replaces the handle, and a failed one clears it. Thread-safe.
  */
 final class ScriptedConsumer implements SimpleConsumer {
   private final Deque<List<MessageView>> deliveries = new ArrayDeque<>();
   private final Deque<CompletableFuture<List<MessageView>>> unanswered = new ArrayDeque<>();
   private final List<String> calls = new ArrayList<>();
-  private final Deque<Held> held = new ArrayDeque<>();
-  private final List<CompletableFuture<Void>> acknowledges = new ArrayList<>();
+  private final Deque<PendingExtension> pendingExtensions = new ArrayDeque<>();
+  private final List<CompletableFuture<Void>> pendingAcknowledgements = new ArrayList<>();
   private boolean refusing;
   private boolean holdingAcknowledges;
   private boolean holding;
   private int handles;
   private Runnable onChange = () -> {};
 
-  /** An extension that is under way. */
-  private record Held(MessageViewImpl view, CompletableFuture<Void> answer) {}
+  private record PendingExtension(MessageViewImpl view, CompletableFuture<Void> answer) {}
 
-  /** The next receive returns this. */
+  /** Queues the result of the next receive call. */
   synchronized void delivers(List<MessageView> views) {
     deliveries.add(views);
   }
 
-  /** The next receive comes to no end of its own; what it returns is up to the test. */
+  /** Leaves the next receive call pending until the test completes the returned future. */
   synchronized CompletableFuture<List<MessageView>> leavesUnanswered() {
     CompletableFuture<List<MessageView>> receive = new CompletableFuture<>();
     unanswered.add(receive);
     return receive;
   }
 
-  /** From now on every call fails, or none. */
-  synchronized void refuses(boolean every) {
-    refusing = every;
+  /** Sets whether acknowledgements and extensions fail. */
+  synchronized void refuses(boolean enabled) {
+    refusing = enabled;
   }
 
-  /** Whether extensions are under way from now on until they are answered. */
-  synchronized void holdsExtensions(boolean every) {
-    holding = every;
+  /** Sets whether extensions stay pending until the test completes them. */
+  synchronized void holdsExtensions(boolean enabled) {
+    holding = enabled;
   }
 
-  /** Runs at each extension and hand-back, before it is answered. */
+  /** Sets an action that runs before each extension or hand-back completes. */
   synchronized void onChange(Runnable action) {
     onChange = action;
   }
 
-  /** Whether acknowledges are under way from now on until they are answered. */
-  synchronized void holdsAcknowledges(boolean every) {
-    holdingAcknowledges = every;
+  /** Sets whether acknowledgements stay pending until the test completes them. */
+  synchronized void holdsAcknowledges(boolean enabled) {
+    holdingAcknowledges = enabled;
   }
 
-  /** Answers the acknowledges that are under way, the latest first. */
+  /** Completes the pending acknowledgements, newest first. */
   void answersAcknowledges() {
     List<CompletableFuture<Void>> answered;
     synchronized (this) {
-      answered = new ArrayList<>(acknowledges);
+      answered = new ArrayList<>(pendingAcknowledgements);
     }
     Collections.reverse(answered);
     answered.forEach(answer -> answer.complete(null));
   }
 
-  /** The extension that is under way for the longest time fails, late. */
-  void failsLate() {
-    Held extension;
+  /** Fails the oldest pending extension. */
+  void failOldestExtension() {
+    PendingExtension extension;
     synchronized (this) {
-      extension = held.removeFirst();
+      extension = pendingExtensions.removeFirst();
       extension.view().setReceiptHandle("");
     }
     extension.answer().completeExceptionally(new ClientException("as the test says"));
   }
 
-  /** What was asked for: the call, with its handle and its duration. */
+  /** Returns the recorded calls, each with its receipt handle and duration. */
   synchronized List<String> calls() {
     return List.copyOf(calls);
   }
@@ -106,7 +105,7 @@ final class ScriptedConsumer implements SimpleConsumer {
     calls.add("acknowledge " + ((MessageViewImpl) view).getReceiptHandle());
     if (holdingAcknowledges) {
       CompletableFuture<Void> answer = new CompletableFuture<>();
-      acknowledges.add(answer);
+      pendingAcknowledgements.add(answer);
       return answer;
     }
     return refusing ? refusal() : CompletableFuture.completedFuture(null);
@@ -120,7 +119,7 @@ final class ScriptedConsumer implements SimpleConsumer {
     onChange.run();
     if (holding) {
       CompletableFuture<Void> answer = new CompletableFuture<>();
-      held.add(new Held(impl, answer));
+      pendingExtensions.add(new PendingExtension(impl, answer));
       return answer;
     }
     impl.setReceiptHandle(refusing ? "" : nextHandle());

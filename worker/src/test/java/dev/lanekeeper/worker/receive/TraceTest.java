@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
  */
 class TraceTest {
 
-  private static final Duration SOON = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final RecordedSpans recorded = new RecordedSpans();
   private final MessageTraces traces =
@@ -54,7 +54,7 @@ class TraceTest {
   private final ScriptedConsumer consumer = new ScriptedConsumer();
 
   private final List<Throwable> fatal = new ArrayList<>();
-  private final AtomicReference<String> inTheHandler = new AtomicReference<>("");
+  private final AtomicReference<String> handlerSpanId = new AtomicReference<>("");
 
   @AfterEach
   void close() {
@@ -89,7 +89,7 @@ class TraceTest {
     assertThat(attribute(process, "lanekeeper.fate")).isEqualTo("applied");
     assertThat(attribute(settle, "lanekeeper.answer")).isEqualTo("accepted");
     assertThat(receive.getEndEpochNanos()).isLessThanOrEqualTo(process.getStartEpochNanos());
-    assertThat(inTheHandler).as("the handler's span").hasValue(process.getSpanId());
+    assertThat(handlerSpanId).as("the handler's span").hasValue(process.getSpanId());
   }
 
   @Test
@@ -101,7 +101,7 @@ class TraceTest {
 
   /** A resend after a crash carries another context. */
   @Test
-  void contextIsNoPartOfWhatIdentifiesAMessage() {
+  void traceContextDoesNotAffectDeduplication() {
     fixture.traced(traces);
     assertThat(fixture.process(sent(sequenced("A", 1)))).isInstanceOf(Outcome.Applied.class);
     assertThat(fixture.process(sent(sequenced("A", 1)))).isInstanceOf(Outcome.Duplicate.class);
@@ -109,24 +109,24 @@ class TraceTest {
     assertThat(fixture.effects("A")).containsExactly("1");
   }
 
-  /** It is processed by nobody's delivery, in the trace of its sender all the same. */
+  /** A drained message has no delivery, but still belongs to its sender's trace. */
   @Test
   void heldMessageIsProcessedInItsOwnTrace() {
     fixture.traced(traces);
     fixture.process(sent(sequenced("A", 2)));
-    String own = recorded.only("send test").getTraceId();
+    String traceId = recorded.only("send test").getTraceId();
     fixture.process(sequenced("A", 1));
     fixture.drain("A");
 
     assertThat(fixture.effects("A")).containsExactly("1", "2");
     assertThat(recorded.ended())
-        .filteredOn(span -> span.getTraceId().equals(own))
+        .filteredOn(span -> span.getTraceId().equals(traceId))
         .extracting(span -> attribute(span, "lanekeeper.fate"))
         .containsExactly("null", "held", "applied");
   }
 
   @Test
-  void eachAttemptHasASpanThatSaysWhyItFailed() {
+  void eachFailedAttemptHasASpanWithItsError() {
     fixture.traced(traces);
     fixture.handlerFails();
     fixture.processToTheEnd(sequenced("A", 1));
@@ -139,13 +139,13 @@ class TraceTest {
   }
 
   @Test
-  void nothingIsTracedUnlessItIsAskedFor() throws InterruptedException {
+  void nothingIsTracedWhenTracingIsOff() throws InterruptedException {
     receive(sequenced("A", 1), MessageTraces.OFF);
     assertThat(fixture.effects("A")).containsExactly("1");
-    assertThat(inTheHandler).as("no span").hasValue("0000000000000000");
+    assertThat(handlerSpanId).as("no span").hasValue("0000000000000000");
   }
 
-  /** As the producer does it. */
+  /** Records a send span and adds its context to the message, as the producer does. */
   private RawMessage sent(RawMessage message) {
     SendSpan span =
         SendSpan.begin(
@@ -165,22 +165,23 @@ class TraceTest {
     receive(message, traces);
   }
 
-  private void receive(RawMessage message, MessageTraces with) throws InterruptedException {
-    fixture.traced(with);
+  private void receive(RawMessage message, MessageTraces messageTraces)
+      throws InterruptedException {
+    fixture.traced(messageTraces);
     fixture.handlerDoes(
         (handled, handle) -> {
-          inTheHandler.set(Span.current().getSpanContext().getSpanId());
+          handlerSpanId.set(Span.current().getSpanContext().getSpanId());
           return Optional.empty();
         });
     consumer.delivers(List.of(TestViews.view(message)));
-    SimpleReceiver receiver = receiver(with);
+    SimpleReceiver receiver = receiver(messageTraces);
     receiver.start(consumer, 1, Duration.ZERO);
-    await().atMost(SOON).until(() -> consumer.calls().contains("acknowledge handle-0"));
+    await().atMost(TIMEOUT).until(() -> consumer.calls().contains("acknowledge handle-0"));
     receiver.stopReceiving();
-    assertThat(receiver.close(SOON, SOON)).isTrue();
+    assertThat(receiver.close(TIMEOUT, TIMEOUT)).isTrue();
   }
 
-  private SimpleReceiver receiver(MessageTraces with) {
+  private SimpleReceiver receiver(MessageTraces messageTraces) {
     LaneScheduler lanes =
         new LaneScheduler(
             ProcessingFixture.CONSUMER_GROUP,
@@ -191,6 +192,6 @@ class TraceTest {
             timer,
             timer::nanoTime,
             fatal::add);
-    return ScriptedReceiver.create(lanes, timer, Listeners.of(), with, fatal::add);
+    return ScriptedReceiver.create(lanes, timer, Listeners.of(), messageTraces, fatal::add);
   }
 }

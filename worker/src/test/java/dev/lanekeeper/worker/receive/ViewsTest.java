@@ -31,7 +31,7 @@ class ViewsTest {
   }
 
   @Test
-  void soundBodyIsNotMarked() {
+  void intactBodyIsNotMarkedAsDamaged() {
     assertThat(Views.raw(view(false)).properties()).doesNotContainKey(RawMessage.DAMAGED);
   }
 

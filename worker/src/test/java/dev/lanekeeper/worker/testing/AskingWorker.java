@@ -18,9 +18,9 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The packaged worker with a handler that calls an {@link Endpoint}, waits for its answer however
- * long it takes, and can ask it what became of a key. Its address and how long its call takes, as
- * it says, are system properties.
+ * The packaged worker with a handler that calls an {@link Endpoint} without a timeout, and
+ * reconciles by looking up the idempotency key. System properties set the endpoint's address and
+ * the maximum call duration that the handler declares.
  */
 public final class AskingWorker {
   static final String ENDPOINT = "asking.endpoint";
@@ -29,35 +29,35 @@ public final class AskingWorker {
   private AskingWorker() {}
 
   public static void main(String[] arguments) {
-    Asking handler =
-        new Asking(
+    ReconcilingHandler handler =
+        new ReconcilingHandler(
             HttpClient.newHttpClient(),
             URI.create(requireNonNull(System.getProperty(ENDPOINT))),
             Duration.parse(requireNonNull(System.getProperty(LONGEST_CALL))));
     System.exit(Program.ofThisProcess().run(WorkerCommand.line(handler), arguments));
   }
 
-  private record Asking(HttpClient client, URI endpoint, Duration longestCall)
+  private record ReconcilingHandler(HttpClient client, URI endpoint, Duration longestCall)
       implements EffectHandler {
 
     @Override
     public Optional<String> call(Message message, IdempotencyKey key) throws Exception {
-      HttpResponse<String> answer =
+      HttpResponse<String> response =
           send(
               request(key)
                   .header("ce-partitionkey", message.messageGroup())
                   .header("ce-sequence", message.dedupKey().id())
                   .POST(HttpRequest.BodyPublishers.ofByteArray(message.body())));
-      return Optional.of(answer.body());
+      return Optional.of(response.body());
     }
 
     @Override
     public Reconciliation reconcile(Message message, IdempotencyKey key) throws Exception {
-      HttpResponse<String> answer = send(request(key).GET());
-      return switch (answer.statusCode()) {
-        case 200 -> Reconciliation.happened(Optional.of(answer.body()));
+      HttpResponse<String> response = send(request(key).GET());
+      return switch (response.statusCode()) {
+        case 200 -> Reconciliation.happened(Optional.of(response.body()));
         case 404 -> Reconciliation.didNotHappen();
-        default -> throw new EnvironmentException("answered " + answer.statusCode());
+        default -> throw new EnvironmentException("answered " + response.statusCode());
       };
     }
 

@@ -9,9 +9,9 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 import org.testcontainers.DockerClientFactory;
 
 /**
- * Gives a test the broker of this run, which {@code -Dlanekeeper.broker} chooses: {@code local}, or
- * {@code testcontainers}, whose tests are skipped where there is no Docker engine. One broker
- * serves all test classes of a JVM; which one is printed.
+ * Injects the broker selected by {@code -Dlanekeeper.broker}: {@code local} or {@code
+ * testcontainers}. The latter skips the tests if Docker is unavailable. All test classes of a JVM
+ * share one broker, whose description is printed.
  */
 public final class BrokerExtension
     implements BeforeAllCallback, ExecutionCondition, ParameterResolver {
@@ -47,7 +47,7 @@ public final class BrokerExtension
     return Shared.BROKER;
   }
 
-  /** Started when it is first asked for. */
+  /** Starts the broker on first use. */
   private static final class Shared {
     private static final TestBroker BROKER = start();
 

@@ -5,7 +5,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 
-/** A port of this machine that is held, though nobody listens: whoever connects is refused. */
+/** A local port that is bound but not listening, so that connections are refused. */
 public final class ClosedPort implements AutoCloseable {
   private final Socket holder = new Socket();
 
@@ -13,7 +13,7 @@ public final class ClosedPort implements AutoCloseable {
     holder.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
   }
 
-  /** As {@code HOST:PORT}. */
+  /** Returns the address as {@code HOST:PORT}. */
   public String address() {
     return "127.0.0.1:" + number();
   }

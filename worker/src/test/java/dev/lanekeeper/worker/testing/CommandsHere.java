@@ -18,15 +18,15 @@ import java.util.Map;
 import picocli.CommandLine;
 
 /**
- * Command lines that run in this JVM, since the start of another one takes seconds: for those that
- * end by themselves and need neither signals nor options of a JVM. Their logs go to standard error,
- * not into the result. Thread-safe.
+ * Runs commands in this JVM, because starting another one takes seconds. Suitable for commands that
+ * terminate by themselves and need neither signals nor JVM options. Their logs go to standard
+ * error, not into the result. Thread-safe.
  */
 public final class CommandsHere {
-  private static final Duration LONG = Duration.ofMinutes(3);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   static {
-    // All HTTP servers of a JVM have these limits, and some of the tests' own are slow on purpose.
+    // The limit applies to every HTTP server in the JVM, and some test servers are slow on purpose.
     System.setProperty("sun.net.httpserver.maxRspTime", "-1");
   }
 
@@ -37,24 +37,24 @@ public final class CommandsHere {
     return worker(WorkerCommand.line(new LedgerHandler()), arguments);
   }
 
-  /** The same with a command line of its own. */
+  /** Runs a command of the worker on the given command line. */
   static JavaProcess.Result worker(CommandLine line, List<String> arguments) {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
     Program program = new Program(Map.of(), new PrintWriter(out), new PrintWriter(err));
     int exitCode =
         assertTimeoutPreemptively(
-            LONG, () -> program.run(line, arguments.toArray(String[]::new)), err::toString);
+            TIMEOUT, () -> program.run(line, arguments.toArray(String[]::new)), err::toString);
     return new JavaProcess.Result(exitCode, out.toString(), err.toString());
   }
 
-  /** Runs a command of the packaged producer tool, which sees no class but those of its jar. */
+  /** Runs a command of the packaged producer tool in a class loader that sees only its jar. */
   static JavaProcess.Result producerTool(List<String> arguments) {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
     int exitCode =
         assertTimeoutPreemptively(
-            LONG,
+            TIMEOUT,
             () -> {
               Thread.currentThread().setContextClassLoader(PackagedTool.CLASSES);
               Object program =
@@ -68,7 +68,7 @@ public final class CommandsHere {
     return new JavaProcess.Result(exitCode, out.toString(), err.toString());
   }
 
-  /** Loaded when it is first asked for, and then kept: most of a start's time goes there. */
+  /** Loads the tool lazily and only once, because class loading dominates its startup time. */
   private static final class PackagedTool {
     private static final ClassLoader CLASSES = classes();
     private static final Constructor<?> PROGRAM;

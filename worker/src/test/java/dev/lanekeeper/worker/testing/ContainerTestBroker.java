@@ -15,8 +15,8 @@ import org.testcontainers.images.builder.Transferable;
 import org.testcontainers.utility.DockerImageName;
 
 /**
- * The official image: NameServer, broker and proxy in one container. The proxy tells clients its
- * own address and port, so it listens inside on the same port as outside.
+ * Runs NameServer, broker and proxy from the official image in one container. The proxy advertises
+ * its own address and port, so the container port must equal the host port.
  */
 final class ContainerTestBroker implements TestBroker {
   private static final String START =

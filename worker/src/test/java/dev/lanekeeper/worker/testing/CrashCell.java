@@ -14,17 +14,17 @@ import java.util.Optional;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A cell of the crash matrix: a worker, or for a redrive an operator's process, that is killed with
- * SIGKILL at one step of one message's life, and started again. The ledger is the same everywhere
- * but for what the step needs: early messages, a poisonous one, or a slow one.
+ * A cell of the crash matrix. Kills a worker or a redrive command with SIGKILL at one processing
+ * step, and restarts it. All cells use the same ledger, except where the step needs early, failing
+ * or slow messages.
  */
-public record CrashCell(Step step, Way way, Engine engine) {
+public record CrashCell(Step step, Mode mode, Engine engine) {
 
-  /** How the worker takes its messages. */
-  public enum Way {
+  /** How the worker receives and commits messages. */
+  public enum Mode {
     SIMPLE("--mode", "simple", "--receive-batch", "1"),
     PUSH("--mode", "push"),
-    /** Several messages to a transaction, from the first one on. */
+    /** Several messages per transaction, without a cautious start. */
     SHARED(
         "--mode",
         "simple",
@@ -37,7 +37,7 @@ public record CrashCell(Step step, Way way, Engine engine) {
 
     private final List<String> options;
 
-    Way(String... options) {
+    Mode(String... options) {
       this.options = List.of(options);
     }
 
@@ -49,45 +49,46 @@ public record CrashCell(Step step, Way way, Engine engine) {
   private static final int SIGKILL = 128 + 9;
   private static final int ORDERS = 3;
   private static final int OPERATIONS = 5;
-  private static final Duration LIFE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   /**
-   * What a cell came to.
+   * The result of a cell.
    *
-   * @param before operations that had been applied when the process died
-   * @param after operations that were applied after it was started again
-   * @param repeated messages that came again although they were settled
+   * @param before operations applied before the crash
+   * @param after operations applied after the restart
+   * @param repeated settled messages that were redelivered
    */
   public record Result(int before, int after, int repeated) {}
 
-  /** Why there is no such cell, where there is none. */
-  Optional<String> missing() {
+  /** Returns why this combination cannot occur, or empty if it can. */
+  Optional<String> skipReason() {
     return switch (step) {
       case LEASE_EXTENDED -> isPush() ? Optional.of("the proxy's work") : Optional.empty();
-      // A message goes alone where its attempt is put on record or its group is locked first.
+      // A message runs in its own transaction if its attempt is recorded or its group is locked
+      // first.
       case GROUP_LOCKED, ATTEMPT_RECORDED ->
-          way == Way.SHARED ? Optional.of("goes alone") : Optional.empty();
+          mode == Mode.SHARED ? Optional.of("goes alone") : Optional.empty();
       default -> Optional.empty();
     };
   }
 
   private boolean isPush() {
-    return way == Way.PUSH;
+    return mode == Mode.PUSH;
   }
 
-  /** Kills, starts again, and checks what is in the database then. */
+  /** Kills the process, restarts it, and checks the database. */
   public Result run(Path folder, TestBroker broker) throws InterruptedException {
     String name = toString();
-    broker.createTopic(name, way == Way.SHARED ? 1 : 2);
+    broker.createTopic(name, mode == Mode.SHARED ? 1 : 2);
     broker.createGroup(name, true);
     Programs programs = new Programs(folder, broker, name, name);
     LedgerDatabase database = new LedgerDatabase(engine, folder);
     TestLedger ledger = ledger();
     send(programs, ledger);
 
-    die(programs, database);
+    crash(programs, database);
     int before = database.applied();
-    int repeated = startAgain(programs, database);
+    int repeated = restart(programs, database);
 
     OnceAndInOrder.check(database, ledger);
     return new Result(before, ledger.size() - before, repeated);
@@ -97,7 +98,7 @@ public record CrashCell(Step step, Way way, Engine engine) {
     TestLedger noted = new TestLedger();
     List<TestLedger.Entry> entries =
         new ArrayList<>(TestLedger.interleaved(ORDERS, OPERATIONS, 11).entries());
-    if (way == Way.SHARED) { // One of each order in a batch.
+    if (mode == Mode.SHARED) { // Each batch gets one message per order.
       entries.sort(Comparator.comparing(TestLedger.Entry::sequence));
     }
     for (TestLedger.Entry entry : entries) {
@@ -134,7 +135,7 @@ public record CrashCell(Step step, Way way, Engine engine) {
     };
   }
 
-  /** Every other message first, where early ones are wanted. */
+  /** Sends the ledger, even sequences first if the step needs early messages. */
   private void send(Programs programs, TestLedger ledger) throws InterruptedException {
     if (step == Step.HELD || step == Step.DRAINED) {
       programs.replay(ledger.only(entry -> entry.sequence() % 2 == 0));
@@ -145,12 +146,12 @@ public record CrashCell(Step step, Way way, Engine engine) {
   }
 
   private String fault() {
-    int passing =
+    int occurrence =
         switch (step) {
           case LEASE_EXTENDED, PARKED, DEFERRING, DEFERRED, DEFERRED_LOADED -> 1;
           case RECEIVED, HELD, DRAINED, REDRIVEN -> 2;
-          // In the middle of a transaction that is shared.
-          case INBOX_WRITTEN, HANDLER_RAN -> way == Way.SHARED ? 2 : 3;
+          // In the middle of a shared transaction.
+          case INBOX_WRITTEN, HANDLER_RAN -> mode == Mode.SHARED ? 2 : 3;
           case DECODED,
               GROUP_LOCKED,
               ATTEMPT_RECORDED,
@@ -160,27 +161,27 @@ public record CrashCell(Step step, Way way, Engine engine) {
               ACKNOWLEDGED ->
               3;
         };
-    return step.label() + ":" + passing;
+    return step.label() + ":" + occurrence;
   }
 
-  private void die(Programs programs, LedgerDatabase database) throws InterruptedException {
+  private void crash(Programs programs, LedgerDatabase database) throws InterruptedException {
     if (step == Step.GROUP_LOCKED || step == Step.ATTEMPT_RECORDED) { // Only after a crash.
-      programs.dyingWorker(database, "decoded:1", arguments("60s")).await(LIFE);
+      programs.dyingWorker(database, "decoded:1", arguments("60s")).await(TIMEOUT);
     }
-    JavaProcess.Result death;
+    JavaProcess.Result result;
     if (step == Step.REDRIVEN) {
       programs.drain(worker(programs, database, "8s"));
-      death = programs.dyingRedrive(database, fault(), "O-1").await(LIFE);
+      result = programs.dyingRedrive(database, fault(), "O-1").await(TIMEOUT);
     } else {
       if (step == Step.DEFERRED_LOADED) { // Otherwise the lane may have all messages in memory.
-        programs.dyingWorker(database, "deferred:1", arguments("60s")).await(LIFE);
+        programs.dyingWorker(database, "deferred:1", arguments("60s")).await(TIMEOUT);
       }
-      death = programs.dyingWorker(database, fault(), arguments("60s")).await(LIFE);
+      result = programs.dyingWorker(database, fault(), arguments("60s")).await(TIMEOUT);
     }
-    assertThat(death.exitCode()).as("%s: %s", this, death.stderr()).isEqualTo(SIGKILL);
+    assertThat(result.exitCode()).as("%s: %s", this, result.stderr()).isEqualTo(SIGKILL);
   }
 
-  private int startAgain(Programs programs, LedgerDatabase database) throws InterruptedException {
+  private int restart(Programs programs, LedgerDatabase database) throws InterruptedException {
     int repeated = 0;
     if (step != Step.REDRIVEN) {
       JavaProcess.Result end = programs.drain(worker(programs, database, isPush() ? "40s" : "14s"));
@@ -192,13 +193,16 @@ public record CrashCell(Step step, Way way, Engine engine) {
     return repeated;
   }
 
-  /** Ends when no message has come for longer than those of the dead are kept from others. */
+  /**
+   * Starts a worker that exits when idle. {@code untilIdle} must exceed the time for which the
+   * messages of the killed worker stay invisible.
+   */
   private JavaProcess worker(Programs programs, LedgerDatabase database, String untilIdle) {
     return programs.faultyWorker(database, arguments(untilIdle));
   }
 
   private String[] arguments(String untilIdle) {
-    List<String> arguments = new ArrayList<>(way.options);
+    List<String> arguments = new ArrayList<>(mode.options);
     arguments.addAll(List.of("--concurrency", "3", "--invisible-time", "10s"));
     arguments.addAll(List.of("--until-idle", untilIdle));
     arguments.addAll(
@@ -214,6 +218,6 @@ public record CrashCell(Step step, Way way, Engine engine) {
   @Override
   public String toString() {
     return "crash-%s-%s-%s"
-        .formatted(step.label(), way.label(), engine.name().toLowerCase(Locale.ROOT));
+        .formatted(step.label(), mode.label(), engine.name().toLowerCase(Locale.ROOT));
   }
 }

@@ -2,7 +2,7 @@ package dev.lanekeeper.worker.testing;
 
 import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.fault.Step;
-import dev.lanekeeper.worker.testing.CrashCell.Way;
+import dev.lanekeeper.worker.testing.CrashCell.Mode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,26 +17,26 @@ public final class CrashTable {
   private CrashTable() {}
 
   /**
-   * Cells, push mode first, since there a crash takes longer.
+   * Returns the selected cells, push mode first because its recovery takes longest.
    *
-   * @param part {@code all}, or a part of their names
+   * @param part {@code all}, or a substring of the cell names
    */
   public static List<CrashCell> cells(String part) {
     List<CrashCell> cells = new ArrayList<>();
-    for (Way way : List.of(Way.PUSH, Way.SIMPLE, Way.SHARED)) {
+    for (Mode mode : List.of(Mode.PUSH, Mode.SIMPLE, Mode.SHARED)) {
       for (Engine engine : Engine.values()) {
         for (Step step : steps()) {
-          cells.add(new CrashCell(step, way, engine));
+          cells.add(new CrashCell(step, mode, engine));
         }
       }
     }
     return cells.stream()
-        .filter(cell -> cell.missing().isEmpty())
+        .filter(cell -> cell.skipReason().isEmpty())
         .filter(cell -> part.equals("all") || cell.toString().contains(part))
         .toList();
   }
 
-  /** Puts results into a file; cells that did not run keep what they have there. */
+  /** Merges results into a file. Cells that did not run keep their previous result. */
   public static void write(Path file, Map<CrashCell, String> results) throws IOException {
     Map<CrashCell, String> all =
         Files.exists(file) ? read(Files.readString(file)) : new HashMap<>();
@@ -49,11 +49,11 @@ public final class CrashTable {
     for (String row : table.lines().skip(2).toList()) {
       List<String> columns = List.of(row.split("\\|", -1));
       int column = 2;
-      for (Way way : Way.values()) {
+      for (Mode mode : Mode.values()) {
         for (Engine engine : Engine.values()) {
           String label = columns.get(1).strip();
           String result = columns.get(column++).strip();
-          Step.of(label).ifPresent(step -> known.put(new CrashCell(step, way, engine), result));
+          Step.of(label).ifPresent(step -> known.put(new CrashCell(step, mode, engine), result));
         }
       }
     }
@@ -63,11 +63,11 @@ public final class CrashTable {
   private static String markdown(Map<CrashCell, String> results) {
     StringBuilder table = new StringBuilder("| killed at |");
     StringBuilder line = new StringBuilder("|---|");
-    for (Way way : Way.values()) {
+    for (Mode mode : Mode.values()) {
       for (Engine engine : Engine.values()) {
         table
             .append(" ")
-            .append(way.label())
+            .append(mode.label())
             .append(", ")
             .append(TestDatabase.of(engine).title())
             .append(" |");
@@ -77,12 +77,12 @@ public final class CrashTable {
     table.append("\n").append(line).append("\n");
     for (Step step : steps()) {
       table.append("| ").append(step.label()).append(" |");
-      for (Way way : Way.values()) {
+      for (Mode mode : Mode.values()) {
         for (Engine engine : Engine.values()) {
-          CrashCell cell = new CrashCell(step, way, engine);
+          CrashCell cell = new CrashCell(step, mode, engine);
           table
               .append(" ")
-              .append(cell.missing().orElseGet(() -> results.getOrDefault(cell, "")))
+              .append(cell.skipReason().orElseGet(() -> results.getOrDefault(cell, "")))
               .append(" |");
         }
       }
@@ -91,7 +91,10 @@ public final class CrashTable {
     return table.toString();
   }
 
-  /** The ledger handler calls nobody: effects outside the database have a test of their own. */
+  /**
+   * Returns all steps except those of external effects, which the ledger handler never reaches and
+   * which are tested separately.
+   */
   private static List<Step> steps() {
     return Stream.of(Step.values()).filter(step -> !step.isEffectStep()).toList();
   }

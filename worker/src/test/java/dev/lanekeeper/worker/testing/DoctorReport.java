@@ -8,13 +8,13 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * What {@code doctor} said.
+ * The output of {@code doctor}.
  *
- * @param text its findings as JSON
+ * @param text the findings as JSON
  */
 public record DoctorReport(int exitCode, String text) {
 
-  /** Runs it in this JVM. */
+  /** Runs {@code doctor} in this JVM. */
   public static DoctorReport of(String... arguments) {
     List<String> all = new ArrayList<>(List.of("doctor", "--output", "json"));
     all.addAll(List.of(arguments));
@@ -22,7 +22,7 @@ public record DoctorReport(int exitCode, String text) {
     return new DoctorReport(result.exitCode(), result.stdout() + result.stderr());
   }
 
-  /** There is a finding with this result of this check, which says all these parts. */
+  /** Asserts that the check has a finding with this result that contains all the parts. */
   public void shows(String result, String check, String... parts) {
     List<String> found = new ArrayList<>();
     for (JsonNode finding : JsonMapper.shared().readTree(text)) {

@@ -13,23 +13,21 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A server that begins each answer at once, and goes on with a byte every few milliseconds for as
- * long as anybody listens. Thread-safe.
+ * A server that starts each response immediately, and then sends one byte every few milliseconds
+ * until the client disconnects. Thread-safe.
  */
 public final class Drip implements AutoCloseable {
-  private static final int PAUSE_MS = 20;
+  private static final int INTERVAL_MS = 20;
 
   private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
   private final CountDownLatch closing = new CountDownLatch(1);
   private final AtomicInteger requests = new AtomicInteger();
-  private final byte[] begin;
-  private final AtomicInteger listeners = new AtomicInteger();
+  private final byte[] prefix;
+  private final AtomicInteger connections = new AtomicInteger();
 
-  /**
-   * @param begin what each answer begins with
-   */
-  public Drip(String begin) throws IOException {
-    this.begin = begin.getBytes(US_ASCII);
+  /** Starts a server whose responses begin with the given prefix. */
+  public Drip(String prefix) throws IOException {
+    this.prefix = prefix.getBytes(US_ASCII);
     start(this::serve);
   }
 
@@ -43,44 +41,44 @@ public final class Drip implements AutoCloseable {
     return URI.create("http://127.0.0.1:" + server.getLocalPort() + "/");
   }
 
-  /** How many requests came. */
+  /** Returns the number of requests received. */
   public int requests() {
     return requests.get();
   }
 
-  /** Whether anybody is still listening to an answer. */
+  /** Returns whether a client is still connected. */
   public boolean isInUse() {
-    return listeners.get() > 0;
+    return connections.get() > 0;
   }
 
   private void serve() {
     while (!server.isClosed()) {
       try {
         Socket socket = server.accept();
-        start(() -> answer(socket));
+        start(() -> respond(socket));
       } catch (IOException end) {
         // This server is being closed.
       }
     }
   }
 
-  private void answer(Socket socket) {
-    listeners.incrementAndGet();
+  private void respond(Socket socket) {
+    connections.incrementAndGet();
     try (socket) {
       if (socket.getInputStream().read() < 0) {
         return;
       }
       requests.incrementAndGet();
       OutputStream out = socket.getOutputStream();
-      out.write(begin);
-      while (!closing.await(PAUSE_MS, TimeUnit.MILLISECONDS)) {
+      out.write(prefix);
+      while (!closing.await(INTERVAL_MS, TimeUnit.MILLISECONDS)) {
         out.write('.');
         out.flush();
       }
-    } catch (IOException | InterruptedException gone) {
-      // Nobody listens any more.
+    } catch (IOException | InterruptedException disconnected) {
+      // The client has disconnected.
     } finally {
-      listeners.decrementAndGet();
+      connections.decrementAndGet();
     }
   }
 

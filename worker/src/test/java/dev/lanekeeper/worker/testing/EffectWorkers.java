@@ -19,14 +19,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Workers of one consumer group that call one {@link Endpoint} for each message of one topic, and
- * what they leave behind. For one thread.
+ * Starts workers of one consumer group that call an {@link Endpoint} for each message of a topic,
+ * and checks their effects. Not thread-safe.
  */
 public final class EffectWorkers {
-  /** With what the http handler signs. */
+  /** The signing secret of the http handler. */
   public static final String SECRET = "TGFuZWtlZXBlciBzaWducyB3aXRoIHRoaXMgc2VjcmV0";
 
-  private static final Duration LIFE = Duration.ofMinutes(3);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final Duration LONGEST_CALL = Duration.ofSeconds(1);
   private static final int SIGKILL = 128 + 9;
 
@@ -38,7 +38,7 @@ public final class EffectWorkers {
   private final Endpoint endpoint;
   private final Path secret;
 
-  /** The topic is there; the consumer group is made. */
+  /** Creates the consumer group. The topic must exist. */
   public EffectWorkers(
       Path folder,
       TestBroker broker,
@@ -57,7 +57,7 @@ public final class EffectWorkers {
     this.secret = Files.writeString(folder.resolve("secret"), "whsec_" + SECRET);
   }
 
-  /** Sends the first and the second message of so many message groups, {@code g-0} and so on. */
+  /** Sends sequences 1 and 2 of each message group, named {@code g-0}, {@code g-1} and so on. */
   public void sendTwoEach(int groups) throws Exception {
     try (Sender sender = new Sender(broker.endpoints(), topic)) {
       for (int group = 0; group < groups; group++) {
@@ -67,60 +67,60 @@ public final class EffectWorkers {
     }
   }
 
-  /** A worker with the http handler. */
+  /** Starts a worker with the http handler. */
   public JavaProcess http(String path, String... options) {
-    return programs.worker(database, all(receiving(), httpHandler(path), List.of(options)));
+    return programs.worker(database, concat(receiveOptions(), httpHandler(path), List.of(options)));
   }
 
-  /** A worker with the http handler that kills itself at the nth passing of a step. */
-  public JavaProcess dyingHttp(Step step, int passing) {
+  /** Starts a worker with the http handler that kills itself the nth time it reaches a step. */
+  public JavaProcess dyingHttp(Step step, int occurrence) {
     return programs.dyingWorker(
-        database, step.label() + ":" + passing, all(receiving(), httpHandler("/")));
+        database, step.label() + ":" + occurrence, concat(receiveOptions(), httpHandler("/")));
   }
 
-  /** A worker whose handler finds out what became of a call. */
-  public JavaProcess asking(String path, Optional<Step> death) {
+  /** Starts a worker whose handler reconciles calls with an unknown outcome. */
+  public JavaProcess asking(String path, Optional<Step> crashStep) {
     return programs.askingWorker(
         database,
         url(path),
         LONGEST_CALL,
-        death.map(Step::label),
-        all(receiving(), List.of("--on-unknown-effect", "reconcile")));
+        crashStep.map(Step::label),
+        concat(receiveOptions(), List.of("--on-unknown-effect", "reconcile")));
   }
 
-  /** A redrive with the http handler. */
+  /** Starts a redrive with the http handler. */
   public JavaProcess redrive(String messageGroup, String path) {
-    return programs.startRedrive(database, messageGroup, all(httpHandler(path)));
+    return programs.startRedrive(database, messageGroup, concat(httpHandler(path)));
   }
 
-  /** A redrive with the http handler that kills itself when a step is passed. */
+  /** Starts a redrive with the http handler that kills itself at a step. */
   public JavaProcess dyingRedrive(String messageGroup, Step step) {
-    return programs.dyingRedrive(database, step.label(), messageGroup, all(httpHandler("/")));
+    return programs.dyingRedrive(database, step.label(), messageGroup, concat(httpHandler("/")));
   }
 
-  /** Redrives what is parked. */
+  /** Redrives all parked groups. */
   public JavaProcess.Result redriveAll() throws InterruptedException {
     List<String> command = List.of("groups", "redrive", "--all-parked", "--reason", "mended");
-    return programs.operate(database, all(command, httpHandler("/")));
+    return programs.operate(database, concat(command, httpHandler("/")));
   }
 
-  /** The second is killed in its call; the others have killed themselves. */
+  /** Kills {@code during} once its call stalls, and waits for the others to kill themselves. */
   public void awaitDeaths(JavaProcess before, JavaProcess during, JavaProcess after)
       throws InterruptedException {
-    await().atMost(LIFE).until(() -> endpoint.stalled() >= 1);
+    await().atMost(TIMEOUT).until(() -> endpoint.stalled() >= 1);
     during.kill();
-    assertThat(before.await(LIFE).exitCode()).as(before.stderr()).isEqualTo(SIGKILL);
-    assertThat(after.await(LIFE).exitCode()).as(after.stderr()).isEqualTo(SIGKILL);
+    assertThat(before.await(TIMEOUT).exitCode()).as(before.stderr()).isEqualTo(SIGKILL);
+    assertThat(after.await(TIMEOUT).exitCode()).as(after.stderr()).isEqualTo(SIGKILL);
   }
 
-  /** How many messages were applied, of all consumer groups. */
+  /** Returns the number of applied messages across all consumer groups. */
   public int applied() {
     return database.query("select event_id from inbox where fate = 'applied'").size();
   }
 
   /**
-   * The server's record and the database's say the same: one effect for each message. Each message
-   * group was called for in order.
+   * Asserts that the server and the database agree on one effect per message, and that the calls of
+   * each message group were in order.
    */
   public void assertOneEffectEach(int messages) {
     assertThat(endpoint.effects())
@@ -132,7 +132,7 @@ public final class EffectWorkers {
     assertThat(sequences().values()).allSatisfy(sequences -> assertThat(sequences).isSorted());
   }
 
-  /** Each consumer group has its own order. */
+  /** Returns the requested sequences by consumer group and message group. */
   private Map<String, List<String>> sequences() {
     return endpoint.requests().stream()
         .collect(
@@ -149,7 +149,7 @@ public final class EffectWorkers {
     return endpoint.url().resolve(path + "?" + consumerGroup);
   }
 
-  private static List<String> receiving() {
+  private static List<String> receiveOptions() {
     return List.of(
         "--concurrency",
         "1",
@@ -171,7 +171,7 @@ public final class EffectWorkers {
 
   @SafeVarargs
   @SuppressWarnings("varargs")
-  private static String[] all(List<String>... parts) {
+  private static String[] concat(List<String>... parts) {
     return Arrays.stream(parts).flatMap(List::stream).toArray(String[]::new);
   }
 }

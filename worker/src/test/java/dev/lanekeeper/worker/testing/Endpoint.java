@@ -22,18 +22,18 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A real HTTP server that keeps a record of idempotency keys, as a good endpoint does, and answers
- * badly when it is told to. Thread-safe.
+ * A real HTTP server that deduplicates requests by idempotency key, and can be scripted to
+ * misbehave. Thread-safe.
  */
 public final class Endpoint implements AutoCloseable {
   private static final String KEY = "Idempotency-Key";
 
-  /** One answer. */
+  /** Responds to one request. */
   public interface Behaviour {
     void answer(Endpoint endpoint, HttpExchange exchange) throws IOException;
   }
 
-  /** A request as it came. */
+  /** A received request. */
   public record Request(URI uri, Headers headers, String body) {}
 
   private final HttpServer server;
@@ -63,18 +63,18 @@ public final class Endpoint implements AutoCloseable {
     try (exchange) {
       String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
       if (exchange.getRequestMethod().equals("GET")) {
-        tell(exchange);
+        respondToLookup(exchange);
         return;
       }
       requests.add(new Request(exchange.getRequestURI(), exchange.getRequestHeaders(), body));
-      if (isToStall(exchange)) {
-        act(exchange);
+      if (shouldStall(exchange)) {
+        applyEffect(exchange);
         stalled.incrementAndGet();
-        waitForTheEnd();
+        awaitClose();
         return;
       }
       if (exchange.getRequestURI().getPath().equals("/wait") && waiting.getAndIncrement() == 0) {
-        act(exchange);
+        applyEffect(exchange);
         waitFor(released);
       }
       Behaviour behaviour = next.poll();
@@ -82,15 +82,17 @@ public final class Endpoint implements AutoCloseable {
     }
   }
 
-  /** All requests to {@code /stall}; of those to {@code /stall/N} the ones with this sequence. */
-  private static boolean isToStall(HttpExchange exchange) {
+  /**
+   * Returns whether the path is {@code /stall}, or {@code /stall/N} for a request with sequence N.
+   */
+  private static boolean shouldStall(HttpExchange exchange) {
     String path = exchange.getRequestURI().getPath();
     String sequence = exchange.getRequestHeaders().getFirst("ce-sequence");
     return path.equals("/stall") || path.equals("/stall/" + sequence);
   }
 
-  /** Whether a key is on record: 200 with what its request was answered, or 404. */
-  private void tell(HttpExchange exchange) throws IOException {
+  /** Responds with 200 and the original result if the key is recorded, otherwise with 404. */
+  private void respondToLookup(HttpExchange exchange) throws IOException {
     questions.incrementAndGet();
     String known = record.get(exchange.getRequestHeaders().getFirst(KEY));
     byte[] body = (known == null ? "no" : known).getBytes(UTF_8);
@@ -102,43 +104,43 @@ public final class Endpoint implements AutoCloseable {
     return URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/hook?to=here");
   }
 
-  /** How the next requests are answered, in this order; all others with 200. */
+  /** Scripts the responses to the next requests, in order. Later requests get 200. */
   public void answers(Behaviour... behaviours) {
     next.addAll(List.of(behaviours));
   }
 
-  /** How many requests to {@code /stall} had their effect and got no answer. */
+  /** Returns the number of requests to {@code /stall} that took effect but got no response. */
   public int stalled() {
     return stalled.get();
   }
 
-  /** How many requests to {@code /wait} came; the first waits for {@link #release}. */
+  /** Returns the number of requests to {@code /wait}. The first blocks until {@link #release}. */
   public int waiting() {
     return waiting.get();
   }
 
-  /** The first request to {@code /wait}, which has had its effect, is answered now. */
+  /** Responds to the first request to {@code /wait}, which has already taken effect. */
   public void release() {
     released.countDown();
   }
 
-  /** How often somebody asked what became of a key. */
+  /** Returns the number of key lookups. */
   public int questions() {
     return questions.get();
   }
 
-  /** The requests so far that wanted an effect. */
+  /** Returns the requests received so far, excluding key lookups. */
   public List<Request> requests() {
     return requests;
   }
 
-  /** The effects so far: one for each key, however often it came. */
+  /** Returns the keys that took effect, each once regardless of repeated requests. */
   public List<String> effects() {
     return effects;
   }
 
-  /** Has the effect of a request, unless its key is on record. */
-  private String act(HttpExchange exchange) {
+  /** Applies the effect of a request unless its key is recorded, and returns the result. */
+  private String applyEffect(HttpExchange exchange) {
     String key = exchange.getRequestHeaders().getFirst(KEY);
     return record.computeIfAbsent(
         key,
@@ -148,10 +150,10 @@ public final class Endpoint implements AutoCloseable {
         });
   }
 
-  /** Answers; has its effect when it says so. */
+  /** Responds with the status, and applies the effect if the status is 2xx. */
   public static Behaviour status(int status, String... headers) {
     return (endpoint, exchange) -> {
-      byte[] body = (status / 100 == 2 ? endpoint.act(exchange) : "no").getBytes(UTF_8);
+      byte[] body = (status / 100 == 2 ? endpoint.applyEffect(exchange) : "no").getBytes(UTF_8);
       for (int i = 0; i < headers.length; i += 2) {
         exchange.getResponseHeaders().add(headers[i], headers[i + 1]);
       }
@@ -160,41 +162,41 @@ public final class Endpoint implements AutoCloseable {
     };
   }
 
-  /** Has its effect, and the answer gets lost. */
+  /** Applies the effect and drops the connection without a response. */
   public static Behaviour actAndDrop() {
-    return (endpoint, exchange) -> endpoint.act(exchange);
+    return (endpoint, exchange) -> endpoint.applyEffect(exchange);
   }
 
-  /** Something in between delivers the request twice. */
+  /** Simulates an intermediary that delivers the request twice. */
   public static Behaviour actTwice() {
     return (endpoint, exchange) -> {
-      endpoint.act(exchange);
+      endpoint.applyEffect(exchange);
       status(200).answer(endpoint, exchange);
     };
   }
 
-  /** Has its effect, and never answers. */
+  /** Applies the effect and never responds. */
   public static Behaviour actAndStall() {
     return (endpoint, exchange) -> {
-      endpoint.act(exchange);
-      endpoint.waitForTheEnd();
+      endpoint.applyEffect(exchange);
+      endpoint.awaitClose();
     };
   }
 
-  /** Has its effect and says so, but stops in the middle of the body. */
+  /** Applies the effect and responds with 201, but stalls or disconnects in mid-body. */
   public static Behaviour stopInTheBody(boolean drop) {
     return (endpoint, exchange) -> {
-      endpoint.act(exchange);
+      endpoint.applyEffect(exchange);
       exchange.sendResponseHeaders(201, 1000);
       exchange.getResponseBody().write("half an".getBytes(UTF_8));
       exchange.getResponseBody().flush();
       if (!drop) {
-        endpoint.waitForTheEnd();
+        endpoint.awaitClose();
       }
     };
   }
 
-  private void waitForTheEnd() {
+  private void awaitClose() {
     waitFor(closing);
   }
 

@@ -13,28 +13,28 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Stands between a client and a server on this machine, and passes bytes on, or does what networks
- * do. A change holds for the connections that are open and for those to come. Thread-safe.
+ * A local TCP proxy that forwards bytes or simulates network faults. A fault applies to both open
+ * and future connections. Thread-safe.
  */
 public final class FaultProxy implements AutoCloseable {
 
-  /** What happens to the bytes. */
+  /** The simulated network fault. */
   public enum Fault {
-    /** They are passed on. */
+    /** Bytes are forwarded. */
     NONE,
-    /** They wait, in both directions and without a reset, until the fault is over. */
+    /** Bytes are delayed in both directions, without a reset, until the fault ends. */
     STALLED,
-    /** Requests are passed on, answers are lost; the connection never answers again. */
+    /** Requests are forwarded and responses are dropped. An affected connection never recovers. */
     SWALLOWING,
-    /** Requests are lost, answers are passed on; the connection never takes a request again. */
+    /** Requests are dropped and responses are forwarded. An affected connection never recovers. */
     LOSING_REQUESTS,
     /** Connections are cut as soon as they are made, and so are those that are open. */
     CUTTING,
     /** Open connections are cut, and new ones refused. */
     REFUSING;
 
-    private boolean loses(boolean answer) {
-      return this == (answer ? SWALLOWING : LOSING_REQUESTS);
+    private boolean loses(boolean isResponse) {
+      return this == (isResponse ? SWALLOWING : LOSING_REQUESTS);
     }
   }
 
@@ -52,7 +52,7 @@ public final class FaultProxy implements AutoCloseable {
     this.port = listening.getLocalPort();
   }
 
-  /** A proxy before HOST:PORT. */
+  /** Starts a proxy in front of {@code HOST:PORT}. */
   public static FaultProxy before(String endpoints) {
     int colon = endpoints.lastIndexOf(':');
     return new FaultProxy(
@@ -72,7 +72,7 @@ public final class FaultProxy implements AutoCloseable {
     return "127.0.0.1:" + port;
   }
 
-  /** From now on this happens. */
+  /** Replaces the current fault. */
   public synchronized void set(Fault next) {
     boolean refused = fault == Fault.REFUSING;
     fault = next;
@@ -95,21 +95,21 @@ public final class FaultProxy implements AutoCloseable {
     mute.clear();
   }
 
-  /** Whether anybody is connected. */
+  /** Returns whether a client is connected. */
   public boolean isInUse() {
     return !open.isEmpty();
   }
 
-  /** Whether every connection has lost something, and so will never answer again. */
+  /** Returns whether every connection has lost bytes, and therefore will never respond again. */
   public boolean isMute() {
     return !mute.isEmpty() && 2 * mute.size() == open.size();
   }
 
-  private ServerSocket listen(int chosen) {
+  private ServerSocket listen(int localPort) {
     try {
       ServerSocket socket = new ServerSocket();
       socket.setReuseAddress(true);
-      socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), chosen));
+      socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), localPort));
       daemon(() -> accept(socket));
       return socket;
     } catch (IOException failure) {
@@ -137,15 +137,15 @@ public final class FaultProxy implements AutoCloseable {
       server.connect(target);
       open.add(client);
       open.add(server);
-      daemon(() -> pass(client, server, false));
-      daemon(() -> pass(server, client, true));
+      daemon(() -> forward(client, server, false));
+      daemon(() -> forward(server, client, true));
     } catch (IOException unreachable) {
       close(client);
       close(server);
     }
   }
 
-  private void pass(Socket from, Socket to, boolean answers) {
+  private void forward(Socket from, Socket to, boolean isResponse) {
     byte[] buffer = new byte[8192];
     boolean isMute = false;
     try {
@@ -153,7 +153,7 @@ public final class FaultProxy implements AutoCloseable {
       OutputStream out = to.getOutputStream();
       int length;
       while ((length = in.read(buffer)) >= 0) {
-        isMute |= awaitFlow().loses(answers);
+        isMute |= awaitFlow().loses(isResponse);
         if (isMute) {
           mute.add(to);
         } else {

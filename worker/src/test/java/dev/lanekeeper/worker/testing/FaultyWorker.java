@@ -14,10 +14,10 @@ import org.jdbi.v3.core.Handle;
 import picocli.CommandLine;
 
 /**
- * The packaged worker with a ledger handler that does what the record's note says: {@code fail:N}
- * fails in the first N attempts, {@code pause:MS} takes so long, {@code pause-once:MS} only in the
- * first attempt, {@code wait:FILE} until there is such a file in the worker's folder, {@code
- * halt:MS} kills the process after so long.
+ * The packaged worker with a ledger handler that is controlled by each record's note. {@code
+ * fail:N} fails the first N attempts. {@code pause:MS} sleeps, and {@code pause-once:MS} sleeps
+ * only in the first attempt. {@code wait:FILE} blocks until the file exists in the worker's folder.
+ * {@code halt:MS} kills the process after the delay.
  */
 public final class FaultyWorker {
   private FaultyWorker() {}
@@ -26,12 +26,12 @@ public final class FaultyWorker {
     System.exit(Program.ofThisProcess().run(line(), arguments));
   }
 
-  /** Its command line. */
+  /** Returns the worker's command line with the faulty handler. */
   static CommandLine line() {
-    return WorkerCommand.line(new Faulty(new LedgerHandler()));
+    return WorkerCommand.line(new FaultyHandler(new LedgerHandler()));
   }
 
-  private record Faulty(MessageHandler handler) implements MessageHandler {
+  private record FaultyHandler(MessageHandler handler) implements MessageHandler {
     @Override
     public Optional<String> messageGroupOf(Message message) {
       return handler.messageGroupOf(message);

@@ -11,28 +11,28 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A server that accepts nothing, and whose queue of connections that wait for that is full: whoever
- * wants to connect gets no answer at all, as from a machine that is gone. For one thread.
+ * A server socket with a full accept backlog. Connection attempts get no response, as if the host
+ * were down. Not thread-safe.
  */
 public final class FullBacklog implements AutoCloseable {
-  private static final int PATIENCE_MS = 200;
-  private static final int MOST = 64;
+  private static final int CONNECT_TIMEOUT_MS = 200;
+  private static final int MAX_CONNECTIONS = 64;
 
   private final ServerSocket server;
   private final List<Socket> waiting = new ArrayList<>();
 
   public FullBacklog() throws IOException {
     server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-    for (int i = 0; i < MOST; i++) {
+    for (int i = 0; i < MAX_CONNECTIONS; i++) {
       Socket socket = new Socket();
       waiting.add(socket);
       try {
-        socket.connect(address(), PATIENCE_MS);
+        socket.connect(address(), CONNECT_TIMEOUT_MS);
       } catch (SocketTimeoutException full) {
         return;
       }
     }
-    throw new IllegalStateException("the backlog takes more than " + MOST);
+    throw new IllegalStateException("the backlog takes more than " + MAX_CONNECTIONS);
   }
 
   private InetSocketAddress address() {

@@ -9,15 +9,15 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** Message groups that are worked on by a thread each, one message after the other. */
+/** Generates load with one thread per message group, each processing its messages sequentially. */
 public final class GroupsAtWork implements AutoCloseable {
 
   /**
-   * How fast it went.
+   * Measured throughput and latency.
    *
-   * @param perSecond messages of all groups
-   * @param usual median of the time of one message
-   * @param rare 99 of 100 took less
+   * @param perSecond messages per second across all groups
+   * @param usual the median latency
+   * @param rare the 99th percentile of the latency
    */
   public record Pace(double perSecond, Duration usual, Duration rare, Duration slowest) {
 
@@ -30,7 +30,7 @@ public final class GroupsAtWork implements AutoCloseable {
           Duration.ofNanos(sorted.get(sorted.size() - 1)));
     }
 
-    /** The one in the middle, by throughput. */
+    /** Returns the measurement with the median throughput. */
     public static Pace median(List<Pace> paces) {
       return paces.stream()
           .sorted(Comparator.comparingDouble(Pace::perSecond))
@@ -50,7 +50,7 @@ public final class GroupsAtWork implements AutoCloseable {
     this.sequences = new long[groups];
   }
 
-  /** Works for so long. */
+  /** Processes messages for the given time, and returns the measurement. */
   public Pace pace(Duration length) throws InterruptedException, ExecutionException {
     long end = System.nanoTime() + length.toNanos();
     List<Future<List<Long>>> running = new ArrayList<>();

@@ -3,11 +3,11 @@ package dev.lanekeeper.worker.testing;
 import dev.lanekeeper.program.database.Database;
 
 /**
- * A process that comes through the door of an embedded H2, pauses the groups in a transaction, says
- * so, and does not end it before it is killed.
+ * A process that connects to another process's embedded H2, pauses all groups in a transaction,
+ * prints a line, and keeps the transaction open until it is killed.
  */
 public final class H2Visitor {
-  /** What it writes, which is never committed. */
+  /** The update that is never committed. */
   public static final String WRITE = "update message_group set state = 'paused'";
 
   private H2Visitor() {}

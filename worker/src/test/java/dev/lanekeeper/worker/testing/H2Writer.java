@@ -7,9 +7,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * A process that applies messages of some groups to an embedded H2, each group in a thread of its
- * own, and prints each sequence of the first group once it is settled, after the sequence that it
- * found. It goes on until it is killed.
+ * A process that applies messages to an embedded H2, with one thread per group, until it is killed.
+ * For the first group, it prints the sequence found at startup and then each settled sequence.
  */
 public final class H2Writer {
   private H2Writer() {}
@@ -26,25 +25,28 @@ public final class H2Writer {
     }
   }
 
-  /** The name of the group with this number, from 0. */
+  /** Returns the name of the group with this zero-based number. */
   public static String group(int number) {
     return "group-" + number;
   }
 
-  private static void write(ProcessingFixture fixture, String group, boolean says) {
+  private static void write(ProcessingFixture fixture, String group, boolean printsProgress) {
     List<String> known = fixture.effects(group);
     long sequence = known.isEmpty() ? 0 : Long.parseLong(known.get(known.size() - 1));
     while (true) {
-      if (says) {
+      if (printsProgress) {
         System.out.println(sequence);
       }
       sequence++;
-      applied(fixture.processToTheEnd(Messages.sequenced(group, sequence)));
+      requireApplied(fixture.processToTheEnd(Messages.sequenced(group, sequence)));
     }
   }
 
-  /** What was not applied must not be told as settled; a busy machine may let turns run out. */
-  private static void applied(Outcome outcome) {
+  /**
+   * Halts unless the message was applied, so that it is not printed as settled. Attempts can time
+   * out on a busy machine.
+   */
+  private static void requireApplied(Outcome outcome) {
     if (!(outcome instanceof Outcome.Applied)) {
       System.err.println(outcome);
       Runtime.getRuntime().halt(1);

@@ -20,7 +20,7 @@ import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
-/** Jars with handlers, compiled from source as somebody else would. For one thread. */
+/** Compiles handlers from source and packages them in a jar, as a user would. Not thread-safe. */
 public final class HandlerJar {
   private static final String PROVIDER =
       """
@@ -42,44 +42,42 @@ public final class HandlerJar {
   private final List<String> services = new ArrayList<>();
   private final List<Path> libraries = new ArrayList<>();
 
-  /**
-   * @param folder where the jar is made
-   */
+  /** Creates a builder that writes to the given folder. */
   public HandlerJar(Path folder) {
     this.folder = folder;
   }
 
-  /** A handler with this body, whose class is named like it; it is its own provider. */
+  /** Adds a handler with this method body. Its class has the same name and is its own provider. */
   public HandlerJar handler(String name, List<String> types, String body) {
     String quoted = String.join(", ", types.stream().map(type -> "\"" + type + "\"").toList());
     return provider(name, PROVIDER.formatted(name, name, quoted, body));
   }
 
-  /** A provider from its source. */
+  /** Adds a provider from source. */
   public HandlerJar provider(String className, String source) {
     services.add(className);
     return source(className, source);
   }
 
-  /** A class that is named as a provider, and is not there. */
+  /** Registers a provider whose class is missing from the jar. */
   public HandlerJar missingProvider(String className) {
     services.add(className);
     return this;
   }
 
-  /** Any other class. */
+  /** Adds a class that is not registered as a provider. */
   public HandlerJar source(String className, String source) {
     sources.put(className, source);
     return this;
   }
 
-  /** What the sources are compiled against besides the worker, and before it. */
+  /** Adds a jar to the compile class path, ahead of the worker. */
   public HandlerJar library(Path jar) {
     libraries.add(jar);
     return this;
   }
 
-  /** Compiles, and packs. */
+  /** Compiles the sources and returns the jar. */
   public Path build(String jarName) {
     try {
       Path classes = Files.createTempDirectory(folder, "classes");

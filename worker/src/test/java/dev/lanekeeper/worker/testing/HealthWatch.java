@@ -16,24 +16,24 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Asks a worker over and over whether it is alive and ready, and keeps the changes. */
+/** Polls a worker's liveness and readiness, and records their changes. */
 public final class HealthWatch implements AutoCloseable {
   private static final Pattern URL = Pattern.compile("metrics at (http://\\S+)/metrics");
-  private static final Duration BOUND = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-  private final HttpClient client = HttpClient.newBuilder().connectTimeout(BOUND).build();
-  private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
+  private final HttpClient client = HttpClient.newBuilder().connectTimeout(TIMEOUT).build();
+  private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor();
   private final List<Boolean> readiness = new ArrayList<>();
   private final List<Boolean> liveness = new ArrayList<>();
   private final String url;
 
   private HealthWatch(String url) {
     this.url = url;
-    look();
-    clock.scheduleWithFixedDelay(this::look, 100, 100, TimeUnit.MILLISECONDS);
+    poll();
+    scheduler.scheduleWithFixedDelay(this::poll, 100, 100, TimeUnit.MILLISECONDS);
   }
 
-  /** Watches a worker that tells its port, once it receives. */
+  /** Waits until the worker is receiving and has logged its port, and starts polling. */
   public static HealthWatch of(JavaProcess worker) {
     await()
         .atMost(Duration.ofMinutes(2)) // Several JVMs may start at once.
@@ -45,17 +45,17 @@ public final class HealthWatch implements AutoCloseable {
     return new HealthWatch(matcher.group(1));
   }
 
-  /** JSON may have its slashes escaped. */
+  /** Returns the log with JSON's escaped slashes restored. */
   private static String log(JavaProcess worker) {
     return worker.stderr().replace("\\/", "/");
   }
 
-  private void look() {
-    note(liveness, status("/livez"));
-    note(readiness, status("/readyz"));
+  private void poll() {
+    recordChange(liveness, isOk("/livez"));
+    recordChange(readiness, isOk("/readyz"));
   }
 
-  private boolean status(String path) {
+  private boolean isOk(String path) {
     try {
       return get(path).statusCode() == 200;
     } catch (IllegalStateException noAnswer) {
@@ -63,23 +63,23 @@ public final class HealthWatch implements AutoCloseable {
     }
   }
 
-  private synchronized void note(List<Boolean> changes, boolean state) {
+  private synchronized void recordChange(List<Boolean> changes, boolean state) {
     if (changes.isEmpty() || changes.get(changes.size() - 1) != state) {
       changes.add(state);
     }
   }
 
-  /** Where the worker answers. */
+  /** Returns the worker's base URL. */
   public String url() {
     return url;
   }
 
-  /** Each state of readiness, in order. */
+  /** Returns the observed readiness states, in order. */
   public synchronized List<Boolean> readiness() {
     return List.copyOf(readiness);
   }
 
-  /** Each state of liveness, in order. */
+  /** Returns the observed liveness states, in order. */
   public synchronized List<Boolean> liveness() {
     return List.copyOf(liveness);
   }
@@ -92,16 +92,16 @@ public final class HealthWatch implements AutoCloseable {
     return liveness.get(liveness.size() - 1);
   }
 
-  /** The sum of the metrics whose line starts so. */
-  public double metric(String start) {
-    HttpResponse<String> answer = get("/metrics");
-    if (answer.statusCode() != 200) {
-      throw new IllegalStateException("metrics: " + answer.statusCode() + " " + answer.body());
+  /** Returns the sum of the metric samples whose line starts with the prefix. */
+  public double metric(String prefix) {
+    HttpResponse<String> response = get("/metrics");
+    if (response.statusCode() != 200) {
+      throw new IllegalStateException("metrics: " + response.statusCode() + " " + response.body());
     }
-    return answer
+    return response
         .body()
         .lines()
-        .filter(line -> line.startsWith(start))
+        .filter(line -> line.startsWith(prefix))
         .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
         .sum();
   }
@@ -109,7 +109,7 @@ public final class HealthWatch implements AutoCloseable {
   private HttpResponse<String> get(String path) {
     try {
       return client.send(
-          HttpRequest.newBuilder(URI.create(url + path)).timeout(BOUND).build(),
+          HttpRequest.newBuilder(URI.create(url + path)).timeout(TIMEOUT).build(),
           HttpResponse.BodyHandlers.ofString());
     } catch (IOException failure) {
       throw new IllegalStateException(failure);
@@ -121,6 +121,6 @@ public final class HealthWatch implements AutoCloseable {
 
   @Override
   public void close() {
-    clock.shutdownNow();
+    scheduler.shutdownNow();
   }
 }

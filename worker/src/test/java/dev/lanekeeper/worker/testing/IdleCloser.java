@@ -13,8 +13,8 @@ import java.util.Locale;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A server whose patience with an idle connection ends exactly when the next request arrives on it:
- * that one is never read. Thread-safe.
+ * A server that closes an idle connection just as the next request arrives, without reading that
+ * request. Thread-safe.
  */
 public final class IdleCloser implements AutoCloseable {
   private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
@@ -30,7 +30,7 @@ public final class IdleCloser implements AutoCloseable {
     return URI.create("http://127.0.0.1:" + server.getLocalPort() + "/");
   }
 
-  /** How many requests were read and answered. */
+  /** Returns the number of requests that were read and answered. */
   public int requests() {
     return requests.get();
   }
@@ -40,7 +40,7 @@ public final class IdleCloser implements AutoCloseable {
       try (Socket connection = server.accept()) {
         answer(connection);
       } catch (IOException gone) {
-        // The client went, or this server is being closed.
+        // The client has disconnected, or this server is being closed.
       }
     }
   }

@@ -7,8 +7,8 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.Target;
 
 /**
- * Marks the test that causes the symptom of a runbook, does what it says, and checks the result.
- * Every runbook has one.
+ * Marks the test that causes a runbook's symptom, follows the runbook, and checks the result. Every
+ * runbook has one.
  */
 @Target(METHOD)
 @Retention(RUNTIME)

@@ -21,7 +21,7 @@ public final class Jars {
     return jar("local-broker");
   }
 
-  /** The sample of a handler that others build. */
+  /** Returns the jar of the sample handler. */
   public static Path pointsHandler() {
     return jar("points-handler");
   }
@@ -39,7 +39,7 @@ public final class Jars {
     return jar("spring-test-service-boot" + bootVersion);
   }
 
-  /** Where this module's test classes are. */
+  /** Returns the folder of this module's test classes. */
   public static Path testClasses() {
     return Path.of(Jars.class.getProtectionDomain().getCodeSource().getLocation().getPath());
   }

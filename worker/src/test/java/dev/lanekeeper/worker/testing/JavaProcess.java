@@ -24,7 +24,7 @@ public final class JavaProcess implements AutoCloseable {
     this.stderr = stderr;
   }
 
-  /** How a child ended. */
+  /** The exit code and output of a terminated process. */
   public record Result(int exitCode, String stdout, String stderr) {}
 
   /** Starts {@code java} with these arguments, in a folder. */
@@ -42,7 +42,7 @@ public final class JavaProcess implements AutoCloseable {
               .directory(folder.toFile())
               .redirectOutput(stdout.toFile())
               .redirectError(stderr.toFile());
-      // What the machine sends its traces to is no part of a test.
+      // Ignore the machine's own trace exporter settings.
       builder.environment().keySet().removeIf(name -> name.startsWith("OTEL_"));
       builder.environment().putAll(environment);
       return new JavaProcess(builder.start(), stdout, stderr);
@@ -51,7 +51,7 @@ public final class JavaProcess implements AutoCloseable {
     }
   }
 
-  /** Waits for its end. */
+  /** Waits for the process to exit, and fails if it exceeds the limit. */
   public Result await(Duration limit) throws InterruptedException {
     if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
       throw new AssertionError("not ended after " + limit + ":\n" + stdout() + stderr());
@@ -63,17 +63,17 @@ public final class JavaProcess implements AutoCloseable {
     return process.isAlive();
   }
 
-  /** SIGTERM. */
+  /** Sends SIGTERM. */
   public void terminate() {
     process.destroy();
   }
 
-  /** SIGSTOP: the process stands still with all its threads, until it may {@link #goOn}. */
+  /** Sends SIGSTOP, which suspends all threads until {@link #goOn}. */
   public void standStill() throws InterruptedException {
     signal("STOP");
   }
 
-  /** SIGCONT. */
+  /** Sends SIGCONT. */
   public void goOn() throws InterruptedException {
     signal("CONT");
   }
@@ -86,7 +86,7 @@ public final class JavaProcess implements AutoCloseable {
     }
   }
 
-  /** SIGKILL, and waits for the end. */
+  /** Sends SIGKILL and waits for the process to exit. */
   public void kill() throws InterruptedException {
     process.destroyForcibly().waitFor();
   }

@@ -17,14 +17,15 @@ import org.jdbi.v3.core.Jdbi;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What workers have left in a database. H2's file is only looked at while no worker has it open.
+ * Gives tests access to the workers' database. An H2 file can be read only while no worker has it
+ * open.
  */
 public final class LedgerDatabase {
   private final Engine engine;
   private final String url;
 
-  /** Whether the server lives as long as the tests, and does not wait for its clients to go. */
-  private final boolean isLasting;
+  /** Whether the server outlives the test and never waits for clients to disconnect. */
+  private final boolean reusesConnection;
 
   private @Nullable Jdbi connected;
 
@@ -32,24 +33,24 @@ public final class LedgerDatabase {
     this(engine, TestDatabases.newUrl(engine, folder), true);
   }
 
-  /** A new database on a server of the test's own. */
+  /** Creates a database on a server that the test owns. */
   public LedgerDatabase(RestartableServer server) {
     this(server.engine(), server.newUrl(), false);
   }
 
-  private LedgerDatabase(Engine engine, String url, boolean isLasting) {
+  private LedgerDatabase(Engine engine, String url, boolean reusesConnection) {
     this.engine = engine;
     this.url = url;
-    this.isLasting = isLasting;
+    this.reusesConnection = reusesConnection;
   }
 
-  /** A proxy before its server, which is PostgreSQL. */
+  /** Starts a fault proxy in front of the database server. */
   public FaultProxy faultProxy() {
     URI server = URI.create(url.substring("jdbc:".length()));
     return new FaultProxy(server.getHost(), server.getPort());
   }
 
-  /** The same database, reached through a proxy. */
+  /** Returns the same database, reached through a proxy. */
   public LedgerDatabase through(FaultProxy proxy) {
     String authority = URI.create(url.substring("jdbc:".length())).getAuthority();
     return new LedgerDatabase(engine, url.replace(authority, proxy.endpoints()), false);
@@ -68,7 +69,7 @@ public final class LedgerDatabase {
     return url;
   }
 
-  /** The balance of every order. */
+  /** Returns the balance of every order. */
   public Map<String, String> balances() {
     Map<String, String> balances = new TreeMap<>();
     query("select order_id || '=' || balance from ledger_order where consumer_group is not null")
@@ -84,7 +85,7 @@ public final class LedgerDatabase {
     return balances;
   }
 
-  /** The sequences of each order in the order of their commits. */
+  /** Returns the sequences of each order in the order of their commits. */
   public Map<String, List<Long>> commits() {
     Map<String, List<Long>> commits = new TreeMap<>();
     query("select order_id || '=' || sequence from ledger_transaction order by entry_number")
@@ -98,34 +99,34 @@ public final class LedgerDatabase {
     return commits;
   }
 
-  /** How many operations were applied. */
+  /** Returns the number of applied operations. */
   public int applied() {
     return Integer.parseInt(query("select count(*) from ledger_transaction").get(0));
   }
 
-  /** Brings the schema up to date, where several workers would do so at once. */
+  /** Migrates the schema in advance, so that several workers do not do so concurrently. */
   public void migrate() {
     TestDatabases.open(url).close();
   }
 
-  /** With one connection: tests ask many times a second, and a full pool is dear. */
+  /** Opens a single connection, because tests poll often and a full pool is expensive. */
   private Database open() {
     return Database.open(TestDatabases.settings(url, 1));
   }
 
-  /** Changes what is there, as nobody should. */
+  /** Executes a statement directly, bypassing the worker. */
   public void tamper(String sql) {
     use(jdbi -> jdbi.useHandle(handle -> handle.execute(sql)));
   }
 
-  /** Works with it as an operator's command does. */
+  /** Opens the database as an operator's command does, and runs the callback. */
   public void use(Consumer<Jdbi> work) {
     try (Database database = open()) {
       work.accept(database.jdbi());
     }
   }
 
-  /** The first column of a query. */
+  /** Returns the first column of a query. */
   public synchronized List<String> query(String sql) {
     if (engine == Engine.POSTGRESQL) {
       return TestDatabases.query(jdbi(), sql);
@@ -135,11 +136,9 @@ public final class LedgerDatabase {
     }
   }
 
-  /**
-   * With one connection for all queries, where that is possible: each costs more than its query.
-   */
+  /** Reuses one connection where possible, because connecting costs more than a query. */
   private Jdbi jdbi() {
-    if (!isLasting) {
+    if (!reusesConnection) {
       return Jdbi.create(url);
     }
     if (connected == null) {

@@ -20,15 +20,15 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * ops/local-broker as a child process, spoken to over its standard input. It can be killed and
- * started again in the same place: clients find it, and all that it had stored, where it was.
+ * Runs ops/local-broker as a child process, controlled through its standard input. It can be killed
+ * and restarted with the same ports and data.
  */
 public final class LocalTestBroker implements TestBroker {
   private final Path data;
   private final List<String> options;
   private Process process;
   private PrintWriter commands;
-  private BufferedReader answers;
+  private BufferedReader responses;
   private Map<String, String> ready;
 
   private LocalTestBroker(Path data, List<String> options, Process process) throws IOException {
@@ -36,8 +36,8 @@ public final class LocalTestBroker implements TestBroker {
     this.options = options;
     this.process = process;
     this.commands = new PrintWriter(process.outputWriter(UTF_8), true);
-    this.answers = process.inputReader(UTF_8);
-    this.ready = ready(answers);
+    this.responses = process.inputReader(UTF_8);
+    this.ready = readReadyLine(responses);
   }
 
   /** Starts a broker on free ports and a new data folder. */
@@ -45,12 +45,12 @@ public final class LocalTestBroker implements TestBroker {
     return startWith();
   }
 
-  /** The same, whose proxy takes bodies of so many bytes at most. */
+  /** Starts a broker whose proxy limits bodies to the given number of bytes. */
   public static LocalTestBroker start(int maxMessageSize) {
     return startWith("--max-message-size", Integer.toString(maxMessageSize));
   }
 
-  /** The same with options of ops/local-broker's command line. */
+  /** Starts a broker with additional command-line options. */
   public static LocalTestBroker startWith(String... more) {
     List<String> options = List.of(more);
     try {
@@ -80,8 +80,8 @@ public final class LocalTestBroker implements TestBroker {
         .start();
   }
 
-  private static Map<String, String> ready(BufferedReader answers) throws IOException {
-    String line = answers.readLine();
+  private static Map<String, String> readReadyLine(BufferedReader responses) throws IOException {
+    String line = responses.readLine();
     if (line == null || !line.startsWith("ready ")) {
       throw new IllegalStateException("the local broker did not start: " + line);
     }
@@ -95,14 +95,14 @@ public final class LocalTestBroker implements TestBroker {
     return parts;
   }
 
-  /** SIGKILL to NameServer, broker and proxy at once; returns when they are gone. */
+  /** Sends SIGKILL to NameServer, broker and proxy, and waits for their process to exit. */
   public synchronized void kill() throws InterruptedException {
     process.destroyForcibly().waitFor();
   }
 
   /**
-   * Removes the order locks that a killed broker had written down, so that the next start is that
-   * of one that was killed before it came to it: it does so every 10 s.
+   * Deletes the persisted order locks of a killed broker. This simulates a crash before the broker
+   * persisted them, which it does every 10 s.
    */
   public synchronized void loseOrderLocks() {
     try (Stream<Path> files = Files.walk(data)) {
@@ -117,44 +117,44 @@ public final class LocalTestBroker implements TestBroker {
     }
   }
 
-  /** SIGTERM: offsets and order locks are written down; returns when it is gone. */
+  /** Sends SIGTERM, which persists offsets and order locks, and waits for the process to exit. */
   public synchronized void stop() throws InterruptedException {
     process.destroy();
     process.waitFor();
   }
 
-  /** Starts it again after {@link #kill} or {@link #stop}, on the same ports and data folder. */
+  /** Restarts the broker after {@link #kill} or {@link #stop}, with the same ports and data. */
   public synchronized void startAgain() {
     try {
       process = launch(data, options, port("endpoints"), port("namesrv"), port("broker"));
       commands = new PrintWriter(process.outputWriter(UTF_8), true);
-      answers = process.inputReader(UTF_8);
-      ready = ready(answers);
+      responses = process.inputReader(UTF_8);
+      ready = readReadyLine(responses);
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);
     }
   }
 
-  /** Messages of a topic that were sent and not acknowledged, those in workers' hands included. */
+  /** Returns the number of unacknowledged messages in a topic, including those in flight. */
   public long lag(String group, String topic) {
-    String answer = command("lag " + group + " " + topic);
-    return Long.parseLong(answer.substring(answer.lastIndexOf(' ') + 1));
+    String response = command("lag " + group + " " + topic);
+    return Long.parseLong(response.substring(response.lastIndexOf(' ') + 1));
   }
 
   /**
-   * Puts a fault proxy between proxy and broker, which are otherwise one process here: what the
-   * proxy says to the broker passes it from now on. For tests with a broker of their own: the way
-   * back would cost the next acknowledge, which goes where the broker was.
+   * Routes traffic from the RocketMQ proxy to the broker through a fault proxy, although both run
+   * in one process. Use only with a dedicated broker: reverting the route would lose the next
+   * acknowledgement, which goes to the previous address.
    */
   public FaultProxy disturbed() {
-    FaultProxy way = FaultProxy.before(part("broker"));
-    command("announce " + way.port());
-    return way;
+    FaultProxy proxy = FaultProxy.before(readyField("broker"));
+    command("announce " + proxy.port());
+    return proxy;
   }
 
   /**
-   * From now on new consumer groups start near the end of a topic, as where its first messages have
-   * left the broker's memory. For tests with a broker of their own.
+   * Makes new consumer groups start near the end of a topic, as they do once its first messages
+   * have left the broker's memory. Use only with a dedicated broker.
    */
   public void startNewGroupsNearTheEnd() {
     byte[] updateBrokerConfig =
@@ -170,37 +170,37 @@ public final class LocalTestBroker implements TestBroker {
       out.write(setting);
       out.flush();
       DataInputStream in = new DataInputStream(socket.getInputStream());
-      String answer = new String(in.readNBytes(in.readInt()), UTF_8);
-      if (!answer.contains("\"code\":0,")) {
-        throw new IllegalStateException("the broker refuses: " + answer);
+      String response = new String(in.readNBytes(in.readInt()), UTF_8);
+      if (!response.contains("\"code\":0,")) {
+        throw new IllegalStateException("the broker refuses: " + response);
       }
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);
     }
   }
 
-  /** Where it keeps all that it writes. */
+  /** Returns the folder that contains all of the broker's files. */
   public Path data() {
     return data;
   }
 
-  /** Where its NameServer listens. */
+  /** Returns the address of the NameServer. */
   public String nameServer() {
-    return part("namesrv");
+    return readyField("namesrv");
   }
 
   private String port(String name) {
-    String address = part(name);
+    String address = readyField(name);
     return address.substring(address.lastIndexOf(':') + 1);
   }
 
-  private String part(String name) {
+  private String readyField(String name) {
     return requireNonNull(ready.get(name), () -> "no " + name + " in: " + ready);
   }
 
   @Override
   public String endpoints() {
-    return part("endpoints");
+    return readyField("endpoints");
   }
 
   @Override
@@ -231,11 +231,11 @@ public final class LocalTestBroker implements TestBroker {
   private synchronized String command(String command) {
     commands.println(command);
     try {
-      String answer = answers.readLine();
-      if (answer == null || answer.startsWith("error")) {
-        throw new IllegalStateException(command + ": " + answer);
+      String response = responses.readLine();
+      if (response == null || response.startsWith("error")) {
+        throw new IllegalStateException(command + ": " + response);
       }
-      return answer;
+      return response;
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);
     }

@@ -15,16 +15,16 @@ import java.util.regex.Pattern;
 /** The examples of a page of the manual, which a test runs as a reader would. Immutable. */
 public final class ManualPage {
   private static final Pattern EXAMPLE = Pattern.compile("(?ms)^```(\\w+)\n(.*?)^```$");
-  private static final long LONGEST_MINUTES = 3;
+  private static final long TIMEOUT_MINUTES = 3;
 
   private final String text;
 
-  /** Reads a page; the path starts in this module's folder. */
+  /** Reads a page, given its path relative to this module. */
   public ManualPage(String path) throws IOException {
     this.text = Files.readString(Path.of(path));
   }
 
-  /** The examples in one language, in the page's order. */
+  /** Returns the examples in one language, in the page's order. */
   public List<String> examples(String language) {
     List<String> examples = new ArrayList<>();
     Matcher matcher = EXAMPLE.matcher(text);
@@ -36,7 +36,7 @@ public final class ManualPage {
     return examples;
   }
 
-  /** Pastes lines into a shell, in a folder, and returns what its commands printed. */
+  /** Runs lines in a shell in the given folder, and returns the exit code and output. */
   public static Shell paste(Path folder, Map<String, String> environment, String lines)
       throws IOException, InterruptedException {
     Path output = Files.createTempFile(folder, "shell", ".txt");
@@ -54,7 +54,7 @@ public final class ManualPage {
             Path.of(System.getProperty("java.home"), "bin").toString(),
             (path, java) -> java + ":" + path);
     Process shell = builder.start();
-    boolean ended = shell.waitFor(LONGEST_MINUTES, TimeUnit.MINUTES);
+    boolean ended = shell.waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES);
     shell.descendants().forEach(ProcessHandle::destroyForcibly);
     shell.destroyForcibly().waitFor();
     String printed = new String(Files.readAllBytes(output), UTF_8);
@@ -64,6 +64,6 @@ public final class ManualPage {
     return new Shell(shell.exitValue(), printed);
   }
 
-  /** How a shell ended, and what was shown in it. */
+  /** The exit code and output of a shell. */
   public record Shell(int exitCode, String output) {}
 }

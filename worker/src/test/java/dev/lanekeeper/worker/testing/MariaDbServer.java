@@ -17,22 +17,24 @@ import java.util.Queue;
 import java.util.function.UnaryOperator;
 
 /**
- * A MariaDB for the tests of one JVM, which does not wait for the disk, or a MySQL with {@code
- * -Dlanekeeper.mysql=DRIVER}. To create tables takes longer than most tests, so databases are
- * emptied and used again. Thread-safe.
+ * A MariaDB server that does not flush on commit, shared by the tests of one JVM. With {@code
+ * -Dlanekeeper.mysql=DRIVER} it is a MySQL server. Creating tables takes longer than most tests, so
+ * databases are emptied and reused. Thread-safe.
  */
 final class MariaDbServer {
   private static final String MIGRATED = "migrated";
 
-  /** So many others are taken before a database is used again, since a test may come back to it. */
-  private static final int RESTING = 6;
+  /** The number of databases handed out before one is reused, since a test may reconnect to it. */
+  private static final int REUSE_DISTANCE = 6;
 
   private static final List<String> NONE = List.of("0");
 
   private static final String SESSIONS =
       "select count(*) from information_schema.processlist where db = '%s'";
 
-  /** Some are missing after a test that changed the schema; tables of its own do no harm. */
+  /**
+   * Lists columns and indexes, to detect a schema that a test changed. Extra tables are harmless.
+   */
   private static final String PARTS =
       """
       select concat_ws(' ', table_name, column_name, index_name)
@@ -54,14 +56,12 @@ final class MariaDbServer {
   private List<String> tables = List.of();
   private List<String> parts = List.of();
 
-  /**
-   * @param urls the JDBC URL of each database
-   */
+  /** Takes a function that maps a database name to its JDBC URL. */
   private MariaDbServer(UnaryOperator<String> urls) {
     this.urls = urls;
   }
 
-  /** Starts it on a free port. It ends with this JVM. */
+  /** Starts a server on a free port. It stops when this JVM exits. */
   static MariaDbServer start() {
     String mySqlDriver = System.getProperty("lanekeeper.mysql");
     if (mySqlDriver != null) {
@@ -94,20 +94,20 @@ final class MariaDbServer {
     }
   }
 
-  /** Makes an empty database. */
+  /** Creates an empty database and returns its JDBC URL. */
   String create(String name) {
     run("create database " + name + " character set utf8mb4");
     return urls.apply(name);
   }
 
-  /** Makes a database with the current schema, or takes one that no test uses any more. */
+  /** Creates a database with the current schema, or reuses one that is no longer in use. */
   synchronized String createMigrated(String name) {
     if (tables.isEmpty()) {
       TestDatabases.open(create(MIGRATED)).close();
       tables = query(TABLES, MIGRATED);
       parts = query(PARTS, MIGRATED);
     }
-    String oldest = used.size() < RESTING ? null : used.remove();
+    String oldest = used.size() < REUSE_DISTANCE ? null : used.remove();
     if (oldest != null
         && query(SESSIONS, oldest).equals(NONE)
         && new HashSet<>(query(PARTS, oldest)).containsAll(parts)) {

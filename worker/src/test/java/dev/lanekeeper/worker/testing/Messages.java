@@ -14,7 +14,7 @@ import java.util.UUID;
 public final class Messages {
   private Messages() {}
 
-  /** A message of the contract, whose content depends on its group and sequence alone. */
+  /** Returns a sequenced message whose content depends only on its group and sequence. */
   public static RawMessage sequenced(String group, long sequence) {
     return sequenced(group, sequence, "{\"group\":\"" + group + "\",\"n\":" + sequence + "}");
   }
@@ -25,7 +25,7 @@ public final class Messages {
     return raw(group, properties, json, 1);
   }
 
-  /** The last message of its group. */
+  /** Returns the last message of its group. */
   public static RawMessage last(String group, long sequence) {
     RawMessage message = sequenced(group, sequence);
     Map<String, String> properties = new HashMap<>(message.properties());
@@ -41,7 +41,7 @@ public final class Messages {
     return raw(group, attributes(group, id), json, 1);
   }
 
-  /** The same message, delivered again. */
+  /** Returns the same message, delivered again. */
   public static RawMessage again(RawMessage message, int deliveryAttempt) {
     return new RawMessage(
         message.topic(),
@@ -55,7 +55,7 @@ public final class Messages {
         message.bornAt());
   }
 
-  /** The same message, sent to another topic. */
+  /** Returns the same message, sent to another topic. */
   public static RawMessage inTopic(String topic, RawMessage message) {
     return new RawMessage(
         topic,
@@ -69,12 +69,12 @@ public final class Messages {
         message.bornAt());
   }
 
-  /** The same message, sent under another group. */
+  /** Returns the same message, sent under another group. */
   public static RawMessage under(String group, RawMessage message) {
     return raw(group, new HashMap<>(message.properties()), new String(message.body(), UTF_8), 1);
   }
 
-  /** The message with one property changed, or without it where the value is empty. */
+  /** Returns a copy with one property changed, or removed if the value is empty. */
   public static RawMessage with(RawMessage message, String property, String value) {
     Map<String, String> properties = new HashMap<>(message.properties());
     if (value.isEmpty()) {

@@ -21,8 +21,8 @@ import org.apache.rocketmq.shaded.io.grpc.Server;
 import org.apache.rocketmq.shaded.io.grpc.stub.StreamObserver;
 
 /**
- * Answers for a route alone, with one FIFO queue at another port of this machine: as a proxy does
- * that names an address which its clients cannot reach. Thread-safe.
+ * A RocketMQ proxy that answers only route queries, with one FIFO queue on another local port. It
+ * simulates a proxy that advertises an unreachable address. Thread-safe.
  */
 public final class MisleadingProxy implements AutoCloseable {
   private static final String HOST = "127.0.0.1";

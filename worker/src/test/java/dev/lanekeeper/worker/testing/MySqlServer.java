@@ -14,8 +14,8 @@ import java.util.List;
 import org.apache.commons.io.FileUtils;
 
 /**
- * A MySQL of the machine with new data, which only this machine can reach; where there is none, the
- * test is skipped. It ends with this JVM, or when it is closed.
+ * Runs the installed MySQL on loopback with a new data folder. The test is skipped if MySQL is not
+ * installed. The server stops when it is closed or this JVM exits.
  */
 public final class MySqlServer implements AutoCloseable {
   private final Path folder;
@@ -29,9 +29,9 @@ public final class MySqlServer implements AutoCloseable {
   }
 
   /**
-   * Starts it on a free port; returns when it answers.
+   * Starts a server on a free port and waits until it accepts connections.
    *
-   * @param arguments settings of the server, such as {@code --sync-binlog=0}
+   * @param arguments server settings, such as {@code --sync-binlog=0}
    */
   public static MySqlServer start(String... arguments) throws IOException, InterruptedException {
     Tool program = Tool.onThePath("mysqld", "mysql-server");
@@ -51,9 +51,9 @@ public final class MySqlServer implements AutoCloseable {
                 data,
                 "--port=" + port,
                 "--bind-address=127.0.0.1",
-                "--socket=socket", // In the folder of the data.
+                "--socket=socket", // Relative to the data folder.
                 "--mysqlx=OFF",
-                "--character-set-server=utf8mb4")); // Not the default of each package.
+                "--character-set-server=utf8mb4")); // The default varies by package.
     all.addAll(List.of(arguments));
     Process process = program.start(folder, all.toArray(String[]::new));
     MySqlServer server = new MySqlServer(folder, process, port);
@@ -61,11 +61,11 @@ public final class MySqlServer implements AutoCloseable {
     await()
         .atMost(Duration.ofMinutes(2))
         .ignoreExceptionsInstanceOf(SQLException.class)
-        .until(server::answers);
+        .until(server::acceptsConnections);
     return server;
   }
 
-  private boolean answers() throws SQLException {
+  private boolean acceptsConnections() throws SQLException {
     if (!process.isAlive()) {
       throw new IllegalStateException("MySQL ended with " + process.exitValue());
     }
@@ -74,9 +74,9 @@ public final class MySqlServer implements AutoCloseable {
   }
 
   /**
-   * The JDBC URL of a database.
+   * Returns the JDBC URL of a database.
    *
-   * @param driver whose it is: {@code mysql} or {@code mariadb}
+   * @param driver {@code mysql} or {@code mariadb}
    */
   public String url(String driver, String database) {
     return "jdbc:" + driver + "://127.0.0.1:" + port + "/" + database + "?user=root";

@@ -8,15 +8,15 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * What has to hold once a ledger is processed, whatever happened meanwhile (worker/design.md, G1,
+ * Checks the guarantees that hold for a processed ledger after any fault (worker/design.md, G1,
  * G2).
  */
 public final class OnceAndInOrder {
   private OnceAndInOrder() {}
 
   /**
-   * The balances of a replay in memory, one effect for every operation, committed in the order of
-   * its message group, and nothing left over.
+   * Asserts that the balances match an in-memory replay, that each operation was committed once and
+   * in group order, and that nothing is pending.
    */
   public static void check(LedgerDatabase database, TestLedger ledger) {
     Map<String, List<Long>> sequences =

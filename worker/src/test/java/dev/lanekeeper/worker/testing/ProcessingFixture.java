@@ -42,13 +42,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
-/** Processing over a real database, with a handler that writes down what it does. */
+/** Processes messages on a real database, with a handler that records its effects. */
 public final class ProcessingFixture implements AutoCloseable {
   public static final String CONSUMER_GROUP = "tests";
   public static final int MAX_ATTEMPTS = 3;
   public static final int MAX_HELD = 5;
   public static final Duration LONGEST_ASKED_FOR = Duration.ofSeconds(5);
-  private static final int MOST_PASSES = 100;
+  private static final int MAX_DRAIN_CALLS = 100;
   public static final Duration GAP_TIMEOUT = Duration.ofHours(1);
 
   private static final int MAX_TRIES = 1000;
@@ -65,7 +65,7 @@ public final class ProcessingFixture implements AutoCloseable {
   private volatile SequencePolicy sequences;
   private volatile KeyRules keyRules = KeyRules.DEFAULT;
   private final List<EffectOutcome> effectOutcomes = new CopyOnWriteArrayList<>();
-  private volatile Optional<EffectHandler> outside = Optional.empty();
+  private volatile Optional<EffectHandler> effectHandler = Optional.empty();
   private volatile OnUnknownEffect onUnknownEffect = OnUnknownEffect.AUTO;
   private volatile MessageTraces traces = MessageTraces.OFF;
   private volatile int messagesPerTransaction = 1;
@@ -79,19 +79,19 @@ public final class ProcessingFixture implements AutoCloseable {
   private final List<String> changes = new CopyOnWriteArrayList<>();
   private final List<Integer> attempts = new CopyOnWriteArrayList<>();
   private final List<String> resent = new CopyOnWriteArrayList<>();
-  private volatile Optional<String> owner = Optional.empty();
+  private volatile Optional<String> groupOfBodies = Optional.empty();
   private volatile MessageHandler lastStep = (message, handle) -> Optional.empty();
 
   public ProcessingFixture(Engine engine, OnExhausted onExhausted, FirstSequence firstSequence) {
     this(engine, TestDatabases.newUrlToOpen(engine), onExhausted, firstSequence);
   }
 
-  /** Over a database of the test's own, which may have been worked on before. */
+  /** Uses the given database, which may already contain data. */
   public ProcessingFixture(Engine engine, String url) {
     this(engine, url, OnExhausted.PARK, FirstSequence.ONE);
   }
 
-  /** Over a database that has the current schema, such as for a second process. */
+  /** Uses a database that already has the current schema, as a second process would. */
   public ProcessingFixture(Engine engine, DatabaseSettings settings) {
     this(engine, settings.url(), Database.open(settings), OnExhausted.PARK, FirstSequence.ONE);
   }
@@ -158,7 +158,7 @@ public final class ProcessingFixture implements AutoCloseable {
         handlerJdbi,
         Dialect.of(engine),
         new Decoder(CONSUMER_GROUP, keyRules),
-        outside.<MessageHandler>map(handler -> handler).orElseGet(Handler::new),
+        effectHandler.<MessageHandler>map(handler -> handler).orElseGet(Handler::new),
         new Processing.Rules(
             CONSUMER_GROUP,
             sequences,
@@ -179,7 +179,7 @@ public final class ProcessingFixture implements AutoCloseable {
   private final class Handler implements MessageHandler {
     @Override
     public Optional<String> messageGroupOf(Message message) {
-      return owner;
+      return groupOfBodies;
     }
 
     @Override
@@ -198,43 +198,43 @@ public final class ProcessingFixture implements AutoCloseable {
     }
   }
 
-  /** The process died a while ago, and another one goes on with its database. */
+  /** Simulates a process that crashed long ago, and a new process on the same database. */
   public void processDies() {
     processing = wire();
     aWhilePasses();
   }
 
-  /** From now on another handler, with effects outside the database, gets the messages. */
+  /** Switches to a handler with effects outside the database. */
   public void callsOutside(EffectHandler handler, OnUnknownEffect policy) {
-    outside = Optional.of(handler);
+    effectHandler = Optional.of(handler);
     onUnknownEffect = policy;
     processing = wire();
   }
 
-  /** From now on the first handler gets the messages again. */
+  /** Switches back to the transactional handler. */
   public void callsNothingOutside() {
-    outside = Optional.empty();
+    effectHandler = Optional.empty();
     processing = wire();
   }
 
-  /** For parts that a test puts together itself. */
+  /** Returns recording listeners for components that a test creates itself. */
   public Listeners<ProcessListener> listeners() {
     return Listeners.of(new Listener());
   }
 
-  /** From now on messages are processed in these traces. */
-  public void traced(MessageTraces through) {
-    traces = through;
+  /** Sets the tracing for subsequent messages. */
+  public void traced(MessageTraces messageTraces) {
+    traces = messageTraces;
     processing = wire();
   }
 
-  /** From now on so many messages share a transaction. */
+  /** Sets the number of messages per transaction. */
   public void shares(int messages) {
     messagesPerTransaction = messages;
     processing = wire();
   }
 
-  /** From now on so much of the content of applied messages is kept. */
+  /** Sets how much of an applied message's content the inbox keeps. */
   public void keeps(InboxBody body) {
     inboxBody = body;
     processing = wire();
@@ -258,27 +258,27 @@ public final class ProcessingFixture implements AutoCloseable {
     processing = wire();
   }
 
-  /** The message as its lane has it, in a message group. */
+  /** Returns the message with its message group resolved, as its lane sees it. */
   public RawMessage grouped(RawMessage raw) {
     return processing.processor().grouped(raw);
   }
 
-  /** The ids of duplicates that were sent as messages of their own. */
+  /** Returns the ids of duplicates that were resent rather than redelivered. */
   public List<String> resent() {
     return resent;
   }
 
-  /** Whether each shared transaction was committed. */
+  /** Returns whether each shared transaction was committed. */
   public List<Boolean> shared() {
     return shared;
   }
 
-  /** What came of calls outside the database. */
+  /** Returns the outcomes of calls outside the database. */
   public List<EffectOutcome> effectOutcomes() {
     return effectOutcomes;
   }
 
-  /** Who has put a run on record and not ended it has had the time to. */
+  /** Backdates recorded attempts, so that unfinished ones count as abandoned. */
   public void aWhilePasses() {
     database
         .jdbi()
@@ -290,9 +290,9 @@ public final class ProcessingFixture implements AutoCloseable {
             });
   }
 
-  /** The handler says that every body belongs to this group. */
+  /** Makes the handler report this message group for every body. */
   public void bodiesBelongTo(String group) {
-    owner = Optional.of(group);
+    groupOfBodies = Optional.of(group);
   }
 
   private Optional<String> run(Message message, Handle handle) throws Exception {
@@ -306,8 +306,8 @@ public final class ProcessingFixture implements AutoCloseable {
   }
 
   /** Sets what the handler does after it has written its row: fail, wait, return a result. */
-  public void handlerDoes(MessageHandler what) {
-    lastStep = what;
+  public void handlerDoes(MessageHandler step) {
+    lastStep = step;
   }
 
   public void handlerSucceeds() {
@@ -321,51 +321,51 @@ public final class ProcessingFixture implements AutoCloseable {
         };
   }
 
-  /** One pass over a message that nobody can have started before. */
+  /** Processes a message once, as a first delivery. */
   public Outcome process(RawMessage message) {
     return processing.processor().process(message, new ProcessingState(false));
   }
 
-  /** One pass of a run that goes on. */
-  public Outcome process(RawMessage message, ProcessingState run) {
-    return processing.processor().process(message, run);
+  /** Processes a message once more, continuing from the given state. */
+  public Outcome process(RawMessage message, ProcessingState state) {
+    return processing.processor().process(message, state);
   }
 
-  /** As many passes as a lane would make. */
+  /** Processes and retries a message as a lane would, and returns the final outcome. */
   public Outcome processToTheEnd(RawMessage message) {
-    ProcessingState run = new ProcessingState(message.deliveryAttempt() > 1);
-    Outcome outcome = process(message, run);
+    ProcessingState state = new ProcessingState(message.deliveryAttempt() > 1);
+    Outcome outcome = process(message, state);
     for (int tries = 1; outcome instanceof Outcome.TryAgain again; tries++) {
       if (tries == MAX_TRIES) {
         throw new AssertionError(message + " is retried forever", again.cause());
       }
-      outcome = process(message, run);
+      outcome = process(message, state);
     }
     return outcome;
   }
 
-  /** Drains a group until nothing is in turn; returns what came of each message. */
+  /** Drains a group until no held message is next, and returns the outcome of each message. */
   public List<Outcome> drain(String group) {
     List<Outcome> outcomes = new ArrayList<>();
-    ProcessingState run = new ProcessingState(true);
-    int passes = 0;
+    ProcessingState state = new ProcessingState(true);
+    int calls = 0;
     while (true) {
-      Outcome outcome = processing.heldMessages().drainNext(key(group), run);
-      passes++;
-      if (outcome instanceof Outcome.TryAgain again && passes > MOST_PASSES) {
-        throw new IllegalStateException("no end after " + passes + " passes", again.cause());
+      Outcome outcome = processing.heldMessages().drainNext(key(group), state);
+      calls++;
+      if (outcome instanceof Outcome.TryAgain again && calls > MAX_DRAIN_CALLS) {
+        throw new IllegalStateException("no end after " + calls + " passes", again.cause());
       }
       if (outcome instanceof Outcome.Nothing) {
         return outcomes;
       }
       if (outcome instanceof Outcome.Settled) {
         outcomes.add(outcome);
-        run = new ProcessingState(true);
+        state = new ProcessingState(true);
       }
     }
   }
 
-  /** Redrives a parked group as far as it goes; returns what came of each message. */
+  /** Redrives a parked group as far as possible, and returns the outcome of each message. */
   public List<Outcome> redrive(String group) {
     List<Outcome> outcomes = new ArrayList<>();
     while (true) {
@@ -373,8 +373,8 @@ public final class ProcessingFixture implements AutoCloseable {
       if (!(outcome instanceof Outcome.Nothing)) {
         outcomes.add(outcome);
       }
-      boolean goesOn = outcome instanceof Outcome.Settled settled && settled.moreMayFollow();
-      if (!goesOn) {
+      boolean hasMore = outcome instanceof Outcome.Settled settled && settled.moreMayFollow();
+      if (!hasMore) {
         return outcomes;
       }
     }
@@ -388,13 +388,13 @@ public final class ProcessingFixture implements AutoCloseable {
     return new GroupKey(CONSUMER_GROUP, "test", group);
   }
 
-  /** Ids of the committed effects of a group, in the order of their commits. */
+  /** Returns the ids of a group's committed effects, in commit order. */
   public List<String> effects(String group) {
     return query(
         "select event_id from effect_log where message_group = '" + group + "' order by number");
   }
 
-  /** The first column of a query. */
+  /** Returns the first column of a query. */
   public List<String> query(String sql) {
     return TestDatabases.query(database.reading(), sql);
   }
@@ -412,12 +412,12 @@ public final class ProcessingFixture implements AutoCloseable {
     return failures;
   }
 
-  /** What the worker was told that somebody has to mend. */
+  /** Returns the failures that were reported as needing an operator's attention. */
   public List<Throwable> undecided() {
     return undecided;
   }
 
-  /** Moves what the database knows into the past. */
+  /** Backdates held messages and groups, and records two hours of receiving. */
   public void hoursPass() {
     database
         .jdbi()
@@ -433,17 +433,17 @@ public final class ProcessingFixture implements AutoCloseable {
             });
   }
 
-  /** The changes of groups' states, in words. */
+  /** Returns descriptions of the group state changes. */
   public List<String> changes() {
     return changes;
   }
 
-  /** The attempt at which each message was settled, in the order in which the listener was told. */
+  /** Returns the attempt at which each message was settled, in notification order. */
   public List<Integer> attempts() {
     return attempts;
   }
 
-  /** Where others find the database. */
+  /** Returns the JDBC URL of the database. */
   public String url() {
     return url;
   }

@@ -11,13 +11,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Runs the programs against one broker: those that are started as processes of their packaged jars,
- * from one folder, and commands that end by themselves in this JVM.
+ * Runs the programs against one broker. Background programs run from their packaged jars as
+ * processes in one folder. Commands that terminate by themselves run in this JVM.
  */
 public final class Programs {
-  private static final Duration LONG = Duration.ofMinutes(3);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
-  private static final String MORE = "more.csv";
+  private static final String SECOND_LEDGER_FILE = "more.csv";
 
   private final Path folder;
   private final String endpoints;
@@ -38,32 +38,32 @@ public final class Programs {
     this.group = group;
   }
 
-  /** The same programs, which reach the broker through a proxy. */
+  /** Returns a copy whose programs reach the broker through a proxy. */
   public Programs through(FaultProxy proxy) {
     return new Programs(folder, proxy.endpoints(), topic, group, environment);
   }
 
-  /** The same programs, with variables in the environment of a replay and of {@link #worker}. */
+  /** Returns a copy that sets environment variables for a replay and for {@link #worker}. */
   public Programs with(Map<String, String> variables) {
     return new Programs(folder, endpoints, topic, group, variables);
   }
 
-  /** The replay of {@link #startReplay}, to its end. */
+  /** Runs the same replay as {@link #startReplay} to completion. */
   public JavaProcess.Result replayMore(TestLedger ledger, String... options)
       throws InterruptedException {
     List<String> all = new ArrayList<>(List.of(options));
-    all.add(ledger.write(folder.resolve(MORE)).toString());
+    all.add(ledger.write(folder.resolve(SECOND_LEDGER_FILE)).toString());
     return replay(all.toArray(String[]::new));
   }
 
-  /** Replays a ledger, all of it. */
+  /** Replays a ledger and asserts success. */
   public void replay(TestLedger ledger) throws InterruptedException {
     Path file = ledger.write(folder.resolve("ledger.csv"));
     JavaProcess.Result result = replay(file.toString());
     assertThat(result.exitCode()).as(result.stderr()).isZero();
   }
 
-  /** Runs {@code replay} of the packaged producer tool to its end. */
+  /** Runs {@code replay} of the packaged producer tool to completion. */
   public JavaProcess.Result replay(String... arguments) throws InterruptedException {
     List<String> all = new ArrayList<>(List.of("replay"));
     all.addAll(List.of("--endpoints", endpoints, "--topic", topic));
@@ -72,19 +72,19 @@ public final class Programs {
       return CommandsHere.producerTool(all);
     }
     all.addAll(0, List.of("-jar", Jars.producerTool().toString()));
-    return JavaProcess.start(folder, environment, all).await(LONG);
+    return JavaProcess.start(folder, environment, all).await(TIMEOUT);
   }
 
-  /** Starts a replay, and does not wait for its end. */
+  /** Starts a replay in the background. */
   public JavaProcess startReplay(TestLedger ledger, String... options) {
-    Path file = ledger.write(folder.resolve(MORE));
+    Path file = ledger.write(folder.resolve(SECOND_LEDGER_FILE));
     List<String> all = new ArrayList<>(List.of("-jar", Jars.producerTool().toString(), "replay"));
     all.addAll(List.of("--endpoints", endpoints, "--topic", topic, file.toString()));
     all.addAll(List.of(options));
     return JavaProcess.start(folder, Map.of(), all);
   }
 
-  /** Starts {@code producer-tool.jar} with a command, and the way to the broker. */
+  /** Starts {@code producer-tool.jar} with a command and the broker's endpoints. */
   public JavaProcess startProducerTool(String... arguments) {
     List<String> all = new ArrayList<>(List.of("-jar", Jars.producerTool().toString()));
     all.addAll(List.of(arguments));
@@ -92,14 +92,14 @@ public final class Programs {
     return JavaProcess.start(folder, Map.of(), all);
   }
 
-  /** Runs a command of the packaged producer tool to its end. */
+  /** Runs a command of the packaged producer tool to completion. */
   public JavaProcess.Result producerTool(String... arguments) {
     List<String> all = new ArrayList<>(List.of(arguments));
     all.addAll(List.of("--endpoints", endpoints));
     return CommandsHere.producerTool(all);
   }
 
-  /** Runs an operator's command to its end; returns what it printed. */
+  /** Runs a {@code groups} subcommand, asserts success, and returns its output. */
   public String groups(LedgerDatabase database, String... arguments) {
     List<String> all = new ArrayList<>(List.of("groups"));
     all.addAll(List.of(arguments));
@@ -108,18 +108,18 @@ public final class Programs {
     return result.stdout();
   }
 
-  /** Runs an operator's command to its end. */
+  /** Runs an operator's command in this JVM. */
   public JavaProcess.Result operate(LedgerDatabase database, String... arguments) {
     return CommandsHere.worker(operatorArguments(database, arguments));
   }
 
-  /** The same by {@code worker.jar}, with variables in its environment. */
+  /** Runs an operator's command as a {@code worker.jar} process with environment variables. */
   public JavaProcess.Result operate(
       Map<String, String> environment, LedgerDatabase database, String... arguments)
       throws InterruptedException {
     List<String> all = new ArrayList<>(List.of("-jar", Jars.worker().toString()));
     all.addAll(operatorArguments(database, arguments));
-    return JavaProcess.start(folder, environment, all).await(LONG);
+    return JavaProcess.start(folder, environment, all).await(TIMEOUT);
   }
 
   private List<String> operatorArguments(LedgerDatabase database, String... arguments) {
@@ -133,19 +133,19 @@ public final class Programs {
     return worker(Jars.worker(), database, arguments);
   }
 
-  /** The same with the jar of another version. */
+  /** Starts a worker from the given jar, such as that of another version. */
   public JavaProcess worker(Path jar, LedgerDatabase database, String... arguments) {
     List<String> all = new ArrayList<>(List.of("-jar", jar.toString()));
     all.addAll(runArguments(database, arguments));
     return JavaProcess.start(folder, environment, all);
   }
 
-  /** Starts {@code worker.jar run} with the handler that fails as the records' notes say. */
+  /** Starts a {@link FaultyWorker}. */
   public JavaProcess faultyWorker(LedgerDatabase database, String... arguments) {
     return faultyWorker(Map.of(), database, arguments);
   }
 
-  /** The same, with variables in its environment. */
+  /** Starts a {@link FaultyWorker} with environment variables. */
   public JavaProcess faultyWorker(
       Map<String, String> environment, LedgerDatabase database, String... arguments) {
     String classPath = Jars.worker() + ":" + Jars.testClasses();
@@ -161,10 +161,10 @@ public final class Programs {
   }
 
   /**
-   * Starts a worker whose handler calls an endpoint, and can ask it.
+   * Starts a worker whose handler calls an endpoint and can reconcile its calls.
    *
-   * @param longestCall how long a call takes, as the handler says
-   * @param fault where the worker kills itself, if it does
+   * @param longestCall the maximum call duration that the handler declares
+   * @param fault the fault point at which the worker kills itself, if any
    */
   public JavaProcess askingWorker(
       LedgerDatabase database,
@@ -185,7 +185,7 @@ public final class Programs {
     return startRedrive(List.of(fault(fault)), database, messageGroup, arguments);
   }
 
-  /** Starts a redrive, and does not wait for its end. */
+  /** Starts a redrive in the background. */
   public JavaProcess startRedrive(
       LedgerDatabase database, String messageGroup, String... arguments) {
     return startRedrive(List.of(), database, messageGroup, arguments);
@@ -211,12 +211,12 @@ public final class Programs {
     return JavaProcess.start(folder, Map.of(), all);
   }
 
-  /** Runs a worker as {@link #faultyWorker} does, but in this JVM, to its end. */
+  /** Runs a {@link FaultyWorker} to completion in this JVM. */
   public JavaProcess.Result run(LedgerDatabase database, String... arguments) {
     return CommandsHere.worker(FaultyWorker.line(), runArguments(database, arguments));
   }
 
-  /** The same until no message has come for so long. */
+  /** Runs a {@link FaultyWorker} in this JVM until it is idle, and asserts success. */
   public JavaProcess.Result drain(LedgerDatabase database, String untilIdle, String... arguments) {
     List<String> all = new ArrayList<>(List.of(arguments));
     all.addAll(List.of("--until-idle", untilIdle));
@@ -225,9 +225,9 @@ public final class Programs {
     return result;
   }
 
-  /** Waits for the end of a worker that has nothing more to do. */
+  /** Waits for a worker to exit, and asserts success. */
   public JavaProcess.Result drain(JavaProcess worker) throws InterruptedException {
-    JavaProcess.Result result = worker.await(LONG);
+    JavaProcess.Result result = worker.await(TIMEOUT);
     assertThat(result.exitCode()).as(result.stderr()).isZero();
     return result;
   }

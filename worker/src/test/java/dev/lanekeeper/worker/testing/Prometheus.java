@@ -15,7 +15,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
 
-/** A Prometheus of the machine that scrapes one worker every second. Closing it kills it. */
+/** Runs the installed Prometheus, which scrapes one worker every second. Closing it kills it. */
 public final class Prometheus implements AutoCloseable {
   private final HttpClient client = HttpClient.newHttpClient();
   private final Process process;
@@ -26,7 +26,7 @@ public final class Prometheus implements AutoCloseable {
     this.port = port;
   }
 
-  /** Starts it, with its data in a folder. */
+  /** Starts Prometheus with its data in the given folder. */
   public static Prometheus start(Tool program, Path folder, String worker) throws IOException {
     Path settings =
         Files.writeString(
@@ -49,7 +49,7 @@ public final class Prometheus implements AutoCloseable {
     return new Prometheus(process, port);
   }
 
-  /** What an expression has now: a list of series, empty while it does not answer yet. */
+  /** Returns the current series of an expression, or an empty list while Prometheus is starting. */
   public JsonNode ask(String expression) {
     assertThat(process.isAlive()).isTrue();
     URI uri =
@@ -59,13 +59,13 @@ public final class Prometheus implements AutoCloseable {
                 + "/api/v1/query?query="
                 + URLEncoder.encode(expression, UTF_8));
     try {
-      HttpResponse<String> answer =
+      HttpResponse<String> response =
           client.send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString());
-      if (answer.statusCode() == 503) {
-        return JsonNodeFactory.instance.arrayNode(); // It is about to start.
+      if (response.statusCode() == 503) {
+        return JsonNodeFactory.instance.arrayNode(); // Still starting.
       }
-      assertThat(answer.statusCode()).as(expression + ": " + answer.body()).isEqualTo(200);
-      return JsonMapper.shared().readTree(answer.body()).path("data").path("result");
+      assertThat(response.statusCode()).as(expression + ": " + response.body()).isEqualTo(200);
+      return JsonMapper.shared().readTree(response.body()).path("data").path("result");
     } catch (IOException notYet) {
       return JsonNodeFactory.instance.arrayNode();
     } catch (InterruptedException interrupted) {

@@ -24,28 +24,28 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * Thread-safe.
  */
 final class QuickStart {
-  private static final List<String> SHORT_LIFE =
+  private static final List<String> STARTUP_OPTIONS =
       List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:+UseTransparentHugePages");
 
-  /** The JVM says on standard output which classes it cannot archive, and when one does not fit. */
+  /** Suppresses the JVM's messages on standard output about unarchivable or mismatched classes. */
   private static final List<String> QUIET = List.of("-Xlog:cds=off", "-Xlog:cds+dynamic=off");
 
   private static final Set<Path> JARS =
       Set.of(Path.of("worker.jar"), Path.of("producer-tool.jar"), Path.of("local-broker.jar"));
-  private static final Duration LONG = Duration.ofMinutes(2);
-  private static final AtomicBoolean BEGUN = new AtomicBoolean();
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+  private static final AtomicBoolean STARTED = new AtomicBoolean();
 
   private QuickStart() {}
 
-  /** A line for a shell, in which {@code java} is from then on one with {@link #options}. */
+  /** Returns a shell function that runs {@code java} with {@link #options}. */
   static String inShell(Path jar) {
     return "java() { command java %s \"$@\"; }\n"
         .formatted(String.join(" ", options(List.of(jar.toString()))));
   }
 
-  /** The options of a JVM with these arguments. */
+  /** Returns the options of a JVM with these arguments. */
   static List<String> options(List<String> arguments) {
-    List<String> options = new ArrayList<>(SHORT_LIFE);
+    List<String> options = new ArrayList<>(STARTUP_OPTIONS);
     arguments.stream()
         .map(argument -> Path.of(argument.split(File.pathSeparator, 2)[0]))
         .filter(path -> JARS.contains(path.getFileName()))
@@ -55,8 +55,8 @@ final class QuickStart {
   }
 
   private static synchronized List<String> withArchive(Path jar) {
-    if (!BEGUN.getAndSet(true) && isFirst()) {
-      makeArchives();
+    if (!STARTED.getAndSet(true) && isFirst()) {
+      createArchives();
     }
     if (!Files.exists(archive(jar))) {
       return List.of();
@@ -66,7 +66,7 @@ final class QuickStart {
     return options;
   }
 
-  /** Several JVMs run tests at once, and one of them is enough. */
+  /** Returns whether this is the first of the concurrent test JVMs, which creates the archives. */
   private static boolean isFirst() {
     Path worker = archive(Jars.worker());
     try {
@@ -79,7 +79,7 @@ final class QuickStart {
     }
   }
 
-  /** Of this build of a jar, and of this JDK. */
+  /** Returns the archive path for this build of the jar and this JDK. */
   private static Path archive(Path jar) {
     try {
       return jar.resolveSibling(
@@ -94,7 +94,7 @@ final class QuickStart {
   }
 
   /** Sends a ledger through the programs, so that each loads the classes that it needs. */
-  private static void makeArchives() {
+  private static void createArchives() {
     try {
       Path folder = Files.createTempDirectory("class-archives");
       Path ledger = TestLedger.interleaved(2, 2, 1).write(folder.resolve("ledger.csv"));
@@ -105,12 +105,15 @@ final class QuickStart {
               "--data data --port 0 --namesrv-port 0 --broker-port 0 --topic t:1 --group g"
                   + " --with-parent");
       String ready = requireNonNull(broker.inputReader(UTF_8).readLine());
-      String way = " --topic t --endpoints " + ready.replaceAll(".*endpoints=(\\S+).*", "$1");
-      end(Jars.producerTool(), start(folder, Jars.producerTool(), "replay " + ledger + way));
+      String brokerOptions =
+          " --topic t --endpoints " + ready.replaceAll(".*endpoints=(\\S+).*", "$1");
+      awaitArchive(
+          Jars.producerTool(),
+          start(folder, Jars.producerTool(), "replay " + ledger + brokerOptions));
       String run = "run --group g --db jdbc:h2:mem:t --migrate --http-port 0 --until-idle 1s";
-      end(Jars.worker(), start(folder, Jars.worker(), run + way));
+      awaitArchive(Jars.worker(), start(folder, Jars.worker(), run + brokerOptions));
       broker.getOutputStream().close();
-      end(Jars.localBroker(), broker);
+      awaitArchive(Jars.localBroker(), broker);
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);
     } catch (InterruptedException stopped) {
@@ -121,9 +124,9 @@ final class QuickStart {
   private static Process start(Path folder, Path jar, String arguments) throws IOException {
     List<String> all = new ArrayList<>();
     all.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    all.addAll(SHORT_LIFE);
+    all.addAll(STARTUP_OPTIONS);
     all.addAll(QUIET);
-    all.addAll(List.of("-XX:ArchiveClassesAtExit=" + part(jar), "-jar", jar.toString()));
+    all.addAll(List.of("-XX:ArchiveClassesAtExit=" + partialArchive(jar), "-jar", jar.toString()));
     all.addAll(List.of(arguments.split(" ", -1)));
     Process process =
         new ProcessBuilder(all)
@@ -134,13 +137,15 @@ final class QuickStart {
     return process;
   }
 
-  private static void end(Path jar, Process process) throws IOException, InterruptedException {
-    if (process.waitFor(LONG.toMillis(), TimeUnit.MILLISECONDS) && Files.exists(part(jar))) {
-      Files.move(part(jar), archive(jar), StandardCopyOption.ATOMIC_MOVE);
+  private static void awaitArchive(Path jar, Process process)
+      throws IOException, InterruptedException {
+    if (process.waitFor(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+        && Files.exists(partialArchive(jar))) {
+      Files.move(partialArchive(jar), archive(jar), StandardCopyOption.ATOMIC_MOVE);
     }
   }
 
-  private static Path part(Path jar) {
+  private static Path partialArchive(Path jar) {
     return Path.of(archive(jar) + ".part");
   }
 }

@@ -20,7 +20,7 @@ public final class RecordedSpans implements AutoCloseable {
                   .build())
           .build();
 
-  /** What makes them. */
+  /** Returns the span factory whose spans are recorded. */
   public MessageSpans spans() {
     return MessageSpans.of(sdk);
   }
@@ -29,7 +29,7 @@ public final class RecordedSpans implements AutoCloseable {
     return exporter.getFinishedSpanItems();
   }
 
-  /** The one span of this name. */
+  /** Returns the span with this name, and fails unless there is exactly one. */
   public SpanData only(String name) {
     List<SpanData> found = ended().stream().filter(span -> span.getName().equals(name)).toList();
     if (found.size() != 1) {
@@ -38,7 +38,7 @@ public final class RecordedSpans implements AutoCloseable {
     return found.get(0);
   }
 
-  /** An attribute as text. */
+  /** Returns an attribute as text. */
   public static String attribute(SpanData span, String name) {
     return String.valueOf(span.getAttributes().get(AttributeKey.stringKey(name)));
   }

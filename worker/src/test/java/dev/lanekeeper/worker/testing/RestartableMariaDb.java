@@ -11,7 +11,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A {@link RestartableServer} with MariaDB, which waits for the disk unless it is told not to. */
+/** A MariaDB {@link RestartableServer}, which flushes on commit unless configured otherwise. */
 final class RestartableMariaDb implements RestartableServer {
   private static final AtomicInteger NUMBER = new AtomicInteger();
 

@@ -21,7 +21,7 @@ import org.apache.commons.io.FileUtils;
 
 /** A {@link RestartableServer} with PostgreSQL. */
 public final class RestartablePostgres implements RestartableServer {
-  private static final Duration SOON = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final AtomicInteger NUMBER = new AtomicInteger();
 
   private final Path data;
@@ -42,7 +42,8 @@ public final class RestartablePostgres implements RestartableServer {
       Path data = Files.createTempDirectory("lanekeeper-postgres");
       int port;
       String program;
-      // It unpacks the programs and makes the data folder, but always runs without fsync.
+      // EmbeddedPostgres unpacks the binaries and creates the data folder, but always disables
+      // fsync.
       try (EmbeddedPostgres first =
           EmbeddedPostgres.builder().setDataDirectory(data).setCleanDataDirectory(false).start()) {
         port = first.getPort();
@@ -123,7 +124,7 @@ public final class RestartablePostgres implements RestartableServer {
     List<ProcessHandle> backends = process.descendants().toList();
     process.destroyForcibly().waitFor();
     backends.forEach(ProcessHandle::destroyForcibly);
-    await().atMost(SOON).until(() -> backends.stream().noneMatch(ProcessHandle::isAlive));
+    await().atMost(TIMEOUT).until(() -> backends.stream().noneMatch(ProcessHandle::isAlive));
   }
 
   /** SIGQUIT: the next start recovers from the log. */
@@ -136,7 +137,9 @@ public final class RestartablePostgres implements RestartableServer {
   /** A smart shutdown (SIGTERM): it waits until the last client has disconnected. */
   public void stopWhenNobodyIsConnected() throws IOException, InterruptedException {
     new ProcessBuilder("kill", "-TERM", Long.toString(process.pid())).start().waitFor();
-    assertThat(process.waitFor(SOON.toSeconds(), TimeUnit.SECONDS)).as("a client is left").isTrue();
+    assertThat(process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS))
+        .as("all clients have disconnected")
+        .isTrue();
   }
 
   @Override
@@ -149,7 +152,7 @@ public final class RestartablePostgres implements RestartableServer {
     awaitReady();
   }
 
-  /** PostgreSQL refuses to run as root; in a user namespace of its own it is nobody. */
+  /** Returns a command prefix that drops root in a user namespace, as PostgreSQL refuses root. */
   private static List<String> asUser() {
     return System.getProperty("user.name").equals("root") ? List.of("unshare", "-U") : List.of();
   }
@@ -168,7 +171,7 @@ public final class RestartablePostgres implements RestartableServer {
 
   private void awaitReady() {
     await()
-        .atMost(SOON)
+        .atMost(TIMEOUT)
         .ignoreExceptions()
         .until(
             () -> {

@@ -4,12 +4,12 @@ import dev.lanekeeper.program.jdbc.Engine;
 import java.io.IOException;
 
 /**
- * A database server of the test's own that forces its log to the disk, and can be killed and
- * started again on the same data and port. Closing it kills it. Not thread-safe.
+ * A dedicated database server that flushes its log to disk, and can be killed and restarted with
+ * the same data and port. Closing it kills it. Not thread-safe.
  */
 public interface RestartableServer extends AutoCloseable {
 
-  /** Starts one on a free port, with new data. */
+  /** Starts a server on a free port, with a new data folder. */
   static RestartableServer start(Engine engine) {
     return switch (engine) {
       case POSTGRESQL -> RestartablePostgres.start();
@@ -20,19 +20,21 @@ public interface RestartableServer extends AutoCloseable {
 
   Engine engine();
 
-  /** A JDBC URL of a new and empty database. */
+  /** Creates an empty database and returns its JDBC URL. */
   String newUrl();
 
   /** Returns the JDBC URL of a database on this server. */
   String url(String database);
 
-  /** SIGKILL to all its processes, as when the machine dies; returns when they are gone. */
+  /** Sends SIGKILL to all server processes, as in a machine crash, and waits for them to exit. */
   void kill() throws IOException, InterruptedException;
 
-  /** Stops it without waiting for its clients. */
+  /** Stops the server without waiting for its clients. */
   void stopImmediately() throws IOException, InterruptedException;
 
-  /** Starts it again after {@link #kill} or {@link #stopImmediately}; returns when it answers. */
+  /**
+   * Restarts after {@link #kill} or {@link #stopImmediately}, and waits until the server is ready.
+   */
   void startAgain();
 
   @Override

@@ -13,11 +13,11 @@ import org.apache.rocketmq.client.apis.message.MessageBuilder;
 import org.apache.rocketmq.client.apis.producer.Producer;
 
 /**
- * Sends operations by the message contract in any order, each until it is accepted: a producer that
- * is in doubt sends again. For one thread.
+ * Sends messages in any order. Like a producer that is unsure of the outcome, it retries each until
+ * the broker accepts it. Not thread-safe.
  */
 public final class Sender implements AutoCloseable {
-  private static final Duration LONG = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   private final ClientServiceProvider client = ClientServiceProvider.loadService();
   private final Producer producer;
@@ -35,7 +35,7 @@ public final class Sender implements AutoCloseable {
             .build();
   }
 
-  /** Sends one operation of an order, with what the message contract wants. */
+  /** Sends one operation of an order, with the properties that the message contract requires. */
   public void send(String order, long sequence, String kind, String body, boolean last) {
     MessageBuilder builder =
         builder(order, Long.toString(sequence), "ledger.model.v1", body).setTag(kind);
@@ -62,7 +62,7 @@ public final class Sender implements AutoCloseable {
 
   private void send(Message message) {
     await()
-        .atMost(LONG)
+        .atMost(TIMEOUT)
         .pollDelay(Duration.ZERO)
         .ignoreExceptions()
         .until(

@@ -10,7 +10,7 @@ import org.apache.rocketmq.client.apis.ClientException;
 import org.apache.rocketmq.client.apis.ClientServiceProvider;
 import org.apache.rocketmq.client.apis.producer.Producer;
 
-/** An application that sends its events as the manual shows it. For one thread. */
+/** An application that sends events with the manual's example code. Not thread-safe. */
 public final class ShopProducer implements AutoCloseable {
   private static final String SOURCE =
       """
@@ -32,9 +32,9 @@ public final class ShopProducer implements AutoCloseable {
   private final URLClassLoader examples;
 
   /**
-   * Connects, and compiles the examples.
+   * Compiles the examples and connects to the broker.
    *
-   * @param statements how a message is sent: with the plain client, and with the api
+   * @param statements the sending code: first for the plain client, then for the API
    */
   public ShopProducer(Path folder, TestBroker broker, List<String> statements)
       throws IOException, ClientException {

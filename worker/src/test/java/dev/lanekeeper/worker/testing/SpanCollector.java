@@ -15,9 +15,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** A server that takes spans by OTLP over HTTP, as a collector does. Thread-safe. */
+/** A collector that receives spans by OTLP over HTTP. Thread-safe. */
 public final class SpanCollector implements AutoCloseable {
-  /** A Span of OTLP's trace.proto up to its name: trace, span, and parent where it has one. */
+  /**
+   * Matches the start of a Span in OTLP's trace.proto: trace id, span id, optional parent, name.
+   */
   private static final Pattern SPAN =
       Pattern.compile(
           "\\x0a\\x10(.{16})\\x12\\x08.{8}(?:\\x22\\x08.{8})?\\x2a.([a-z]+ [a-z-]+)",
@@ -32,11 +34,11 @@ public final class SpanCollector implements AutoCloseable {
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);
     }
-    server.createContext("/v1/traces", this::take);
+    server.createContext("/v1/traces", this::receive);
     server.start();
   }
 
-  private void take(HttpExchange exchange) throws IOException {
+  private void receive(HttpExchange exchange) throws IOException {
     try (exchange) {
       received.add(new String(exchange.getRequestBody().readAllBytes(), ISO_8859_1));
       exchange.getResponseHeaders().add("Content-Type", "application/x-protobuf");
@@ -44,13 +46,13 @@ public final class SpanCollector implements AutoCloseable {
     }
   }
 
-  /** The variables that send a program's spans here. */
+  /** Returns the variables that send a program's spans here. */
   public Map<String, String> variables() {
     return Map.of(
         "OTEL_EXPORTER_OTLP_ENDPOINT", "http://127.0.0.1:" + server.getAddress().getPort());
   }
 
-  /** The traces in which spans of this name are, one for each span. */
+  /** Returns the trace id of each span with this name. */
   public List<String> traces(String name) {
     return received.stream()
         .flatMap(body -> SPAN.matcher(body).results())

@@ -15,11 +15,11 @@ import java.util.concurrent.TimeoutException;
 import org.apache.rocketmq.client.apis.ClientException;
 
 /**
- * Adds to one order after the other at a steady rate, until it is stopped, and knows how long each
- * message took from then to its commit. Thread-safe.
+ * Sends operations to the orders round-robin at a fixed rate until it is stopped, and measures the
+ * delay from send to commit. Thread-safe.
  */
 public final class SteadyLoad implements AutoCloseable {
-  private static final int EVERY_MILLIS = 40;
+  private static final int INTERVAL_MILLIS = 40;
 
   private static final String SETTLED =
       """
@@ -34,7 +34,7 @@ public final class SteadyLoad implements AutoCloseable {
     }
   }
 
-  private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
+  private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor();
   private final Sender sender;
   private final int orders;
   private final List<Sent> sent = new ArrayList<>();
@@ -43,7 +43,8 @@ public final class SteadyLoad implements AutoCloseable {
   private SteadyLoad(Sender sender, int orders) {
     this.sender = sender;
     this.orders = orders;
-    this.sending = clock.scheduleAtFixedRate(this::sendOne, 0, EVERY_MILLIS, TimeUnit.MILLISECONDS);
+    this.sending =
+        scheduler.scheduleAtFixedRate(this::sendOne, 0, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   public static SteadyLoad start(String endpoints, String topic, int orders)
@@ -71,23 +72,23 @@ public final class SteadyLoad implements AutoCloseable {
             next.sequence());
   }
 
-  /** How many messages were sent until now. */
+  /** Returns the number of messages sent so far. */
   public int sent() {
     synchronized (sent) {
       return sent.size();
     }
   }
 
-  /** Sends no more. */
+  /** Stops sending and waits for the current send to finish. */
   public void stop() throws InterruptedException, TimeoutException {
     sending.cancel(false);
-    clock.shutdown();
-    if (!clock.awaitTermination(1, TimeUnit.MINUTES)) {
+    scheduler.shutdown();
+    if (!scheduler.awaitTermination(1, TimeUnit.MINUTES)) {
       throw new TimeoutException("the last message is still being sent");
     }
   }
 
-  /** From before its sending to its commit, for each message in the order sent. */
+  /** Returns each message's delay from the start of its send to its commit, in send order. */
   public List<Duration> delays(LedgerDatabase database) {
     Map<String, Instant> settled = new HashMap<>();
     for (String row : database.query(SETTLED)) {
@@ -104,7 +105,7 @@ public final class SteadyLoad implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    clock.shutdownNow();
+    scheduler.shutdownNow();
     sender.close();
   }
 }

@@ -41,7 +41,7 @@ public enum TestDatabase {
       }
     }
 
-    /** All that the migrations make, as statements. */
+    /** Returns the migrated schema as a SQL script. */
     private synchronized String script() {
       if (script.isEmpty()) {
         try (Database migrated = TestDatabases.open(create("migrated"))) {
@@ -109,7 +109,7 @@ public enum TestDatabase {
       return create(name, MIGRATED);
     }
 
-    /** The server copied it when it made the database. */
+    /** Does nothing, because the database was created from a migrated template. */
     @Override
     void copySchema(Database database) {}
 
@@ -172,7 +172,7 @@ public enum TestDatabase {
       return server().createMigrated(name);
     }
 
-    /** The server has copied it. */
+    /** Does nothing, because the database was created with its tables. */
     @Override
     void copySchema(Database database) {}
 
@@ -188,9 +188,9 @@ public enum TestDatabase {
       return "select 1 from information_schema.innodb_trx where trx_state = 'LOCK WAIT'";
     }
 
-    /** Here it means "or", also in the sessions of a worker. */
+    /** Changes the SQL mode, because {@code ||} means OR here, even in a worker's sessions. */
     @Override
-    void joinTexts(Handle handle, boolean on) {
+    void setPipesAsConcat(Handle handle, boolean on) {
       handle.execute(
           on
               ? "set @before = @@sql_mode, sql_mode = concat(@@sql_mode, ',PIPES_AS_CONCAT')"
@@ -231,17 +231,17 @@ public enum TestDatabase {
     this.title = title;
   }
 
-  /** Its name for people. */
+  /** Returns the display name. */
   String title() {
     return title;
   }
 
-  /** For {@link EachDatabase}. */
+  /** Returns the arguments for {@link EachDatabase}. */
   static List<Engine> engines() {
     return Arrays.stream(values()).map(database -> database.engine).toList();
   }
 
-  /** For {@link UsualDatabases}. */
+  /** Returns the arguments for {@link UsualDatabases}. */
   static List<Engine> usualEngines() {
     return engines().stream()
         .filter(engine -> engine != Engine.MARIADB || Boolean.getBoolean("lanekeeper.mariadb"))
@@ -255,18 +255,18 @@ public enum TestDatabase {
         .orElseThrow(() -> new IllegalStateException("no test database for " + engine));
   }
 
-  /** Makes an empty database; returns its JDBC URL. Starts a server where that is needed. */
+  /** Creates an empty database and returns its JDBC URL. Starts a server if necessary. */
   abstract String create(String name);
 
   /**
-   * Makes one that is still there when nobody is connected. A folder has one embedded database,
-   * which later calls find again.
+   * Creates a database that persists without open connections. For an embedded database, later
+   * calls with the same folder return the same database.
    */
   String createIn(Path folder, String name) {
     return create(name);
   }
 
-  /** Makes a database for {@link #copySchema}; returns its JDBC URL. */
+  /** Creates a database for {@link #copySchema} and returns its JDBC URL. */
   String createToCopy(String name) {
     return create(name);
   }
@@ -276,29 +276,29 @@ public enum TestDatabase {
     new Schema(database).migrate();
   }
 
-  /** A table with the numbers from 1 in its column {@code x}. */
+  /** Returns a table expression with the numbers 1 to {@code last} in column {@code x}. */
   public abstract String numbersTo(int last);
 
-  /** A query with a row for each session that waits for a lock. */
+  /** Returns a query with a row for each session that waits for a lock. */
   public abstract String blockedSessions();
 
-  /** A query for the time zone of the session. */
+  /** Returns a query for the time zone of the session. */
   public abstract String timeZone();
 
-  /** A query for all names that tables must not have, in small letters. */
+  /** Returns a query for the names that are already taken in the schema, in lower case. */
   public abstract String namesInSchema();
 
-  /** Lets {@code ||} join texts in queries of a test, where it has another meaning. */
-  void joinTexts(Handle handle, boolean on) {}
+  /** Switches string concatenation with {@code ||} on or off, if it is not the default. */
+  void setPipesAsConcat(Handle handle, boolean on) {}
 
-  /** Lets the planner know how many rows there are. */
+  /** Updates the planner's statistics. */
   public void countRows(Handle handle) {
     handle.execute("analyze");
   }
 
   /**
-   * How many round trips a message takes that is new and next in a group that exists; several
-   * statements that are sent at once are one.
+   * Returns the number of round trips for a new, in-order message of an existing group. Statements
+   * that are sent together count as one.
    */
   public abstract int statementsPerMessage();
 }

@@ -28,12 +28,12 @@ public final class TestDatabases {
 
   private TestDatabases() {}
 
-  /** A new database with the current schema. */
+  /** Creates a database with the current schema. */
   public static Database create(Engine engine) {
     return open(newUrlToOpen(engine));
   }
 
-  /** An open database, with the current schema. */
+  /** Opens a database and brings its schema up to date. */
   public static Database open(String url) {
     Database database = Database.open(settings(url));
     if (PREPARED.remove(url)) {
@@ -45,8 +45,8 @@ public final class TestDatabases {
   }
 
   /**
-   * A JDBC URL of a new database for {@link #open}, which then copies the schema: for each test to
-   * run all migrations would take longer than most tests.
+   * Returns the JDBC URL of a new database into which {@link #open} copies the schema. Running all
+   * migrations would take longer than most tests.
    */
   static String newUrlToOpen(Engine engine) {
     String url = TestDatabase.of(engine).createToCopy(newName());
@@ -54,26 +54,26 @@ public final class TestDatabases {
     return url;
   }
 
-  /** A JDBC URL of a new and empty database. */
+  /** Creates an empty database and returns its JDBC URL. */
   public static String newUrl(Engine engine) {
     return TestDatabase.of(engine).create(newName());
   }
 
-  /** The same for a database that is still there when nobody is connected. */
+  /** Returns the JDBC URL of a database that persists without open connections. */
   public static String newUrl(Engine engine, Path folder) {
     return TestDatabase.of(engine).createIn(folder, newName());
   }
 
-  /** The first column of a query, which may join texts with {@code ||} on every database. */
+  /** Returns the first column of a query, which may concatenate with {@code ||} on any database. */
   public static List<String> query(Jdbi jdbi, String sql) {
     try {
       return jdbi.withHandle(
           handle -> {
             String url = handle.getConnection().getMetaData().getURL();
             TestDatabase database = TestDatabase.of(Engine.ofUrl(url).orElseThrow());
-            database.joinTexts(handle, true);
+            database.setPipesAsConcat(handle, true);
             List<String> rows = handle.createQuery(sql).mapTo(String.class).list();
-            database.joinTexts(handle, false);
+            database.setPipesAsConcat(handle, false);
             return rows;
           });
     } catch (SQLException failure) {
@@ -104,7 +104,7 @@ public final class TestDatabases {
     return settings(url, connections, Duration.ofSeconds(5));
   }
 
-  /** For a test that waits until somebody gives up a locked row. */
+  /** Returns settings with the given lock timeout, for tests that wait on a locked row. */
   public static DatabaseSettings settings(String url, Duration lockTimeout) {
     return settings(url, 8, lockTimeout);
   }

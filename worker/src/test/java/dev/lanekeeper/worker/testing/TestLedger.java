@@ -12,7 +12,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** A ledger, and what it comes to when it is simply replayed in memory. */
+/** A ledger for tests, which computes its expected balances by a replay in memory. */
 public final class TestLedger {
 
   /** One record. */
@@ -21,7 +21,9 @@ public final class TestLedger {
 
   private final List<Entry> entries = new ArrayList<>();
 
-  /** Orders whose operations are interleaved: create, adds and modifies, and for some a delete. */
+  /**
+   * Generates interleaved orders, each with a create, adds and modifies, and sometimes a delete.
+   */
   public static TestLedger interleaved(int orders, int operations, long seed) {
     Random random = new Random(seed);
     TestLedger ledger = new TestLedger();
@@ -46,14 +48,13 @@ public final class TestLedger {
     return ledger;
   }
 
-  /** Adds a record. */
   public TestLedger add(
       String operation, String order, String transaction, long sequence, int cents, String note) {
     entries.add(new Entry(operation, order, transaction, sequence, cents, note));
     return this;
   }
 
-  /** The same ledger with a note on every record. */
+  /** Returns a copy with the note on every record. */
   public TestLedger withNote(String note) {
     TestLedger noted = new TestLedger();
     entries.forEach(
@@ -68,7 +69,7 @@ public final class TestLedger {
     return noted;
   }
 
-  /** The same ledger for other orders, whose names end so. */
+  /** Returns a copy with the suffix appended to every order id. */
   public TestLedger withSuffix(String suffix) {
     TestLedger others = new TestLedger();
     entries.forEach(
@@ -83,15 +84,15 @@ public final class TestLedger {
     return others;
   }
 
-  /** This ledger, and behind it another. */
-  public TestLedger and(TestLedger behind) {
+  /** Returns the concatenation of this ledger and another. */
+  public TestLedger and(TestLedger other) {
     TestLedger both = new TestLedger();
     both.entries.addAll(entries);
-    both.entries.addAll(behind.entries);
+    both.entries.addAll(other.entries);
     return both;
   }
 
-  /** The records that pass a test, in their order. */
+  /** Returns the records that match the predicate, in order. */
   public TestLedger only(Predicate<Entry> test) {
     TestLedger part = new TestLedger();
     entries.stream().filter(test).forEach(part.entries::add);
@@ -106,7 +107,7 @@ public final class TestLedger {
     return entries;
   }
 
-  /** Writes it as CSV. */
+  /** Writes the ledger as CSV and returns the file. */
   public Path write(Path file) {
     StringBuilder csv =
         new StringBuilder("op,order_id,txn_id,seq,amount,currency,occurred_at,note,last\n");
@@ -126,11 +127,11 @@ public final class TestLedger {
     }
   }
 
-  /** Order and balance, after a replay that leaves out the records with this note. */
-  public Map<String, String> balances(String leftOut) {
+  /** Returns the expected balance of each order, ignoring the records with the given note. */
+  public Map<String, String> balances(String ignoredNote) {
     Map<String, Map<String, Integer>> amounts = new TreeMap<>();
     for (Entry entry : entries) {
-      if (!leftOut.isEmpty() && entry.note().equals(leftOut)) {
+      if (!ignoredNote.isEmpty() && entry.note().equals(ignoredNote)) {
         continue;
       }
       Map<String, Integer> order = amounts.computeIfAbsent(entry.order(), id -> new TreeMap<>());

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** A program of the machine that checks files; where it is missing the test is skipped. */
+/** An external program. The test is skipped if the program is not installed. */
 public final class Tool {
   private final Path program;
 
@@ -24,9 +24,9 @@ public final class Tool {
   }
 
   /**
-   * Finds it.
+   * Finds a program on the PATH.
    *
-   * @param packageName that has it, for who reads why a test was skipped
+   * @param packageName the package that provides it, named in the message of a skipped test
    */
   public static Tool onThePath(String name, String packageName) {
     List<Path> found =
@@ -43,7 +43,7 @@ public final class Tool {
     return new Tool(program);
   }
 
-  /** A port of this machine for a program that cannot find one by itself. */
+  /** Returns a free local port, for a program that cannot choose one itself. */
   static int freePort() {
     try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       return socket.getLocalPort();
@@ -52,7 +52,7 @@ public final class Tool {
     }
   }
 
-  /** Starts it, to run until it is killed; what it writes is thrown away. */
+  /** Starts the program in the background and discards its output. */
   public Process start(Path folder, String... arguments) throws IOException {
     List<String> command = new ArrayList<>(List.of(program.toString()));
     command.addAll(List.of(arguments));
@@ -63,7 +63,7 @@ public final class Tool {
         .start();
   }
 
-  /** Runs it, expects success, and returns what it wrote. */
+  /** Runs the program, asserts success, and returns its output. */
   public String run(Path folder, String... arguments) throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(List.of(program.toString()));
     command.addAll(List.of(arguments));
