@@ -15,7 +15,7 @@ public final class NoReplication extends DefaultHAService {
 
   @Override
   public void start() {
-    // No slave will ever connect.
+    // No replica will ever connect.
   }
 
   @Override

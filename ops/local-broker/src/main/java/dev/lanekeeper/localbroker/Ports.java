@@ -23,7 +23,7 @@ record Ports(int grpc, int namesrv, int broker) {
         return port;
       }
     } catch (NumberFormatException e) {
-      // Refused below.
+      // The exception below reports the invalid number.
     }
     throw new IllegalArgumentException(
         String.format(Locale.ROOT, "\"%s\" is not a port; use 1 to %d", text, MAX_PORT));

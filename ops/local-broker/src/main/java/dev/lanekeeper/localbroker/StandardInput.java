@@ -6,8 +6,8 @@ import java.io.PrintStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads commands until {@code stop} or the end of the input. The parent's death closes the input,
- * which is how a broker started with {@code --with-parent} learns of it.
+ * Reads commands until {@code stop} or the end of the input. The input closes when the parent
+ * process exits, which stops a broker started with {@code --with-parent}.
  */
 final class StandardInput {
   private final BufferedReader lines;

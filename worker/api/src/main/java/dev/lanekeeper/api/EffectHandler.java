@@ -70,8 +70,8 @@ public interface EffectHandler extends MessageHandler {
   }
 
   /**
-   * The longest time that {@link #call} can take. Nobody else makes this call in the meantime.
-   * After a crash, the message waits this long.
+   * Returns the longest time that {@link #call} can take. No other process makes this call in the
+   * meantime. After a crash, the message waits this long.
    */
   default Duration longestCall(Message message) {
     return Duration.ofMinutes(1);

@@ -33,7 +33,7 @@ public record Fingerprint(String hex) {
         String canonical = CanonicalJson.fingerprintForm(CanonicalJson.read(body));
         return ofBytes(canonical.getBytes(StandardCharsets.US_ASCII));
       } catch (JacksonException | ArithmeticException | NumberFormatException unreadable) {
-        return ofBytes(body); // The handler will reject it; its identity is its bytes.
+        return ofBytes(body); // Invalid JSON is fingerprinted as bytes. The handler will reject it.
       }
     }
     return ofBytes(body);

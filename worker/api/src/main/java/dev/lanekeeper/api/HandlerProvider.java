@@ -20,12 +20,12 @@ public interface HandlerProvider {
    */
   int API_VERSION = 1;
 
-  /** The name for the option {@code --handler}: lower-case letters, digits and dashes. */
+  /** Returns the name for the option {@code --handler}: lower-case letters, digits and dashes. */
   String name();
 
   /**
-   * The event types that this handler processes, exactly as they are sent. For messages that are
-   * not CloudEvents, the type is the RocketMQ tag.
+   * Returns the event types that this handler processes, exactly as they are sent. For messages
+   * that are not CloudEvents, the type is the RocketMQ tag.
    *
    * <p>They matter only if the worker runs several handlers. A single handler gets every message.
    * If the set is empty, the handler can only run alone.

@@ -40,7 +40,7 @@ public class TryAgainException extends RuntimeException {
     this.delay = delay;
   }
 
-  /** How long to wait before the next attempt. If empty, the worker uses its own delay. */
+  /** Returns how long to wait before the next attempt. If empty, the worker uses its own delay. */
   public Optional<Duration> delay() {
     return Optional.ofNullable(delay);
   }

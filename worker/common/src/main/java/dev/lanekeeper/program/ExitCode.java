@@ -1,6 +1,6 @@
 package dev.lanekeeper.program;
 
-/** How a command ended, in the numbers of BSD's {@code sysexits.h}. */
+/** The exit codes of commands, as defined in BSD's {@code sysexits.h}. */
 public enum ExitCode {
   OK(0, "All work is done."),
   USAGE(64, "The command line is wrong."),
@@ -19,7 +19,7 @@ public enum ExitCode {
     this.meaning = meaning;
   }
 
-  /** The number given to the operating system. */
+  /** Returns the numeric exit status of the process. */
   public int code() {
     return code;
   }

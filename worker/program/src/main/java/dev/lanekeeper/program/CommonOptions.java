@@ -51,7 +51,9 @@ public final class CommonOptions {
     return verbose;
   }
 
-  /** The file named with {@code --config}, which has been read by the time a command runs. */
+  /**
+   * Returns the file named with {@code --config}, which has been read by the time a command runs.
+   */
   public @Nullable Path config() {
     return config;
   }

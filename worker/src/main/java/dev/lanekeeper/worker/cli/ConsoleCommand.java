@@ -42,7 +42,7 @@ import picocli.CommandLine.Spec;
       "  java -jar worker.jar console --db jdbc:postgresql://db/shop --hide-bodies"
     })
 final class ConsoleCommand implements Callable<Integer> {
-  /** For two slow queries, a redrive, and two pages at once. */
+  /** Enough for two slow queries, a redrive, and two pages at once. */
   private static final int CONNECTIONS = 5;
 
   private final List<HandlerProvider> builtIn;

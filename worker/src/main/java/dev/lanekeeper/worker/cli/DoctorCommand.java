@@ -113,7 +113,7 @@ final class DoctorCommand implements Callable<Integer> {
     }
   }
 
-  /** Makes the handlers, as a worker would, and closes them again. */
+  /** Creates the handlers, as a worker would, and closes them again. */
   private Finding handlers() {
     try (Handlers handlers =
         new Handlers(handling.builtIn(builtIn), handling.paths(), handling.names())) {

@@ -26,7 +26,7 @@ record SkippedOrders(long records, List<Order> orders) {
     orders = List.copyOf(orders);
   }
 
-  /** An order that is left out from a sequence on. Immutable. */
+  /** An order whose records are skipped, starting at a sequence number. Immutable. */
   record Order(String orderId, long from) {}
 
   /** Reads the skipped orders from the JSON summary of a dry run. */

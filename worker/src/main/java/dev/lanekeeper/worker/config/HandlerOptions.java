@@ -55,7 +55,7 @@ public final class HandlerOptions {
     return List.copyOf(names);
   }
 
-  /** Jars, and folders of jars. */
+  /** Returns the paths of handler jars and of folders that contain jars. */
   public List<Path> paths() {
     return List.copyOf(paths);
   }

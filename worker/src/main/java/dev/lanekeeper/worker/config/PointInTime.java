@@ -12,7 +12,7 @@ import picocli.CommandLine.TypeConversionException;
 
 /**
  * A time as an operator writes it: {@code 14:30}, {@code 2026-05-02T14:30} or {@code
- * 2026-05-02T14:30Z}. Without an offset it is the time of this machine. Immutable.
+ * 2026-05-02T14:30Z}. Without an offset it is in the machine's time zone. Immutable.
  */
 public final class PointInTime {
   private final Temporal written;

@@ -49,7 +49,7 @@ final class Changes {
           () -> {
             visitors.answer(
                 request, new FormResult(Links.here(request), true, change.make(form), Map.of()));
-            // What was changed may have no page any more.
+            // The change may have removed the subject of the form's page.
             return Links.page(form.text(form.text("next").isEmpty() ? "page" : "next"));
           });
     };

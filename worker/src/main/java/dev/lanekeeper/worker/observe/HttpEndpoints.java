@@ -146,7 +146,7 @@ public final class HttpEndpoints implements AutoCloseable {
     }
   }
 
-  /** The port that is open. */
+  /** Returns the port on which the server listens. */
   public int port() {
     return server.getAddress().getPort();
   }

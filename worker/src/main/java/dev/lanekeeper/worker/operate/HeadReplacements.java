@@ -15,8 +15,8 @@ import java.util.Optional;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * Gives the heads of many parked groups the payloads of a corrected ledger. All are checked before
- * the first is written. Thread-safe.
+ * Replaces the payloads of parked groups' heads with the records of a corrected ledger. All are
+ * checked before the first is written. Thread-safe.
  */
 public final class HeadReplacements {
   private static final int MAX_PROBLEMS = 20;
@@ -42,9 +42,9 @@ public final class HeadReplacements {
       BlockedGroup group, DedupKey head, long line, Payload payload, PayloadChange change) {}
 
   /**
-   * Finds the heads that the ledger corrects, and changes nothing. A record is about the head of
-   * its order's group if it has the head's sequence, or its event id. Records that are equal to
-   * their head, and those of other messages, are ignored.
+   * Finds the heads that the ledger corrects, and changes nothing. A record matches the head of its
+   * order's group if it has the head's sequence, or its event id. Records that are equal to their
+   * head, and those of other messages, are ignored.
    *
    * @throws NotPossibleException naming file and line, if a record is invalid or cannot be used
    */

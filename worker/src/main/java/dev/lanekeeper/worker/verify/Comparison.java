@@ -58,7 +58,10 @@ final class Comparison {
         : List.of(kept(receipt, held.get(), records));
   }
 
-  /** The dead letter that was discarded, unless another one with its dedup key is still open. */
+  /**
+   * Returns the dead letter that was discarded, unless another one with its dedup key is still
+   * open.
+   */
   private static Optional<HeldEntry> discarded(List<MessageRecord> records) {
     List<HeldEntry> rows =
         records.stream()
@@ -79,7 +82,9 @@ final class Comparison {
         : List.of(new Finding(Kind.HELD, receipt, "another message was accepted in its place"));
   }
 
-  /** Whether an operator has put a corrected payload in the place of the one that was sent. */
+  /**
+   * Returns whether an operator has put a corrected payload in the place of the one that was sent.
+   */
   private static boolean isReplaced(Receipt receipt, List<MessageRecord> records) {
     return records.stream()
         .flatMap(record -> record.held().stream())

@@ -20,8 +20,8 @@ public record Tally(long receipts, long sent, long right, Map<Kind, Long> discre
   }
 
   /**
-   * Whether every message is right, ignored or discarded, and there is one: of nothing, nothing is
-   * proven.
+   * Returns whether every message was applied correctly, ignored or discarded. Returns false if no
+   * message was sent, because that proves nothing.
    */
   public boolean isRight() {
     return right + of(Kind.DISCARDED) + of(Kind.IGNORED) == sent && sent > 0;

@@ -125,7 +125,7 @@ public final class CanonicalJson {
     if (isPlain(text)) {
       out.append('"').append(text).append('"');
     } else if (mapper == MAPPER) {
-      out.append('"'); // As the mapper does, without all that it sets up.
+      out.append('"'); // Escapes like the mapper, without the cost of creating a generator.
       JsonStringEncoder.getInstance().quoteAsString(text, out);
       out.append('"');
     } else {
@@ -133,7 +133,7 @@ public final class CanonicalJson {
     }
   }
 
-  /** Whether a text needs no escapes. Most do not, and skipping the writer is faster. */
+  /** Returns whether a text needs no escapes. Most do not, and skipping the writer is faster. */
   private static boolean isPlain(String text) {
     for (int i = 0; i < text.length(); i++) {
       char character = text.charAt(i);

@@ -24,12 +24,12 @@ public enum LedgerOperation {
     this.type = type;
   }
 
-  /** The name of the operation in ledger files, and the RocketMQ tag. */
+  /** Returns the name of the operation in ledger files, and the RocketMQ tag. */
   public String tag() {
     return tag;
   }
 
-  /** The CloudEvents type. */
+  /** Returns the CloudEvents type. */
   public String type() {
     return type;
   }

@@ -23,7 +23,10 @@ import org.jspecify.annotations.Nullable;
  * because the client wraps exceptions repeatedly and reports response codes only as text.
  */
 public enum ClientFailure {
-  /** No broker that has the topic is registered: it was never created, or they are all down. */
+  /**
+   * No broker that has the topic is registered: the topic was never created, or all its brokers are
+   * down.
+   */
   TOPIC_NOT_FOUND(true),
   /** The topic has no queue to read or to write, as during a failover. */
   NO_QUEUE(true),

@@ -11,11 +11,11 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * A topic as its route shows it. Immutable.
+ * A topic as described by its route. Immutable.
  *
  * @param queues how many queues can be read, over all masters
  * @param brokers the number of copies of each broker that has a readable master, by name
- * @param types the message types that it takes
+ * @param types the message types that the topic accepts
  * @param endpoints the proxy to which the route leads
  */
 public record TopicRoute(

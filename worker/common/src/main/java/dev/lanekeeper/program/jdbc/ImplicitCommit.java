@@ -3,7 +3,7 @@ package dev.lanekeeper.program.jdbc;
 import java.util.regex.Pattern;
 
 /**
- * The statements at which MariaDB and MySQL commit an open transaction
+ * The statements before which MariaDB and MySQL commit an open transaction
  * (https://mariadb.com/kb/en/sql-statements-that-cause-an-implicit-commit/).
  */
 final class ImplicitCommit {

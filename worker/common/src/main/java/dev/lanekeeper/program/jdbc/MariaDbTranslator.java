@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
  * MariaDB and MySQL. Stateless.
  */
 final class MariaDbTranslator {
-  /** The driver's types are enough; a cast would change the value. */
+  /** Casts are removed: the driver's parameter types suffice, and a cast would change the value. */
   private static final Pattern CAST =
       Pattern.compile(
           "\\bcast\\((:\\w+) as (?:varchar|integer|double precision|timestamp with time zone)\\)");
@@ -21,10 +21,10 @@ final class MariaDbTranslator {
 
   private static final Pattern OFFSET = Pattern.compile("\\boffset ([:\\w]+) rows limit ([:\\w]+)");
 
-  /** Null comes first anyway. */
+  /** MariaDB and MySQL sort nulls first by default. */
   private static final Pattern NULLS_FIRST = Pattern.compile(" nulls first\\b");
 
-  /** Unlike {@code insert ignore}, this hides no other error. */
+  /** Unlike {@code insert ignore}, the replacement suppresses only duplicate keys. */
   private static final Pattern IF_ABSENT =
       Pattern.compile(
           "\\binsert into ((?:(?:`[^`]*`)+\\.)?\\w+)(\\s*\\(\\s*)(\\w+)\\b(.*?)\\bon conflict do nothing\\b",

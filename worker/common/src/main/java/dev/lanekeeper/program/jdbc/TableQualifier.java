@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  * Statements must therefore join with {@code join}, not with a comma.
  */
 final class TableQualifier {
-  /** Is generated from the migrations by {@code SchemaPartsTest}. */
+  /** Generated from the migrations by {@code SchemaPartsTest}. */
   private static final String TABLE_LIST = "tables.txt";
 
   private static final Pattern TOKEN =

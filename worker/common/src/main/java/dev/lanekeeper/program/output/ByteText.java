@@ -2,7 +2,7 @@ package dev.lanekeeper.program.output;
 
 import java.util.Locale;
 
-/** Sizes for people, such as {@code 900 B}, {@code 1.5 kB} and {@code 20.0 GB}. */
+/** Formats sizes in readable units, such as {@code 900 B}, {@code 1.5 kB} and {@code 20.0 GB}. */
 public final class ByteText {
   private static final String PREFIXES = "kMGTPE";
 

@@ -1,6 +1,6 @@
 package dev.lanekeeper.program.output;
 
-/** Numbers with their noun, such as {@code 1 order} and {@code 2 orders}. */
+/** Formats numbers with their noun, such as {@code 1 order} and {@code 2 orders}. */
 public final class CountText {
   private CountText() {}
 

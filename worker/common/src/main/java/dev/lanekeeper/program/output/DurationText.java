@@ -3,7 +3,7 @@ package dev.lanekeeper.program.output;
 import java.time.Duration;
 import java.util.Locale;
 
-/** Durations in logs and errors for people, such as {@code 1.2 s}, {@code 2 min 5 s}. */
+/** Formats durations for logs and errors, such as {@code 1.2 s}, {@code 2 min 5 s}. */
 public final class DurationText {
   private static final long EXACT_BELOW_MILLIS = 10_000;
 

@@ -2,8 +2,8 @@ package dev.lanekeeper.program.output;
 
 /** How data is written to standard output. */
 public enum OutputFormat {
-  /** For people. */
+  /** Aligned text for reading in a terminal. */
   TABLE,
-  /** For programs. */
+  /** JSON for scripts. */
   JSON
 }

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.regex.Pattern;
 
-/** Quotes text so that a shell reads it as one word, as it is. Stateless. */
+/** Quotes text so that a shell reads it as one literal word. Stateless. */
 public final class ShellWord {
   private static final Pattern NEEDS_NO_QUOTES =
       Pattern.compile("[A-Za-z0-9_@%+:,./-][A-Za-z0-9_@%+:,./=-]*");
@@ -14,7 +14,7 @@ public final class ShellWord {
 
   private ShellWord() {}
 
-  /** The text as one word of a POSIX shell. */
+  /** Returns the text as one word of a POSIX shell. */
   public static String of(String text) {
     if (NEEDS_NO_QUOTES.matcher(text).matches()) {
       return text;

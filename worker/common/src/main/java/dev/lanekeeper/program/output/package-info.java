@@ -1,4 +1,4 @@
-/** How commands write data to standard output: for people or for programs. */
+/** Formats the output of commands as text or JSON. */
 @NullMarked
 package dev.lanekeeper.program.output;
 

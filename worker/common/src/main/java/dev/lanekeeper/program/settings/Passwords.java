@@ -15,7 +15,7 @@ public final class Passwords {
 
   private Passwords() {}
 
-  /** The text with three asterisks in place of each password. */
+  /** Returns the text with three asterisks in place of each password. */
   public static String masked(String text) {
     String withoutUserInfo = USER_INFO.matcher(text).replaceAll("$1:***@");
     return SECRET_PARAMETER.matcher(withoutUserInfo).replaceAll("$1***");

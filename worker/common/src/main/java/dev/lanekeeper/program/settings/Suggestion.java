@@ -5,11 +5,14 @@ import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Finds the known name that a mistyped one was probably meant to be. */
+/** Suggests the known name that is closest to a mistyped one. */
 public final class Suggestion {
   private Suggestion() {}
 
-  /** Returns {@code ; did you mean 'name'?} to end an error with, or nothing when none is near. */
+  /**
+   * Returns {@code ; did you mean 'name'?} as the suffix of an error, or an empty string if no name
+   * is similar.
+   */
   public static String didYouMean(String word, Collection<String> candidates) {
     return nearest(word, candidates).map(name -> "; did you mean '" + name + "'?").orElse("");
   }

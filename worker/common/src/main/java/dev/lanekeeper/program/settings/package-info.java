@@ -1,4 +1,4 @@
-/** The values of a command's options: flag, environment, file, default, in this order. */
+/** Parses and validates the values of settings. */
 @NullMarked
 package dev.lanekeeper.program.settings;
 

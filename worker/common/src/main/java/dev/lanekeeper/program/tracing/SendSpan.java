@@ -7,9 +7,8 @@ import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The span of one message that is sent. Its context travels with the message, unless the message
- * has one of its own: then the span is a part of that trace, and the message stays as it is.
- * Thread-safe.
+ * The span of sending one message. Its context is added to the message. If the message already has
+ * a context, the span joins that trace and the message is unchanged. Thread-safe.
  */
 public final class SendSpan {
   private final Span span;

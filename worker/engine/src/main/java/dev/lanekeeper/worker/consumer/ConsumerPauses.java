@@ -8,8 +8,8 @@ import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Which consumer groups an operator has paused. The database's clock decides when a pause is over.
- * Stateless and thread-safe.
+ * Reads and writes the pauses of consumer groups. The database's clock decides when a pause is
+ * over. Stateless and thread-safe.
  */
 public final class ConsumerPauses {
   private static final String CURRENT =
@@ -34,7 +34,7 @@ public final class ConsumerPauses {
        where consumer_group = :consumer_group
       """;
 
-  /** The pause of a consumer group, if there is one. */
+  /** Returns the pause of a consumer group, if there is one. */
   public Optional<ConsumerPause> current(Handle handle, String consumerGroup) {
     return handle
         .createQuery(CURRENT)

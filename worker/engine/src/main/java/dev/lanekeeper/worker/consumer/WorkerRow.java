@@ -8,7 +8,7 @@ import java.util.Optional;
  * A worker as it last reported. Immutable.
  *
  * @param running how many messages it was processing
- * @param isAlive whether it has reported lately, by the database's clock
+ * @param isAlive whether it has reported recently, by the database's clock
  * @param health empty if the worker's version does not report it
  */
 public record WorkerRow(

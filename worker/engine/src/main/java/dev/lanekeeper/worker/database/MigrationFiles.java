@@ -20,7 +20,10 @@ import java.util.stream.Stream;
 
 /** Reads the packaged migrations. Stateless. */
 final class MigrationFiles {
-  /** Is below our package, because an application may have a folder {@code sql} too. */
+  /**
+   * The folder is inside Lanekeeper's package, because an application may have a folder {@code sql}
+   * too.
+   */
   private static final String ROOT = "/dev/lanekeeper/sql/";
 
   private MigrationFiles() {}
@@ -47,7 +50,8 @@ final class MigrationFiles {
     return switch (engine) {
       case H2 -> List.of("common/", "h2/");
       case POSTGRESQL -> List.of("common/", "postgresql/");
-      case MARIADB -> List.of("mariadb/"); // It lacks the column types of the common migrations.
+      case MARIADB ->
+          List.of("mariadb/"); // MariaDB lacks the column types of the common migrations.
     };
   }
 

@@ -87,7 +87,9 @@ final class MigrationRunner {
     changes.setAutoCommit(false);
     int key = (Schema.HISTORY + script.schema()).hashCode();
     switch (script.engine()) {
-      case H2 -> restoreSchemaOnClose(changes, connection.getSchema()); // One process has the file.
+      case H2 ->
+          restoreSchemaOnClose(
+              changes, connection.getSchema()); // Only one process can open an H2 file.
       case POSTGRESQL -> {
         execute(connection, "set local lock_timeout = " + MAX_LOCK_WAIT.toMillis());
         execute(connection, "select pg_advisory_xact_lock(" + key + ")");

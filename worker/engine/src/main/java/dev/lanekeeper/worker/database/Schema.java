@@ -216,7 +216,7 @@ public final class Schema {
     }
   }
 
-  /** Other schemas of the database that have tables of Lanekeeper, as they are named in SQL. */
+  /** Returns the other schemas that contain Lanekeeper's tables, as SQL identifiers. */
   public List<String> others() {
     String schema = database.schema().map(SchemaName::name).orElse(null);
     return database.reading().withHandle(handle -> dialect.otherSchemas(handle, schema, HISTORY));

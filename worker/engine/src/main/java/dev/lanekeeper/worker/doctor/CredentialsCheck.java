@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** Whether the proxy accepts the credentials, for the topic and for the group. */
+/** Checks that the proxy accepts the credentials, for the topic and for the group. */
 final class CredentialsCheck implements Check {
   private final BrokerAnswers answers;
   private final Needs context;

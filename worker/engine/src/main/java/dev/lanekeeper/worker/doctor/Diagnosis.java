@@ -27,7 +27,10 @@ public record Diagnosis(List<Finding> findings) {
     return findings.stream().filter(found -> !found.severity().allowsStart()).toList();
   }
 
-  /** 0 when a worker may start, 69 when something does not answer, 78 when it would be unsafe. */
+  /**
+   * Returns 0 if a worker may start, 69 if a dependency is unreachable, and 78 if a start would be
+   * unsafe.
+   */
   public ExitCode exitCode() {
     return obstacle()
         .map(

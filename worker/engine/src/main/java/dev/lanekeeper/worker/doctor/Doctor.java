@@ -24,7 +24,7 @@ public final class Doctor {
   /**
    * Examines the broker, the database and the settings.
    *
-   * @param database open, and left open
+   * @param database an open database, which the caller must close
    */
   public static Diagnosis examine(BrokerConnection broker, SqlDatabase database, Needs context) {
     return examine(ask(broker, context), broker, database, context, false);

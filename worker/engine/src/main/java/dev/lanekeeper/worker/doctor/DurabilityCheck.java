@@ -4,7 +4,7 @@ import dev.lanekeeper.program.jdbc.SqlDatabase;
 import dev.lanekeeper.worker.store.Dialect;
 import java.util.List;
 
-/** Whether what is committed survives a crash of the database's machine (worker/design.md, G3). */
+/** Checks that commits survive a crash of the database's machine (worker/design.md, G3). */
 final class DurabilityCheck implements Check {
   private static final String NAME = "durability";
 

@@ -6,7 +6,7 @@ import dev.lanekeeper.program.broker.TopicRoute;
 import java.util.List;
 import java.util.Locale;
 
-/** Whether every proxy can be reached, and encrypts as the worker does. */
+/** Checks that every proxy can be reached, and matches the worker's TLS setting. */
 final class EndpointsCheck implements Check {
   private final BrokerAnswers answers;
   private final boolean tls;

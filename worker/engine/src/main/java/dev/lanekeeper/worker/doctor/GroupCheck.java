@@ -14,8 +14,8 @@ import java.util.Locale;
 import java.util.function.BooleanSupplier;
 
 /**
- * Whether the consumer group exists and is orderly. FIFO delivery comes from the group, not from
- * the topic, and a client reads the flag once, when it starts (apache/rocketmq#8154).
+ * Checks that the consumer group exists and is orderly. FIFO delivery comes from the group, not
+ * from the topic, and a client reads the flag once, when it starts (apache/rocketmq#8154).
  */
 final class GroupCheck implements Check {
   /** The settings of a group that a broker creates by itself. */

@@ -4,7 +4,9 @@ import dev.lanekeeper.program.jdbc.SqlDatabase;
 import dev.lanekeeper.worker.database.Schema;
 import java.util.function.BooleanSupplier;
 
-/** Whether the database has anything that the consumer group received from the topic. */
+/**
+ * Determines whether the database has any message that the consumer group received from the topic.
+ */
 public final class ReceiveHistory implements BooleanSupplier {
   private final SqlDatabase database;
   private final Needs context;

@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Whether the broker delivers a message often enough. When a group's retryMaxTimes is passed, the
- * proxy dead-letters the message in silence, before any worker sees it, and goes on with its
- * successor. The worker counts runs of its handler itself; deliveries are also used up by crashes
- * and by hand-backs during outages, so the group needs many more of them.
+ * Checks that the consumer group allows enough redeliveries. Beyond retryMaxTimes, the proxy
+ * silently dead-letters a message and delivers its successor. Crashes and messages returned during
+ * outages also use up deliveries, so the limit must be far above the worker's own limit on
+ * attempts.
  */
 final class RetriesCheck implements Check {
   /** The maximum of ApsaraMQ and TDMQ. */

@@ -60,7 +60,7 @@ final class SessionCheck implements Check {
       other.setAutoCommit(false);
       Set<Long> sessions = new HashSet<>();
       sessions.add(transaction(one, query));
-      session(other, query); // Its transaction stays open.
+      session(other, query); // The second connection's transaction stays open.
       sessions.add(transaction(one, query));
       other.rollback();
       sessions.add(transaction(one, query)); // Detects a pooler that rotates its sessions.

@@ -10,9 +10,9 @@ public enum Severity {
   NOTE,
   /** The worker can run, but is degraded or will have problems later. */
   WARNING,
-  /** Something that the worker needs does not answer. */
+  /** A dependency of the worker is unreachable. */
   UNREACHABLE,
-  /** It would not be safe to start: order, or messages, would be lost. */
+  /** A start would risk losing messages or their order. */
   ERROR;
 
   /** Returns whether a worker may start despite a finding of this severity. */

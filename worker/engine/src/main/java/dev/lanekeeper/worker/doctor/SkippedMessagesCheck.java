@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Whether the consumer group would skip messages, since it is new to some queues and would begin
- * near their ends; asks the brokers. See {@link StartOffsetCheck}.
+ * Asks the brokers whether the consumer group would skip messages, because it would start near the
+ * end of queues that are new to it. See {@link StartOffsetCheck}.
  */
 final class SkippedMessagesCheck implements Check {
   private final NameServers nameServers;

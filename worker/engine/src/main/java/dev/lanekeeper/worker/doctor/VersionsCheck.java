@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Locale;
 import org.apache.rocketmq.client.java.misc.MetadataUtils;
 
-/** Whether the client has faults that break order, and how to see the server's version. */
+/**
+ * Checks the client version for known ordering bugs, and explains how to find the server's version.
+ */
 final class VersionsCheck implements Check {
   @Override
   public String name() {

@@ -91,10 +91,10 @@ public final class EffectCaller {
   }
 
   /**
-   * Makes the effect, or finds out that it was made. No transaction may be open.
+   * Performs the effect, or determines that it has already happened. No transaction may be open.
    *
    * @throws ClaimedEffectException if another process has a live claim
-   * @throws UnknownEffectException if a person has to decide
+   * @throws UnknownEffectException if an operator has to decide
    * @throws Exception what the handler threw; whether there was an effect is recorded by then
    */
   public EffectResult make(Message message, ClaimAttempt claim, IfStillNext ifStillNext)

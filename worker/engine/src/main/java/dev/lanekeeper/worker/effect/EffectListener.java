@@ -6,7 +6,7 @@ import java.time.Duration;
 /** Receives events about handler runs and external calls. Implementations are thread-safe. */
 public interface EffectListener {
 
-  /** A call outside the database ended. */
+  /** Called when a call outside the database has ended. */
   default void effect(Message message, EffectOutcome outcome) {}
 
   default void handlerStarted() {}

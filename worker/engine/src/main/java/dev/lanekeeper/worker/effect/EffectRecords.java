@@ -59,7 +59,7 @@ public final class EffectRecords {
         : reason;
   }
 
-  /** Writes that an effect is done whose message another process will settle. */
+  /** Records a completed effect whose message another process will settle. */
   public void keep(EffectResult effect) {
     MessageTransaction.run(jdbi, handle -> keep(handle, effect));
   }

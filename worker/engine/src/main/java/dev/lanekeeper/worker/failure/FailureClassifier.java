@@ -34,15 +34,18 @@ public final class FailureClassifier {
     FAILED
   }
 
-  /** Connection, rollback (deadlock, serialization), resources, operator intervention, system. */
+  /**
+   * The SQL state classes for connection errors, rollbacks (deadlock, serialization), insufficient
+   * resources, operator intervention and system errors.
+   */
   private static final Set<String> ENVIRONMENT_CLASSES = Set.of("08", "40", "53", "57", "58");
 
   /** The SQL state class of deadlocks and serialization failures. */
   private static final String ROLLBACK_CLASS = "40";
 
   /**
-   * An error that a trigger or a routine of the application raises, which MariaDB's driver calls
-   * transient.
+   * The SQL state class of errors that an application's trigger or routine raises. MariaDB's driver
+   * reports them as transient.
    */
   private static final String RAISED_CLASS = "45";
 

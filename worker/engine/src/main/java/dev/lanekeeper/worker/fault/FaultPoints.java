@@ -22,7 +22,7 @@ public final class FaultPoints {
   /** The system property that names the step and, after a colon, the occurrence that kills. */
   public static final String PROPERTY = "lanekeeper.fault";
 
-  /** Kills nothing. */
+  /** The instance that never kills the process. */
   public static final FaultPoints NONE = new FaultPoints(null, 0);
 
   private static final Logger log = LoggerFactory.getLogger(FaultPoints.class);

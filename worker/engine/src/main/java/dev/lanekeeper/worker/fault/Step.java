@@ -10,7 +10,7 @@ import java.util.Optional;
  * immediately after the event that it names.
  */
 public enum Step {
-  /** A receive came back with messages. */
+  /** A receive call returned messages. */
   RECEIVED,
   /** The message was decoded. */
   DECODED,
@@ -52,12 +52,12 @@ public enum Step {
     return this == EFFECT_CLAIMED || this == EFFECT_CALLED;
   }
 
-  /** The step's name, as people write it: {@code group-locked}. */
+  /** Returns the step's name in the system property, such as {@code group-locked}. */
   public String label() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** The step of this name. */
+  /** Returns the step of this name. */
   public static Optional<Step> of(String label) {
     return Arrays.stream(values()).filter(step -> step.label().equals(label)).findFirst();
   }

@@ -13,7 +13,7 @@ import java.util.function.BooleanSupplier;
  */
 public record Delivered(RawMessage raw, BooleanSupplier isOurs, DeliveryTrace trace) {
 
-  /** A message that is not traced. */
+  /** Creates a message that is not traced. */
   public Delivered(RawMessage raw, BooleanSupplier isOurs) {
     this(raw, isOurs, DeliveryTrace.NONE);
   }

@@ -174,7 +174,7 @@ public final class LaneScheduler {
   }
 
   /**
-   * Waits until no group has work here.
+   * Waits until no group has work in this process.
    *
    * @return false when that took longer than the limit
    */

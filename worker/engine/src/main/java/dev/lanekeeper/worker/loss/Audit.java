@@ -64,7 +64,8 @@ final class Audit {
     this.settings = settings;
     this.expected = expected;
     this.now = Dialect.of(handle).now(handle);
-    // A concurrent update moves offsets from each of these three to the next, so the order matters.
+    // A concurrent update moves offsets from each of these three sources to the next, so the order
+    // matters.
     this.state =
         settings
             .checkpoints()

@@ -7,7 +7,7 @@ import dev.lanekeeper.worker.store.GroupKey;
  * Builds the commands that explanations and errors show. Each names the database, the consumer
  * group and the topic, so that it works when it is pasted. Immutable.
  *
- * @param program how the program is started, as a shell reads it
+ * @param program how the program is started, quoted for a shell
  * @param settings the flags that name the settings file and the database; may be empty
  */
 public record CommandHints(String program, String settings) {

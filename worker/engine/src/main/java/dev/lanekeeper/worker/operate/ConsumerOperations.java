@@ -28,7 +28,7 @@ public final class ConsumerOperations {
   /**
    * Pauses the workers that run, and those that start later. An earlier pause is replaced.
    *
-   * @param until when they continue by themselves
+   * @param until when the pause ends automatically
    */
   public void pause(String consumerGroup, Operator operator, Optional<Instant> until) {
     jdbi.useTransaction(

@@ -151,7 +151,7 @@ public final class Timeline {
         .list();
   }
 
-  /** Returns the groups with the most repeats lately, by the database's clock. */
+  /** Returns the groups with the most repeats recently, by the database's clock. */
   public List<Repeats> repeats(Handle handle, String consumerGroup, Duration since, int limit) {
     return handle
         .createQuery(REPEATS)

@@ -16,7 +16,7 @@ public final class CrashDetection {
 
   /**
    * @param nanoTime a monotonic clock, in nanoseconds
-   * @param mayHaveCrashed whether a worker disappeared lately without a clean stop
+   * @param mayHaveCrashed whether a worker disappeared recently without a clean stop
    */
   public CrashDetection(LongSupplier nanoTime, BooleanSupplier mayHaveCrashed) {
     this.nanoTime = nanoTime;

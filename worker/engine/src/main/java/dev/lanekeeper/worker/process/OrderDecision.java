@@ -29,7 +29,7 @@ record OrderDecision(Order order, Optional<KnownMessage> known, Optional<Reason>
     DUPLICATE_IN_ORDER,
     /** The dedup key or sequence number is already recorded with different content. */
     CONFLICT,
-    /** It is a new event, but its group has passed its sequence number. */
+    /** The message is a new event, but its group has passed its sequence number. */
     STALE,
     /** The message must wait for earlier messages of its group. */
     EARLY,

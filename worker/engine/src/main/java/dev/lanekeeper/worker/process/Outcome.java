@@ -51,7 +51,7 @@ public sealed interface Outcome {
     }
   }
 
-  /** It is recorded as stale or ignored, and the handler did not run. */
+  /** The message is recorded as stale or ignored, and the handler did not run. */
   record Skipped(Fate fate, boolean moreMayFollow) implements Settled {}
 
   /** The message is held in the database. */

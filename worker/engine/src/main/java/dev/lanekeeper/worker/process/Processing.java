@@ -22,13 +22,13 @@ import org.jdbi.v3.core.Jdbi;
 /**
  * The components that process messages, and their wiring.
  *
- * @param processor for messages that the broker delivers
- * @param shared for several of them at once
- * @param heldMessages for held messages, of groups that move and of parked ones
+ * @param processor processes messages that the broker delivers
+ * @param shared applies several messages in one transaction
+ * @param heldMessages drains and redrives held messages
  * @param deferrals stores and loads deferred messages
- * @param watchdog for handlers that hang
- * @param deadLetters applied on an operator's demand
- * @param gapTimeout for groups that wait too long
+ * @param watchdog detects handlers that hang
+ * @param deadLetters replays dead letters for operators
+ * @param gapTimeout parks groups that wait too long
  * @param pendingWrites corrections that wait for the database
  */
 public record Processing(

@@ -8,10 +8,10 @@ public enum Acknowledgement {
   ACCEPTED,
   /** The broker refused it, or was unreachable until the lease ended. */
   REFUSED,
-  /** The message was settled after its lease had ended: it comes again, as a duplicate. */
+  /** The message was settled after its lease had ended, so it is redelivered as a duplicate. */
   LATE;
 
-  /** Its name in traces. */
+  /** Returns the name used in traces. */
   String label() {
     return name().toLowerCase(Locale.ROOT);
   }

@@ -35,7 +35,7 @@ final class BatchAcknowledge {
         .build();
   }
 
-  /** Returns an answer for each message, in their order. */
+  /** Acknowledges the messages, and returns a result for each in the same order. */
   List<CompletableFuture<Void>> send(List<MessageView> messages) {
     MessageViewImpl first = (MessageViewImpl) messages.get(0);
     AckMessageRequest.Builder request =

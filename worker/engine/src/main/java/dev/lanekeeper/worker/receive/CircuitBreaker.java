@@ -94,7 +94,7 @@ public final class CircuitBreaker {
     report(streak.failed(open), cause);
   }
 
-  /** Returns whether the outage is open. */
+  /** Records a failure, and returns whether the breaker is open. */
   private synchronized boolean report(Duration length, Throwable cause) {
     failures++;
     if (!open && length.compareTo(threshold) >= 0) {

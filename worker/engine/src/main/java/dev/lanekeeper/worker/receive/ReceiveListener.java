@@ -10,19 +10,21 @@ public interface ReceiveListener {
   /** Called when a queue may deliver nothing for this long, although it has messages. */
   default void queueMayBeLocked(Duration duration) {}
 
-  /** A receive call returned this number of messages, which may be zero. */
+  /** Called when a receive call returns, with the number of messages, which may be zero. */
   default void received(int messages) {}
 
-  /** A message was acknowledged, or could not be. */
+  /** Called with the result of acknowledging a message. */
   default void acknowledged(Acknowledgement answer) {}
 
-  /** A lease was extended; {@code accepted} is false when the broker did not do it. */
+  /** Called after an attempt to extend a lease; {@code accepted} is false if it failed. */
   default void extended(boolean accepted) {}
 
-  /** The lease of an unsettled message ended, so another worker may have received it. */
+  /**
+   * Called when the lease of an unsettled message ended, so another worker may have received it.
+   */
   default void leaseLost() {}
 
-  /** A message went back to the broker unsettled. */
+  /** Called when an unsettled message was returned to the broker. */
   default void handedBack() {}
 
   default void receiveFailed(Throwable failure) {}

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Lets receive loops run, wait or end. Thread-safe. */
+/** Pauses, resumes and stops the receive loops. Thread-safe. */
 final class ReceiveSwitch {
   private final ClientWatchdog watchdog;
   private final CountDownLatch stopped = new CountDownLatch(1);
@@ -17,7 +17,7 @@ final class ReceiveSwitch {
     this.watchdog = watchdog;
   }
 
-  /** Waits while receiving is paused; false once it is stopped. */
+  /** Waits while receiving is paused. Returns false once it is stopped. */
   synchronized boolean awaitRunning() throws InterruptedException {
     while (paused && !isStopped()) {
       wait();

@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.apache.rocketmq.client.apis.message.MessageView;
 import org.apache.rocketmq.client.java.message.MessageViewImpl;
 
-/** Turns what the RocketMQ client delivers into raw messages. */
+/** Converts the RocketMQ client's message views to raw messages. */
 final class Views {
   private Views() {}
 

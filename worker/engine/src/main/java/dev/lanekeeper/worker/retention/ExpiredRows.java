@@ -12,9 +12,8 @@ import org.jdbi.v3.core.statement.PreparedBatch;
 import org.jdbi.v3.core.statement.Query;
 
 /**
- * The rules of retention: which rows may go once they are old enough, a batch at a time. Rows that
- * may still need an operator stay, whatever their age. Each method returns how many rows it
- * removed. Stateless and thread-safe.
+ * Deletes expired rows, one batch at a time. Rows that may still need an operator stay, whatever
+ * their age. Each method returns how many rows it removed. Stateless and thread-safe.
  */
 final class ExpiredRows {
 

@@ -2,7 +2,7 @@ package dev.lanekeeper.worker.settings;
 
 /** How messages are received. */
 public enum Mode {
-  /** Loops of receive, process, acknowledge. */
+  /** A SimpleConsumer, with loops that receive, process and acknowledge. */
   SIMPLE,
   /** A PushConsumer's listener. */
   PUSH

@@ -4,7 +4,7 @@ package dev.lanekeeper.worker.settings;
 public enum Preflight {
   /** Refuse a start that would not be safe. */
   ENFORCE,
-  /** Log what was found, and start. */
+  /** Log the findings, and start anyway. */
   WARN,
   /** Skip the checks. */
   OFF

@@ -19,7 +19,7 @@ public record ClaimResult(
     CLAIMED,
     /** The effect has already happened, and its result is stored. */
     DONE,
-    /** Another process has claimed it and may be calling. */
+    /** Another process has claimed the effect and may be making the call. */
     BUSY,
     /** It is unknown whether the effect happened, so the policy decides. */
     UNKNOWN,

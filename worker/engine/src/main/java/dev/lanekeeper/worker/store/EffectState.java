@@ -6,9 +6,9 @@ import java.util.Arrays;
 public enum EffectState {
   /** A process has claimed the effect, and may have made the call. */
   IN_PROGRESS("in_progress"),
-  /** It happened, and its result is stored. */
+  /** The effect happened, and its result is stored. */
   DONE("done"),
-  /** It is known not to have happened. */
+  /** The effect is known not to have happened. */
   FAILED("failed"),
   /** The caller died or got no response, so the effect may have happened. */
   UNKNOWN("unknown");

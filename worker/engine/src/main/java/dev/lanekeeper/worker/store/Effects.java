@@ -66,7 +66,10 @@ public final class Effects {
     return query(handle, FIND, key);
   }
 
-  /** Returns whether it is recorded as done under this epoch, and so by its owner. */
+  /**
+   * Returns whether the effect is recorded as done under this epoch, and therefore by that claim's
+   * owner.
+   */
   public boolean isDone(Handle handle, EffectKey key, long epoch) {
     return find(handle, key)
         .filter(effect -> effect.state() == EffectState.DONE && effect.epoch() == epoch)

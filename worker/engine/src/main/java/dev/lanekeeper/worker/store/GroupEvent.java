@@ -6,11 +6,11 @@ import java.util.Locale;
 public enum GroupEvent {
   /** An attempt failed, and another one follows. */
   FAILED(true),
-  /** A known message came again. */
+  /** A known message was delivered again. */
   DUPLICATE(true),
   /** A message was held, to be processed later. */
   HELD(true),
-  /** A message came whose dedup key or sequence is known with other content. */
+  /** A message arrived whose dedup key or sequence is already recorded with different content. */
   CONFLICT(false),
   /** A message came after a later one of its group, from another queue. */
   REORDERED(false),

@@ -81,7 +81,7 @@ public final class GroupHistory {
     }
   }
 
-  /** Records that a group was parked for messages that did not come. */
+  /** Records that a group was parked because of missing messages. */
   public void recordGap(Handle handle, GroupKey key, long missing) {
     Columns.bindGroup(handle.createUpdate(INSERT), key)
         .bind("event", GroupEvent.PARKED.label())

@@ -6,11 +6,11 @@ import java.util.Locale;
 public enum GroupState {
   /** Messages are processed. */
   OPEN,
-  /** There is a gap: a later sequence is held until its predecessors came. */
+  /** There is a gap: a later sequence is held until its predecessors arrive. */
   WAITING,
-  /** The head cannot be applied; everything behind it is held. */
+  /** The head cannot be applied; all later messages are held. */
   PARKED,
-  /** An operator stopped it; everything is held. */
+  /** An operator paused the group; all its messages are held. */
   PAUSED,
   /** The last message of its sequence was applied; later ones are refused. */
   ENDED;

@@ -149,8 +149,8 @@ public final class HeldMessages {
   }
 
   /**
-   * Keeps a message that is not applied: adds a row for one that comes from the broker, and changes
-   * the row of one that is held already.
+   * Stores a message that is not applied: adds a row for one that comes from the broker, and
+   * changes the row of one that is held already.
    */
   public void keep(
       Handle handle,
@@ -219,7 +219,7 @@ public final class HeldMessages {
     Columns.bindGroup(handle.createUpdate(REMOVE), key).bind("position", position).execute();
   }
 
-  /** Changes why a message is kept, and how often it was tried. */
+  /** Updates the status, reason, attempt count and error of a stored message. */
   public void change(
       Handle handle,
       GroupKey key,

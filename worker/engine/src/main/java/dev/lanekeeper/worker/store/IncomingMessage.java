@@ -13,9 +13,9 @@ import java.util.concurrent.ThreadLocalRandom;
 /**
  * A decoded message on its way into the inbox. Immutable.
  *
- * @param sinceDelivery how long ago the broker delivered it, for one that was not held
- * @param heldPosition its place among the held messages of its group, when it comes from there
- * @param receivedAt when the broker delivered it, for one that was held
+ * @param sinceDelivery how long ago the broker delivered the message, if it was not held
+ * @param heldPosition its place among the held messages of its group, if it was held
+ * @param receivedAt when the broker delivered it, if it was held
  * @param keepsBody whether its inbox row has its body
  * @param attemptId a random number by which an attempt recognizes the inbox row that it wrote
  * @param deferredPosition deferred messages of its group with a lower position must settle first
@@ -31,7 +31,7 @@ public record IncomingMessage(
 
   private static final int MAX_KEYS_LENGTH = 512;
 
-  /** A message that the broker delivered. */
+  /** Creates a message that the broker delivered. */
   public static IncomingMessage of(DecodedMessage decoded, Duration sinceDelivery) {
     return new IncomingMessage(
         decoded,
@@ -106,7 +106,7 @@ public record IncomingMessage(
     return GroupKey.of(message());
   }
 
-  /** Returns whether it comes from the held messages, and not from the broker. */
+  /** Returns whether the message comes from the held messages, and not from the broker. */
   public boolean isHeld() {
     return heldPosition.isPresent();
   }

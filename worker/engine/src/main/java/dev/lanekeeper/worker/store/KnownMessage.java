@@ -13,7 +13,7 @@ import java.util.function.Supplier;
  *
  * @param type its type; empty in rows that were written before types were recorded
  * @param jsonFingerprint computes the fingerprint of its canonical JSON form, if that is available
- * @param fate what became of it; {@link Fate#HELD} also when it is a dead letter since
+ * @param fate its result; {@link Fate#HELD} even if it has since become a dead letter
  * @param result what the handler returned when it was applied
  */
 public record KnownMessage(
@@ -29,7 +29,7 @@ public record KnownMessage(
   /** The source of inbox rows for sequence numbers that an operator has skipped. */
   static final String SKIPPED_GAP = "lanekeeper:skipped-gap";
 
-  /** A row of the inbox. */
+  /** Reads a row of the inbox. */
   static KnownMessage settled(ResultSet row) throws SQLException {
     Optional<String> stored = Optional.ofNullable(row.getString("json_fingerprint"));
     byte[] body = row.getBytes("body");

@@ -245,7 +245,8 @@ final class MariaDbDialect implements Dialect {
   public List<Problem> connectionProblems(Handle handle, int poolSize) {
     long used =
         handle.createQuery(FREE_CONNECTIONS).map((row, context) -> row.getLong("Value")).one();
-    long free = Long.parseLong(text(handle, "@@max_connections")) - used + 1; // Plus this one.
+    long free =
+        Long.parseLong(text(handle, "@@max_connections")) - used + 1; // Includes this connection.
     return Problem.ofConnections(
         free, poolSize, "set global max_connections = N, or a smaller --concurrency");
   }

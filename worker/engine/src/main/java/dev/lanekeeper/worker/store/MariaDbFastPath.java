@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * and texts from messages are encoded in hexadecimal.
  */
 final class MariaDbFastPath implements FastPath {
-  /** A larger body is sent as a parameter, which takes half the room. */
+  /** A larger body is sent as a parameter, which takes half the space of a hexadecimal literal. */
   private static final int MAX_LITERAL_BYTES = 16 * 1024;
 
   private static final String INSERT_INBOX =

@@ -111,7 +111,7 @@ final class PlainFastPath implements FastPath {
         .toList();
   }
 
-  /** Runs inserts; returns false if there was such a row. */
+  /** Runs the inserts, and returns false if one of the rows already exists. */
   static boolean areNew(Runnable inserts) {
     try {
       inserts.run();

@@ -45,7 +45,10 @@ final class PostgresDialect implements Dialect {
                     coalesce(:schema, current_schema(), 'public'), current_user)
       """;
 
-  /** Tables share their names with indexes, sequences and types. One statement, one snapshot. */
+  /**
+   * Tables share their names with indexes, sequences and types. A single statement reads all of
+   * them from one snapshot.
+   */
   private static final String TAKEN =
       """
       with place as (

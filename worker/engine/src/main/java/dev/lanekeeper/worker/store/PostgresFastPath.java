@@ -9,12 +9,12 @@ import org.jdbi.v3.core.statement.SqlStatement;
 import org.jdbi.v3.core.statement.Update;
 
 /**
- * One data-modifying statement. Its parts see one snapshot, but do not depend on it: an {@code
- * update} waits for the row's lock and judges its newest version, as {@code on conflict do update}
- * does, and {@code on conflict do nothing} sees rows that the snapshot does not
+ * The fast path as one data-modifying statement. Its parts see one snapshot, but do not depend on
+ * it: an {@code update} waits for the row's lock and evaluates its newest version, as {@code on
+ * conflict do update} does, and {@code on conflict do nothing} sees rows that the snapshot does not
  * (https://www.postgresql.org/docs/current/transaction-iso.html#XACT-READ-COMMITTED). A group that
- * does not exist yet is created only by its first message; all others take the statement that is
- * cheaper, since it looks the group's row up once.
+ * does not exist yet is created only by its first message; later messages use a cheaper statement
+ * that looks up the group's row only once.
  */
 final class PostgresFastPath implements FastPath {
 

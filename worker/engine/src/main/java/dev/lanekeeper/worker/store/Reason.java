@@ -4,30 +4,32 @@ import java.util.Locale;
 
 /** Why a message was held or became a dead letter. */
 public enum Reason {
-  /** Its predecessors have not come yet. */
+  /** The message's predecessors have not arrived yet. */
   EARLY,
-  /** Its group is blocked, or has earlier held messages. */
+  /** The message's group is blocked, or has earlier held messages. */
   BEHIND,
-  /** It used up its attempts. */
+  /** The message used up its attempts. */
   ATTEMPTS,
-  /** The handler, or the message contract, says that it can never succeed. */
+  /** The handler rejected the message, or it violates the message contract. */
   REJECTED,
-  /** Its dedup key or its sequence belongs to another content. */
+  /** The message's dedup key or its sequence belongs to another content. */
   CONFLICT,
-  /** Its body belongs to another message group. */
+  /** The message's body belongs to another message group. */
   MISROUTED,
   /** A message that was sent later, to another queue, was applied before it. */
   REORDERED,
 
-  /** Its group had ended. */
+  /** The message's group had ended. */
   ENDED,
-  /** The predecessors that it waits for did not come in time; a reason for a group. */
+  /** Missing messages did not arrive within the gap timeout. Applies only to groups. */
   GAP,
-  /** Its sequence number is lower than the one with which its group started. */
+  /** The message's sequence number is lower than the one with which its group started. */
   STALE,
-  /** An operator replaced its payload; the original is kept. */
+  /** An operator replaced the message's payload; the original is kept. */
   REPLACED,
-  /** Its handler committed inside the transaction, so a part of its work may be stored. */
+  /**
+   * The message's handler committed inside the transaction, so a part of its work may be stored.
+   */
   PARTLY_APPLIED,
   /** It is unknown whether its effect outside the database happened. */
   UNKNOWN_EFFECT;

@@ -45,7 +45,7 @@ public final class DeliveryTrace {
     }
   }
 
-  /** Whether the message is traced. */
+  /** Returns whether the message is traced. */
   public boolean isEnabled() {
     return spans.isEnabled();
   }

@@ -15,7 +15,7 @@ import java.util.Optional;
  * Starts a new trace for a message that has none. Immutable and thread-safe.
  */
 public final class MessageTraces {
-  /** No traces. */
+  /** Disables tracing. */
   public static final MessageTraces OFF = new MessageTraces(MessageSpans.OFF, "");
 
   private final MessageSpans spans;

@@ -131,8 +131,8 @@ public final class DatabaseOptions {
   }
 
   /**
-   * The flags that name the same database on another command line, quoted for a shell, without a
-   * password in the URL.
+   * Returns the flags that name the same database on another command line, quoted for a shell,
+   * without a password in the URL.
    */
   public String flags() {
     return "--db "

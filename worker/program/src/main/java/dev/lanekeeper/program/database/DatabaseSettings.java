@@ -35,7 +35,7 @@ public record DatabaseSettings(
     SessionTimeZone timeZone,
     SessionSharing sharing) {
 
-  /** Settings with the default time zone, and with detection of poolers. */
+  /** Creates settings with the default time zone, and with detection of poolers. */
   public DatabaseSettings(
       String url,
       Optional<SchemaName> schema,
@@ -58,7 +58,7 @@ public record DatabaseSettings(
         SessionSharing.AUTO);
   }
 
-  /** Settings without a schema, and with a password that stays the same. */
+  /** Creates settings without a schema, and with a password that stays the same. */
   public DatabaseSettings(
       String url,
       Optional<String> user,

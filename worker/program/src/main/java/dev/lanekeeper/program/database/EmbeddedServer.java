@@ -83,7 +83,7 @@ public final class EmbeddedServer implements AutoCloseable {
     }
   }
 
-  /** The URL of the server of a running worker; empty when none runs. */
+  /** Returns the URL of the server of a running worker; empty when none runs. */
   public static Optional<String> find(String url) {
     return H2Url.path(url)
         .map(EmbeddedServer::accessFile)

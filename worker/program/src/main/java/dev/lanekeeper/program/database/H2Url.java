@@ -64,7 +64,7 @@ final class H2Url {
     return SERVER.matcher(url).find();
   }
 
-  /** The file in which an embedded database is kept; empty for other databases. */
+  /** Returns the file in which an embedded database is kept; empty for other databases. */
   static Optional<Path> file(String url) {
     return path(url).map(database -> database.resolveSibling(database.getFileName() + EXTENSION));
   }

@@ -33,7 +33,7 @@ public final class HelpText {
     return of(command, Math.min(command.getCommandSpec().usageMessage().width(), MAX_WIDTH));
   }
 
-  /** The text in lines of {@code width} characters at most. */
+  /** Returns the help text, wrapped at {@code width} characters. */
   public static String of(CommandLine command, int width) {
     UsageMessageSpec usage = command.getCommandSpec().usageMessage();
     usage.autoWidth(false);

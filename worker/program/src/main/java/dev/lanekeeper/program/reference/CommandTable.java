@@ -7,11 +7,11 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
-/** The commands of a program as Markdown, from picocli's model. Stateless. */
+/** Formats the commands of a program as Markdown, from picocli's model. Stateless. */
 public final class CommandTable {
   private CommandTable() {}
 
-  /** A row for each command that can be run, with its arguments and its description. */
+  /** Returns a row for each command that can be run, with its arguments and its description. */
   public static String of(CommandSpec program) {
     MarkdownTable table = new MarkdownTable("command", "what it does");
     for (CommandSpec command : commands(program)) {
@@ -26,7 +26,7 @@ public final class CommandTable {
     return table.toString();
   }
 
-  /** The visible commands without subcommands, in the order of the program's help. */
+  /** Returns the visible commands without subcommands, in the order of the program's help. */
   static List<CommandSpec> commands(CommandSpec parent) {
     List<CommandSpec> commands = new ArrayList<>();
     for (CommandLine line : parent.subcommands().values()) {

@@ -2,11 +2,11 @@ package dev.lanekeeper.program.reference;
 
 import dev.lanekeeper.program.ExitCode;
 
-/** The exit codes of all programs as Markdown. Stateless. */
+/** Formats the exit codes of all programs as Markdown. Stateless. */
 public final class ExitCodeTable {
   private ExitCodeTable() {}
 
-  /** A row for each code, and for the two signals that end a program at once. */
+  /** Returns a row for each code, and for the two signals that end a program at once. */
   public static String text() {
     MarkdownTable table = new MarkdownTable("exit code", "meaning");
     for (ExitCode code : ExitCode.values()) {

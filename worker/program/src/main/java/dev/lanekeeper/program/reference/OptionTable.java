@@ -12,7 +12,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 
-/** The options of a program's commands as Markdown, from picocli's model. Stateless. */
+/** Formats the options of a program's commands as Markdown, from picocli's model. Stateless. */
 public final class OptionTable {
   private static final Set<String> COMMON_OPTIONS =
       Set.of("--config", "--help", "--verbose", "--version");
@@ -22,8 +22,8 @@ public final class OptionTable {
   private OptionTable() {}
 
   /**
-   * A row for each option in alphabetical order. Commands that share an option share its row,
-   * unless it has another default or meaning there.
+   * Returns a row for each option in alphabetical order. Commands that share an option share its
+   * row, unless it has another default or meaning there.
    *
    * @param except long names of options that are described elsewhere
    */

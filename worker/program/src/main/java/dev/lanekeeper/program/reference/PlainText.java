@@ -1,6 +1,6 @@
 package dev.lanekeeper.program.reference;
 
-/** Descriptions of picocli as one line of plain text. Stateless. */
+/** Converts picocli descriptions to one line of plain text. Stateless. */
 final class PlainText {
   private PlainText() {}
 

@@ -28,7 +28,7 @@ public enum Secret {
   }
 
   /**
-   * The secret; empty when it is not set.
+   * Returns the secret; empty when it is not set.
    *
    * @throws ProgramException when the file cannot be read, or both variables are set
    */

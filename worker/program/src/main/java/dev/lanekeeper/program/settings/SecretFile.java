@@ -18,7 +18,7 @@ import java.util.Locale;
 public record SecretFile(String option, Path file) {
 
   /**
-   * The secret without the line break that ends the file.
+   * Returns the secret without the line break that ends the file.
    *
    * @throws ProgramException when the file cannot be read, or is empty
    */

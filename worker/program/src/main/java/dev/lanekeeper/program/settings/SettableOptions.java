@@ -16,7 +16,7 @@ import picocli.CommandLine.Model.OptionSpec;
 record SettableOptions(Set<String> names) {
 
   /**
-   * Collects them from a command and its subcommands.
+   * Collects the options from a command and its subcommands.
    *
    * @throws IllegalStateException when an option is declared so that its setting would not work
    */
@@ -37,7 +37,9 @@ record SettableOptions(Set<String> names) {
         .forEach(subcommand -> collect(subcommand, names));
   }
 
-  /** The name of an option's setting; empty when it can be given on the command line only. */
+  /**
+   * Returns the name of an option's setting; empty when it can be given on the command line only.
+   */
   static Optional<String> nameOf(OptionSpec option) {
     return isSettable(option) ? Optional.of(name(option)) : Optional.empty();
   }

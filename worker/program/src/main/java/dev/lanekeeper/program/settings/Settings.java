@@ -29,7 +29,7 @@ import picocli.CommandLine.Model.OptionSpec;
  * <p>{@code --max-attempts} is {@code LANEKEEPER_MAX_ATTEMPTS} in the environment and {@code
  * max-attempts} in the file; a repeatable option takes its values separated as its {@code split}
  * says. An empty value counts as not set. An unknown key in the file is a problem, as is a variable
- * that is nearly one of this program's.
+ * that closely resembles one of this program's.
  */
 public final class Settings implements IDefaultValueProvider {
   public static final String CONFIG_OPTION = "--config";
@@ -100,12 +100,12 @@ public final class Settings implements IDefaultValueProvider {
     return problems;
   }
 
-  /** The secrets that are set, masked. */
+  /** Returns the secrets that are set, masked. */
   public List<Setting> secrets() {
     return Stream.of(Secret.values()).flatMap(it -> it.masked(environment).stream()).toList();
   }
 
-  /** The environment that was read. */
+  /** Returns the environment that was read. */
   public Map<String, String> environment() {
     return environment;
   }

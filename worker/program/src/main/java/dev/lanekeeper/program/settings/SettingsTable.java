@@ -8,14 +8,16 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** The settings of a command as Markdown, from the descriptions of its options. Stateless. */
+/**
+ * Formats the settings of a command as Markdown, from the descriptions of its options. Stateless.
+ */
 public final class SettingsTable {
   private static final Pattern CODE =
       Pattern.compile("(?<![\\w-])--[a-z][a-z-]*|\\b[A-Z]+(?:_[A-Z]+)+\\b");
 
   private SettingsTable() {}
 
-  /** One table for each {@link Section}, in the order of the help text. */
+  /** Returns one table for each {@link Section}, in the order of the help text. */
   public static String of(CommandSpec command) {
     StringBuilder text = new StringBuilder();
     for (Section section : Section.values()) {

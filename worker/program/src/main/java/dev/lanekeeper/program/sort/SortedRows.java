@@ -53,7 +53,7 @@ public final class SortedRows implements AutoCloseable {
     count++;
   }
 
-  /** How many rows were added. */
+  /** Returns how many rows were added. */
   public long size() {
     return count;
   }

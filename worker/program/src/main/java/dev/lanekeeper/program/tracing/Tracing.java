@@ -31,7 +31,10 @@ public final class Tracing implements AutoCloseable {
 
   private static final Pattern VALUE = Pattern.compile("=.*", Pattern.DOTALL);
 
-  /** Metrics are Prometheus's, and logs go to standard error, whatever the variables say. */
+  /**
+   * Disables the export of metrics and logs regardless of the environment, because they go to
+   * Prometheus and standard error.
+   */
   private static final Map<String, String> TRACES_ONLY =
       Map.of("otel.metrics.exporter", "none", "otel.logs.exporter", "none");
 

@@ -33,7 +33,7 @@ record Purchase(String customer, BigDecimal amount) {
     }
   }
 
-  /** One point for each whole unit of the currency. */
+  /** Returns one point for each whole unit of the currency. */
   long points() {
     return amount.setScale(0, RoundingMode.DOWN).longValueExact();
   }

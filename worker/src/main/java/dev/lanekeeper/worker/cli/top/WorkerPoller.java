@@ -26,8 +26,8 @@ final class WorkerPoller {
   private final List<String> urls;
 
   /**
-   * @param urls of the workers' ports, such as {@code http://127.0.0.1:9464}; also as a worker logs
-   *     them, with {@code /metrics}, or as a host and a port
+   * @param urls the workers' addresses, such as {@code http://127.0.0.1:9464}; the logged URL with
+   *     {@code /metrics} and a plain host and port are also accepted
    */
   WorkerPoller(List<String> urls) {
     this.urls = urls.stream().map(WorkerPoller::base).toList();

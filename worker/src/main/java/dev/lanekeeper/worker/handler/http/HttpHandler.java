@@ -54,7 +54,7 @@ public final class HttpHandler implements EffectHandler, AutoCloseable {
     this.requests = new EventRequest(settings.signature(), wallClock);
     this.addressPolicy = addressPolicy;
     addressPolicy.requireAllowedAtStart(settings.url());
-    // Without a proxy: the address that is checked is the one that is called.
+    // No proxy is used, so the checked address is the one that is called.
     this.transport = new HttpTransport(effectiveConnectTimeout(settings));
   }
 

@@ -5,13 +5,14 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Where messages are posted to, and how. Immutable.
+ * The settings of the HTTP handler. Immutable.
  *
  * @param url http or https, with a host, without user information
- * @param connectTimeout for a connection
- * @param responseTimeout from the first byte sent to the last one read, with redirects
- * @param resultLimit how many bytes of an answer are kept
- * @param signature signs each request, where there is a secret
+ * @param connectTimeout the timeout for connecting
+ * @param responseTimeout the time from the first byte sent to the last one read, including
+ *     redirects
+ * @param resultLimit how many bytes of a response are kept
+ * @param signature signs each request, if a secret is configured
  * @param allowPrivate whether addresses that are not public may be called
  */
 public record HttpSettings(

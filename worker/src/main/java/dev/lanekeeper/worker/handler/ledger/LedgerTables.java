@@ -128,7 +128,7 @@ final class LedgerTables {
         .bind("operation", entry.operation().tag())
         .bind("sequence", message.sequence())
         .bind("amount", entry.amount())
-        // Cut, not rounded, so that the row agrees with the message up to the microsecond.
+        // Truncated, not rounded, so that the row agrees with the message up to the microsecond.
         .bind("occurred_at", entry.occurredAt().map(time -> time.truncatedTo(ChronoUnit.MICROS)))
         .bind("note", entry.note())
         .execute();
