@@ -65,7 +65,7 @@ final class DoctorCommand implements Callable<Integer> {
   @Mixin private DatabaseOptions database = new DatabaseOptions();
   @Mixin private PoolOptions pool = new PoolOptions();
   @Mixin private RetentionOptions retention = new RetentionOptions();
-  @Mixin private LifeOptions life = new LifeOptions();
+  @Mixin private LifeOptions lifecycle = new LifeOptions();
   @Mixin private OutputOptions output = new OutputOptions();
 
   DoctorCommand(List<HandlerProvider> builtIn) {
@@ -91,7 +91,7 @@ final class DoctorCommand implements Callable<Integer> {
     Diagnosis diagnosis = new Diagnosis(findings);
     PrintWriter out = spec.commandLine().getOut();
     switch (output.format()) {
-      case JSON -> full(diagnosis).print(out, OutputFormat.JSON);
+      case JSON -> detailedTable(diagnosis).print(out, OutputFormat.JSON);
       case TABLE -> {
         brief(diagnosis).print(out, OutputFormat.TABLE);
         diagnosis.findings().stream()
@@ -136,7 +136,7 @@ final class DoctorCommand implements Callable<Integer> {
     return table;
   }
 
-  private static Table full(Diagnosis diagnosis) {
+  private static Table detailedTable(Diagnosis diagnosis) {
     Table table = new Table("result", "check", "found", "why", "mend");
     diagnosis
         .findings()

@@ -25,7 +25,7 @@ final class LedgerDryRun implements AutoCloseable {
   private static final String PREFIX = "LANEKEEPER_";
 
   /** The settings for reading a ledger, which are passed to the producer-tool. */
-  private static final Set<String> READING =
+  private static final Set<String> READING_SETTINGS =
       Set.of(
           "INPUT_FORMAT",
           "ENCODING",
@@ -66,7 +66,7 @@ final class LedgerDryRun implements AutoCloseable {
     try {
       LedgerDryRun dryRun = new LedgerDryRun(Files.createTempFile("lanekeeper-dry-run", ".jsonl"));
       try {
-        dryRun.run(ledger, producerTool == null ? found() : producerTool, err);
+        dryRun.run(ledger, producerTool == null ? findProducerTool() : producerTool, err);
         return dryRun;
       } catch (IOException | InterruptedException | RuntimeException failure) {
         dryRun.close();
@@ -117,7 +117,8 @@ final class LedgerDryRun implements AutoCloseable {
    * {@code --config} file, and does not need its secrets.
    */
   static boolean isOwn(String variable) {
-    return variable.startsWith(PREFIX) && !READING.contains(variable.substring(PREFIX.length()));
+    return variable.startsWith(PREFIX)
+        && !READING_SETTINGS.contains(variable.substring(PREFIX.length()));
   }
 
   private static ProgramException refused(int code) {
@@ -130,7 +131,7 @@ final class LedgerDryRun implements AutoCloseable {
             Locale.ROOT, "the producer-tool would not send this ledger (exit code %d)", code));
   }
 
-  private static Path found() {
+  private static Path findProducerTool() {
     Path own =
         Path.of(LedgerDryRun.class.getProtectionDomain().getCodeSource().getLocation().getPath())
             .toAbsolutePath();

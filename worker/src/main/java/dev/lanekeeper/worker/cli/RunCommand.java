@@ -59,7 +59,7 @@ import picocli.CommandLine.Spec;
 @SuppressWarnings("UnusedVariable") // OptionValues reads the mixins.
 final class RunCommand implements Callable<Integer>, Checked {
 
-  private static final Duration LAST_SPANS = Duration.ofSeconds(3);
+  private static final Duration SPAN_EXPORT_TIMEOUT = Duration.ofSeconds(3);
 
   private final List<HandlerProvider> builtIn;
 
@@ -72,7 +72,7 @@ final class RunCommand implements Callable<Integer>, Checked {
   @Mixin private DatabaseOptions database = new DatabaseOptions();
   @Mixin private PoolOptions pool = new PoolOptions();
   @Mixin private RetentionOptions retention = new RetentionOptions();
-  @Mixin private LifeOptions life = new LifeOptions();
+  @Mixin private LifeOptions lifecycle = new LifeOptions();
   @Mixin private LogOptions logging = new LogOptions();
   @Mixin private OutputOptions output = new OutputOptions();
 
@@ -88,7 +88,7 @@ final class RunCommand implements Callable<Integer>, Checked {
     if (logging.format() == LogFormat.JSON) {
       Logs.asJson(Map.of("topic", receive.topic(), "consumer_group", receive.group()));
     }
-    try (Tracing tracing = Tracing.open("lanekeeper-worker", LAST_SPANS, System.getenv());
+    try (Tracing tracing = Tracing.open("lanekeeper-worker", SPAN_EXPORT_TIMEOUT, System.getenv());
         Handlers handlers =
             new Handlers(handling.builtIn(builtIn), handling.paths(), handling.names())) {
       return run(handlers, tracing);
@@ -111,7 +111,7 @@ final class RunCommand implements Callable<Integer>, Checked {
     ConsumerSettings settings = OptionValues.of(spec);
     try (Database open =
         Database.open(database.settings(PoolSizes.of(settings), System.getenv()))) {
-      WorkerProcess host = new WorkerProcess(open, database.flags(), life, settings.mode());
+      WorkerProcess host = new WorkerProcess(open, database.flags(), lifecycle, settings.mode());
       EngineBuilder builder =
           host.builder()
               .broker(broker.clientConfiguration())

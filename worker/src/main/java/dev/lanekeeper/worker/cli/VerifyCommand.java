@@ -78,7 +78,7 @@ final class VerifyCommand implements Callable<Integer> {
       throw new ProgramException(
           ExitCode.USAGE, "name what was sent, with either --receipts FILE or --ledger FILE");
     }
-    requireFilesApart();
+    requireDistinctFiles();
     if (receipts != null) {
       return verify(receipts, SkippedOrders.NONE);
     }
@@ -88,7 +88,7 @@ final class VerifyCommand implements Callable<Integer> {
   }
 
   /** Checks that no output file would overwrite an input file. */
-  private void requireFilesApart() {
+  private void requireDistinctFiles() {
     if (details == null) {
       return;
     }

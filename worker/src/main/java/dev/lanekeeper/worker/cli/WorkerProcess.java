@@ -39,16 +39,16 @@ final class WorkerProcess implements Host {
   private final StopSignal stopSignal = new StopSignal();
   private final Database database;
   private final String databaseFlags;
-  private final LifeOptions life;
+  private final LifeOptions lifecycle;
   private final PrometheusMeterRegistry registry;
 
   /** How a worker has ended. */
   record Result(ExitCode exitCode, Summary summary) {}
 
-  WorkerProcess(Database database, String databaseFlags, LifeOptions life, Mode mode) {
+  WorkerProcess(Database database, String databaseFlags, LifeOptions lifecycle, Mode mode) {
     this.database = database;
     this.databaseFlags = databaseFlags;
-    this.life = life;
+    this.lifecycle = lifecycle;
     this.registry =
         Registry.create(
             database.dataSource(), ProcessInfo.version(), mode.name().toLowerCase(Locale.ROOT));
@@ -83,7 +83,11 @@ final class WorkerProcess implements Host {
     stopSignal.install();
     try (HttpEndpoints http =
         HttpEndpoints.open(
-            life.httpHost(), life.httpPort(), registry::scrape, worker.health(), worker::slowest)) {
+            lifecycle.httpHost(),
+            lifecycle.httpPort(),
+            registry::scrape,
+            worker.health(),
+            worker::slowest)) {
       engine.start();
       LogEvent.RECEIVING
           .line()
@@ -101,7 +105,7 @@ final class WorkerProcess implements Host {
   }
 
   private void awaitEnd(WorkerRuntime worker) throws InterruptedException {
-    Optional<Duration> untilIdle = life.untilIdle();
+    Optional<Duration> untilIdle = lifecycle.untilIdle();
     while (!stopSignal.await(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
       if (untilIdle.isPresent() && worker.isIdleFor(untilIdle.get())) {
         LogEvent.STOPPING
@@ -129,6 +133,6 @@ final class WorkerProcess implements Host {
 
   @Override
   public boolean stopsWhenIdle() {
-    return life.untilIdle().isPresent();
+    return lifecycle.untilIdle().isPresent();
   }
 }

@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
 /** The options of the HTTP handler; a picocli mixin. */
 @InSection(Section.HTTP_HANDLER)
 public final class HttpOptions {
-  private static final int LARGEST_RESULT = 1_000_000;
+  private static final int MAX_RESULT_LIMIT = 1_000_000;
 
   @Option(
       names = "--http-url",
@@ -93,8 +93,8 @@ public final class HttpOptions {
         connectTimeout.compareTo(Duration.ZERO) > 0 && responseTimeout.compareTo(Duration.ZERO) > 0,
         "--http-connect-timeout and --http-response-timeout have to be above 0");
     require(
-        resultLimit >= 0 && resultLimit <= LARGEST_RESULT,
-        "--http-result-limit has to be 0 to " + LARGEST_RESULT);
+        resultLimit >= 0 && resultLimit <= MAX_RESULT_LIMIT,
+        "--http-result-limit has to be 0 to " + MAX_RESULT_LIMIT);
     return new HttpSettings(
         target(),
         connectTimeout,
@@ -106,7 +106,7 @@ public final class HttpOptions {
 
   private URI target() {
     if (url == null) {
-      throw wrong("--handler http needs --http-url URL", null);
+      throw configurationError("--handler http needs --http-url URL", null);
     }
     try {
       URI target = new URI(url);
@@ -119,7 +119,7 @@ public final class HttpOptions {
           "--http-url must not contain a user or password: every user of the machine sees it");
       return target;
     } catch (URISyntaxException malformed) {
-      throw wrong("--http-url is malformed: " + malformed.getReason(), malformed);
+      throw configurationError("--http-url is malformed: " + malformed.getReason(), malformed);
     }
   }
 
@@ -132,13 +132,14 @@ public final class HttpOptions {
     }
   }
 
-  private static void require(boolean holds, String explanation) {
-    if (!holds) {
-      throw wrong(explanation, null);
+  private static void require(boolean condition, String explanation) {
+    if (!condition) {
+      throw configurationError(explanation, null);
     }
   }
 
-  private static ProgramException wrong(String explanation, @Nullable Throwable cause) {
+  private static ProgramException configurationError(
+      String explanation, @Nullable Throwable cause) {
     return new ProgramException(ExitCode.CONFIGURATION, explanation, cause);
   }
 }

@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 @InSection(Section.MONITORING)
 public final class LoginOptions {
   private static final int TOKEN_BYTES = 24;
-  private static final int SHORTEST_TOKEN = 16;
+  private static final int MIN_TOKEN_LENGTH = 16;
 
   @Option(
       names = "--allow-changes",
@@ -74,8 +74,8 @@ public final class LoginOptions {
     }
     SecretFile file = new SecretFile("--token-file", tokenFile);
     String token = file.read();
-    if (token.length() < SHORTEST_TOKEN) {
-      throw file.unusable("it needs at least " + SHORTEST_TOKEN + " characters");
+    if (token.length() < MIN_TOKEN_LENGTH) {
+      throw file.unusable("it needs at least " + MIN_TOKEN_LENGTH + " characters");
     }
     return token;
   }

@@ -44,7 +44,7 @@ public record Tally(long receipts, long sent, long right, Map<Kind, Long> discre
     Counter counter = new Counter();
     rows.forEach(counter::take);
     counter.endMessage();
-    return new Tally(rows.size(), counter.sent, counter.right, counter.discrepancies);
+    return new Tally(rows.size(), counter.sent, counter.correct, counter.discrepancies);
   }
 
   private static final class Counter {
@@ -52,7 +52,7 @@ public record Tally(long receipts, long sent, long right, Map<Kind, Long> discre
     private long[] message = new long[0];
     private long bits;
     private long sent;
-    private long right;
+    private long correct;
 
     void take(long[] row) {
       boolean same = message.length > 0 && message[0] == row[0] && message[1] == row[1];
@@ -70,7 +70,7 @@ public record Tally(long receipts, long sent, long right, Map<Kind, Long> discre
       }
       sent++;
       if (bits == 0) {
-        right++;
+        correct++;
       }
       for (Kind kind : Kind.values()) {
         if ((bits & 1L << kind.ordinal()) != 0) {

@@ -61,14 +61,14 @@ public class SqlDatabase {
       throws SQLException {
     try (Connection connection = dataSource.getConnection()) {
       DatabaseMetaData metaData = connection.getMetaData();
-      String product = metaData.getDatabaseProductName();
+      String productName = metaData.getDatabaseProductName();
       Engine engine =
           Engine.ofUrl(metaData.getURL())
               .orElseThrow(
                   () ->
                       new IllegalArgumentException(
                           "the data source connects to "
-                              + product
+                              + productName
                               + "; use a driver of H2, PostgreSQL, MariaDB or MySQL"));
       return new SqlDatabase(engine, dataSource, settings, () -> true, Optional.empty());
     }

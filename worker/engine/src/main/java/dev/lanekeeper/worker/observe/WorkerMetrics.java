@@ -61,10 +61,10 @@ public final class WorkerMetrics implements ProcessListener, ReceiveListener {
   private final Counter receiveFailures;
   private final Counter leasesLost;
   private final Counter extended;
-  private final Counter notExtended;
+  private final Counter refusedExtensions;
   private final Counter handedBack;
   private final Counter shared;
-  private final Counter notShared;
+  private final Counter sharedRollbacks;
   private final Timer handlerTime;
   private final Timer endToEndTime;
   private final AtomicLong lagMillis = new AtomicLong();
@@ -108,10 +108,10 @@ public final class WorkerMetrics implements ProcessListener, ReceiveListener {
     this.leasesLost = Metric.LEASES_LOST.counter(registry);
     Metric.CLIENT_REBUILT.counter(registry); // Always zero; kept for existing dashboards.
     this.extended = Metric.LEASE_EXTENSIONS.counter(registry, "accepted");
-    this.notExtended = Metric.LEASE_EXTENSIONS.counter(registry, "refused");
+    this.refusedExtensions = Metric.LEASE_EXTENSIONS.counter(registry, "refused");
     this.handedBack = Metric.HANDED_BACK.counter(registry);
     this.shared = Metric.SHARED_TRANSACTIONS.counter(registry, "committed");
-    this.notShared = Metric.SHARED_TRANSACTIONS.counter(registry, "undone");
+    this.sharedRollbacks = Metric.SHARED_TRANSACTIONS.counter(registry, "undone");
     this.handlerTime = Metric.HANDLER.timer(registry);
     this.endToEndTime = Metric.END_TO_END.timer(registry);
     Metric.LAG.gauge(registry, () -> lagMillis.doubleValue() / 1000);
@@ -205,7 +205,7 @@ public final class WorkerMetrics implements ProcessListener, ReceiveListener {
 
   @Override
   public void shared(boolean committed) {
-    (committed ? shared : notShared).increment();
+    (committed ? shared : sharedRollbacks).increment();
   }
 
   @Override
@@ -236,7 +236,7 @@ public final class WorkerMetrics implements ProcessListener, ReceiveListener {
 
   @Override
   public void extended(boolean accepted) {
-    (accepted ? extended : notExtended).increment();
+    (accepted ? extended : refusedExtensions).increment();
   }
 
   @Override

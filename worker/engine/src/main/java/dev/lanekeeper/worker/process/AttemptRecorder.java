@@ -86,7 +86,7 @@ final class AttemptRecorder {
         state.begin(before);
         effects.keep(handle, state.effect()); // First, so the effect is not seen as unknown.
         Reason reason = effects.reason(handle, candidate.incoming(), Reason.ATTEMPTS);
-        String error = state.lastError().orElseGet(() -> unended(known));
+        String error = state.lastError().orElseGet(() -> unfinishedAttemptError(known));
         return Optional.of(candidate.giveUp(handle, group, reason, before, error));
       }
       if (mayHaveCrashed && !suspect.compareAndSet(null, state)) {
@@ -99,7 +99,12 @@ final class AttemptRecorder {
     }
     if (mayHaveCrashed && known.attemptOwner().process().isPresent()) {
       history.record(
-          handle, candidate.incoming(), GroupEvent.FAILED, "", known.started(), unended(known));
+          handle,
+          candidate.incoming(),
+          GroupEvent.FAILED,
+          "",
+          known.started(),
+          unfinishedAttemptError(known));
     }
     candidate.attempts().start(handle, before + 1, state.lastError(), self);
     handle.afterCommit(
@@ -110,7 +115,7 @@ final class AttemptRecorder {
     return Optional.empty();
   }
 
-  private static String unended(AttemptCounter.Known known) {
+  private static String unfinishedAttemptError(AttemptCounter.Known known) {
     return "attempt "
         + known.started()
         + " did not end: the worker stopped or crashed"

@@ -51,16 +51,16 @@ final class DeadLetter implements FailurePolicy {
       Handle handle, IncomingMessage message, MessageGroup group, Reason reason, int attempts) {
     return switch (reason) {
       case CONFLICT -> {
-        boolean isOnRecord = inbox.find(handle, message).isPresent();
-        if (isOnRecord) {
-          leave(handle, message, group); // Keep the inbox row of the earlier message.
+        boolean isRecorded = inbox.find(handle, message).isPresent();
+        if (isRecorded) {
+          removeFromHeldCount(handle, message, group); // Keep the inbox row of the earlier message.
           yield new Outcome.GivenUp(Fate.CONFLICT, reason, group.heldCount() > 0);
         }
         yield passed(handle, message, group, Fate.CONFLICT, reason, attempts);
       }
       // The message belongs to another group, so this group and the dedup key stay unchanged.
       case MISROUTED -> {
-        leave(handle, message, group);
+        removeFromHeldCount(handle, message, group);
         yield new Outcome.GivenUp(Fate.REJECTED, reason, group.heldCount() > 0);
       }
       case STALE -> {
@@ -70,7 +70,7 @@ final class DeadLetter implements FailurePolicy {
       }
       case ENDED, GAP -> {
         inbox.settle(handle, message, Fate.REJECTED, attempts);
-        leave(handle, message, group);
+        removeFromHeldCount(handle, message, group);
         yield new Outcome.GivenUp(Fate.REJECTED, reason, false);
       }
       case ATTEMPTS, PARTLY_APPLIED, REORDERED, UNKNOWN_EFFECT ->
@@ -107,7 +107,7 @@ final class DeadLetter implements FailurePolicy {
     return new Outcome.GivenUp(fate, reason, groups.pass(handle, message, group));
   }
 
-  private void leave(Handle handle, IncomingMessage message, MessageGroup group) {
+  private void removeFromHeldCount(Handle handle, IncomingMessage message, MessageGroup group) {
     int held = group.heldCount() - message.heldBefore();
     groups.change(handle, message.key(), group, group.state(), held, Optional.empty());
   }

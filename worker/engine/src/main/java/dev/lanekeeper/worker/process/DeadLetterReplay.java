@@ -99,19 +99,19 @@ public final class DeadLetterReplay {
     @Override
     public Optional<Outcome> settleUnlessNext(Handle handle, MessageGroup group) {
       boolean isDead = heldMessages.isDead(handle, key, row.position());
-      return isDead && onRecord(handle).filter(known -> known.fate() == Fate.APPLIED).isEmpty()
+      return isDead && findInInbox(handle).filter(known -> known.fate() == Fate.APPLIED).isEmpty()
           ? Optional.empty()
           : Optional.of(new Outcome.Nothing());
     }
 
-    private Optional<KnownMessage> onRecord(Handle handle) {
+    private Optional<KnownMessage> findInInbox(Handle handle) {
       return inbox.find(handle, incoming);
     }
 
     @Override
     public Outcome apply(Handle handle, MessageGroup group, int attempt) {
       heldMessages.remove(handle, key, row.position());
-      if (onRecord(handle).isPresent()) {
+      if (findInInbox(handle).isPresent()) {
         inbox.replaceWithApplied(handle, inboxBody.of(incoming), attempt);
       } else {
         inbox.settle(handle, inboxBody.of(incoming), Fate.APPLIED, attempt);

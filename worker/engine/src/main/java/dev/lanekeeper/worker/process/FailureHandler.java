@@ -70,11 +70,12 @@ final class FailureHandler {
     listeners.notifyListeners(listener -> listener.failed(kind, failure));
     return switch (kind) {
       case ENVIRONMENT -> {
-        int inARow = state.environmentFailed();
-        if (inARow == 1 && failure instanceof UnusableTablesException) {
+        int consecutiveFailures = state.environmentFailed();
+        if (consecutiveFailures == 1 && failure instanceof UnusableTablesException) {
           listeners.notifyListeners(listener -> listener.undecided(failure));
         }
-        yield new Decision(Action.WAIT, delay(failure, inARow), Reason.ATTEMPTS, failure);
+        yield new Decision(
+            Action.WAIT, delay(failure, consecutiveFailures), Reason.ATTEMPTS, failure);
       }
       case REJECTED -> new Decision(Action.GIVE_UP, Duration.ZERO, rejection(failure), failure);
       case FAILED -> {
@@ -148,10 +149,11 @@ final class FailureHandler {
         listener ->
             listener.failed(
                 FailureClassifier.Kind.ENVIRONMENT, UnusableTablesException.explain(failure)));
-    int inARow = state.environmentFailed();
-    if (inARow == 1 && classifier.classify(failure) != FailureClassifier.Kind.ENVIRONMENT) {
+    int consecutiveFailures = state.environmentFailed();
+    if (consecutiveFailures == 1
+        && classifier.classify(failure) != FailureClassifier.Kind.ENVIRONMENT) {
       listeners.notifyListeners(listener -> listener.undecided(failure));
     }
-    return new Outcome.TryAgain(delay(failure, inARow), failure);
+    return new Outcome.TryAgain(delay(failure, consecutiveFailures), failure);
   }
 }

@@ -21,7 +21,7 @@ public final class ProcessingState {
   private final Supplier<Duration> sinceDelivery;
   private @Nullable DedupKey dedupKey;
   private boolean cautious;
-  private boolean alone;
+  private boolean excludedFromSharing;
   private boolean refused;
   private boolean tooLarge;
   private volatile boolean partlyApplied;
@@ -137,12 +137,12 @@ public final class ProcessingState {
 
   /** Returns whether the message may share a transaction, which only a first attempt may. */
   public boolean mayShare() {
-    return !alone && !cautious && current == 0;
+    return !excludedFromSharing && !cautious && current == 0;
   }
 
   /** Excludes the message from shared transactions. */
   void excludeFromSharing() {
-    alone = true;
+    excludedFromSharing = true;
   }
 
   /** Records that the fast path refused the message, so that later attempts skip it. */

@@ -15,8 +15,8 @@ final class TimeoutStreak {
    */
   static final int THRESHOLD_WITHOUT_PROGRESS = 10;
 
-  private int inARow;
-  private long settledAtTheFirst;
+  private int consecutiveTimeouts;
+  private long settledAtFirstTimeout;
 
   /**
    * Counts a timeout, and returns whether the threshold is reached.
@@ -24,16 +24,16 @@ final class TimeoutStreak {
    * @param settledSoFar how many messages this process has settled
    */
   boolean isOwnFault(long settledSoFar) {
-    if (inARow == 0) {
-      settledAtTheFirst = settledSoFar;
+    if (consecutiveTimeouts == 0) {
+      settledAtFirstTimeout = settledSoFar;
     }
-    inARow++;
-    return inARow >= THRESHOLD_WITHOUT_PROGRESS
-        || (inARow >= THRESHOLD && settledSoFar > settledAtTheFirst);
+    consecutiveTimeouts++;
+    return consecutiveTimeouts >= THRESHOLD_WITHOUT_PROGRESS
+        || (consecutiveTimeouts >= THRESHOLD && settledSoFar > settledAtFirstTimeout);
   }
 
   /** Restarts the count after another kind of failure. */
   void reset() {
-    inARow = 0;
+    consecutiveTimeouts = 0;
   }
 }

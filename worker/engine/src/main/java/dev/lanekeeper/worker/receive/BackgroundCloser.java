@@ -16,16 +16,16 @@ final class BackgroundCloser {
    * A push client waits for its long polls first, which takes up to 23 s (ops/rocketmq.md, "Long
    * polls").
    */
-  private static final Duration LIMIT = Duration.ofSeconds(40);
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(40);
 
-  private final List<CompletableFuture<Void>> underWay = new ArrayList<>();
+  private final List<CompletableFuture<Void>> pending = new ArrayList<>();
 
   /** Closes a client; returns at once. */
   synchronized void add(AutoCloseable client) {
-    underWay.removeIf(CompletableFuture::isDone);
-    underWay.add(
+    pending.removeIf(CompletableFuture::isDone);
+    pending.add(
         CompletableFuture.runAsync(
-            () -> BoundedClose.close(client, LIMIT), BackgroundCloser::runInBackground));
+            () -> BoundedClose.close(client, CLOSE_TIMEOUT), BackgroundCloser::runInBackground));
   }
 
   private static void runInBackground(Runnable task) {
@@ -38,14 +38,14 @@ final class BackgroundCloser {
   boolean await(Duration limit) {
     CompletableFuture<Void> all;
     synchronized (this) {
-      all = CompletableFuture.allOf(underWay.toArray(CompletableFuture[]::new));
+      all = CompletableFuture.allOf(pending.toArray(CompletableFuture[]::new));
     }
     try {
       all.get(limit.toMillis(), TimeUnit.MILLISECONDS);
       return true;
     } catch (ExecutionException | TimeoutException late) {
       return false;
-    } catch (InterruptedException hurried) {
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       return false;
     }

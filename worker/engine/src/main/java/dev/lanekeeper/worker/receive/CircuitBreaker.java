@@ -34,7 +34,7 @@ public final class CircuitBreaker {
   private volatile long failures;
   private final FailureStreak streak;
   private boolean held;
-  private boolean workedWhileHeld;
+  private boolean hasPendingSuccess;
   private long since;
 
   /**
@@ -121,14 +121,14 @@ public final class CircuitBreaker {
    */
   synchronized boolean hold() {
     held = open;
-    workedWhileHeld = false;
+    hasPendingSuccess = false;
     return open;
   }
 
   /** Returns and clears the flag for a success while the breaker was held open. */
   synchronized boolean takePendingSuccess() {
-    boolean succeeded = workedWhileHeld;
-    workedWhileHeld = false;
+    boolean succeeded = hasPendingSuccess;
+    hasPendingSuccess = false;
     return succeeded;
   }
 
@@ -142,7 +142,7 @@ public final class CircuitBreaker {
 
   private synchronized void end() {
     if (held) {
-      workedWhileHeld = true;
+      hasPendingSuccess = true;
       return;
     }
     if (open) {

@@ -21,12 +21,12 @@ import org.slf4j.LoggerFactory;
  */
 public final class Recovery implements Runnable {
   private static final Logger log = LoggerFactory.getLogger(Recovery.class);
-  private static final Duration QUIET_TRIAL = Duration.ofSeconds(5);
+  private static final Duration QUIET_TRIAL_TIME = Duration.ofSeconds(5);
 
   /** Exceeds the default timeouts of the database. */
   private static final Duration MAX_TRIAL_TIME = Duration.ofMinutes(2);
 
-  private static final IntervalFunction PAUSES =
+  private static final IntervalFunction PROBE_BACKOFF =
       IntervalFunction.ofExponentialRandomBackoff(
           Duration.ofMillis(500), 2, 0.5, Duration.ofSeconds(10));
 
@@ -122,7 +122,7 @@ public final class Recovery implements Runnable {
 
   private void waitForNextProbe() {
     pauses++;
-    nextProbe = nanoTime.getAsLong() + Duration.ofMillis(PAUSES.apply(pauses)).toNanos();
+    nextProbe = nanoTime.getAsLong() + Duration.ofMillis(PROBE_BACKOFF.apply(pauses)).toNanos();
   }
 
   private void probe() {
@@ -157,7 +157,7 @@ public final class Recovery implements Runnable {
       close();
     } else if (settling.failures() != failuresBefore) {
       pause();
-    } else if (now - quietSince > QUIET_TRIAL.toNanos()
+    } else if (now - quietSince > QUIET_TRIAL_TIME.toNanos()
         || now - trialBegan > MAX_TRIAL_TIME.toNanos()) {
       settling.worked();
       close();

@@ -23,7 +23,7 @@ public final class SimpleReceiver implements Receiver {
    */
   public static final Duration LONG_POLL = Duration.ofSeconds(5);
 
-  private static final Duration CLIENT_CLOSE = Duration.ofSeconds(5);
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
   private final Parts parts;
   private final ScheduledExecutorService timer;
@@ -121,14 +121,14 @@ public final class SimpleReceiver implements Receiver {
     threads.shutdownNow();
     boolean finished = dispatcher.close(disconnectTimeout.dividedBy(2));
     Duration left = work.plus(disconnectTimeout).minusNanos(parts.nanoTime().getAsLong() - start);
-    BoundedClose.close(consumer, left.compareTo(CLIENT_CLOSE) < 0 ? left : CLIENT_CLOSE);
+    BoundedClose.close(consumer, left.compareTo(CLOSE_TIMEOUT) < 0 ? left : CLOSE_TIMEOUT);
     return finished;
   }
 
   private void awaitLoops(Duration limit) {
     try {
       threads.awaitTermination(limit.toMillis(), TimeUnit.MILLISECONDS);
-    } catch (InterruptedException hurried) {
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }
   }

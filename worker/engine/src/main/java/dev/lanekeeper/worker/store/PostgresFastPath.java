@@ -128,24 +128,27 @@ final class PostgresFastPath implements FastPath {
       Handle handle, List<IncomingMessage> messages, int attempt) {
     List<IncomingMessage> refused = List.of();
     for (int from = 0; from < messages.size() && refused.isEmpty(); ) {
-      List<IncomingMessage> alike = alike(messages.subList(from, messages.size()));
-      refused = enterAlike(handle, alike, attempt);
-      from += alike.size();
+      List<IncomingMessage> sameStatement = sameStatement(messages.subList(from, messages.size()));
+      refused = enterBatch(handle, sameStatement, attempt);
+      from += sameStatement.size();
     }
     return refused;
   }
 
-  private List<IncomingMessage> alike(List<IncomingMessage> messages) {
+  private List<IncomingMessage> sameStatement(List<IncomingMessage> messages) {
     String sql = sql(messages.get(0));
     return messages.stream().takeWhile(incoming -> sql(incoming).equals(sql)).toList();
   }
 
-  private List<IncomingMessage> enterAlike(
-      Handle handle, List<IncomingMessage> alike, int attempt) {
-    PreparedBatch batch = handle.prepareBatch(sql(alike.get(0)));
-    alike.forEach(incoming -> bind(batch, incoming, attempt).add());
+  private List<IncomingMessage> enterBatch(
+      Handle handle, List<IncomingMessage> sameStatement, int attempt) {
+    PreparedBatch batch = handle.prepareBatch(sql(sameStatement.get(0)));
+    sameStatement.forEach(incoming -> bind(batch, incoming, attempt).add());
     int[] rows = batch.execute();
-    return IntStream.range(0, rows.length).filter(i -> rows[i] != 1).mapToObj(alike::get).toList();
+    return IntStream.range(0, rows.length)
+        .filter(i -> rows[i] != 1)
+        .mapToObj(sameStatement::get)
+        .toList();
   }
 
   private String sql(IncomingMessage incoming) {

@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
       "  java -jar worker.jar groups list --by-error --state parked --output json"
     })
 final class ListGroups implements Callable<Integer> {
-  private static final Set<GroupState> NOT_MOVING =
+  private static final Set<GroupState> BLOCKED_STATES =
       EnumSet.of(GroupState.WAITING, GroupState.PARKED, GroupState.PAUSED);
 
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -56,7 +56,7 @@ final class ListGroups implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    Set<GroupState> wanted = states.isEmpty() ? NOT_MOVING : EnumSet.copyOf(states);
+    Set<GroupState> wanted = states.isEmpty() ? BLOCKED_STATES : EnumSet.copyOf(states);
     Table table = byError ? byError(wanted) : all(wanted);
     table.print(spec.commandLine().getOut(), output.format());
     return ExitCode.OK.code();

@@ -111,7 +111,7 @@ record LedgerEntry(
   private static BigDecimal stripped(BigDecimal amount) {
     try {
       return amount.stripTrailingZeros();
-    } catch (ArithmeticException beyondAllBounds) {
+    } catch (ArithmeticException overflow) {
       return amount;
     }
   }
