@@ -38,15 +38,15 @@ class MissingBrokerTest {
   @EachDatabase
   void restartedWorkerReportsTheBrokerUntilItReturns(Engine engine) {
     try (ProcessingFixture fixture = fixture(engine)) {
-      see(watch(fixture, new SimpleMeterRegistry()), "a", "b");
+      observeRoute(watch(fixture, new SimpleMeterRegistry()), "a", "b");
       BrokerWatch restarted = watch(fixture, registry);
 
-      see(restarted, "a");
-      see(restarted, "a");
+      observeRoute(restarted, "a");
+      observeRoute(restarted, "a");
       assertThat(restarted.missing()).containsExactly("b");
       assertThat(gauge("brokers.missing")).isEqualTo(1);
 
-      see(restarted, "a", "b", "c");
+      observeRoute(restarted, "a", "b", "c");
       assertThat(gauge("brokers.missing")).isZero();
     }
   }
@@ -71,7 +71,7 @@ class MissingBrokerTest {
       fixture.processing().gapTimeout().confirmReceiving();
       assertThat(fixture.query("select began_at from receiving_period")).isEmpty();
 
-      see(watch, "a", "b");
+      observeRoute(watch, "a", "b");
       fixture.processing().gapTimeout().confirmReceiving();
       assertThat(fixture.query("select began_at from receiving_period")).hasSize(1);
     }
@@ -86,7 +86,7 @@ class MissingBrokerTest {
 
       assertThat(follow(fixture, "brokers retire").exitCode()).isZero();
 
-      see(watch, "a");
+      observeRoute(watch, "a");
       assertThat(gauge("brokers.missing")).isZero();
       assertThat(fixture.query("select reason from operator_action"))
           .containsExactly("b: disk lost");
@@ -115,8 +115,8 @@ class MissingBrokerTest {
 
   private BrokerWatch watchWithoutB(ProcessingFixture fixture) {
     BrokerWatch watch = watch(fixture, registry);
-    see(watch, "a", "b");
-    see(watch, "a");
+    observeRoute(watch, "a", "b");
+    observeRoute(watch, "a");
     return watch;
   }
 
@@ -125,7 +125,7 @@ class MissingBrokerTest {
         fixture.database().jdbi(), GROUP, "test", () -> route, new BrokerMonitor(meters, "test"));
   }
 
-  private void see(BrokerWatch watch, String... brokers) {
+  private void observeRoute(BrokerWatch watch, String... brokers) {
     route = Optional.of(Set.of(brokers));
     watch.readRoute();
     watch.update();

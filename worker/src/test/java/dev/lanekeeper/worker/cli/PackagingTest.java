@@ -23,7 +23,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
-/** The files under ops/ that start workers: sound settings, few rights, and time to stop. */
+/**
+ * The deployment files in ops/ have valid settings, minimal privileges and enough time for a
+ * graceful shutdown.
+ */
 class PackagingTest {
   private static final Path OPS = Path.of("..", "ops");
   private static final int DRAIN_SECONDS = 30;
@@ -33,7 +36,7 @@ class PackagingTest {
   private final YAMLMapper yaml = new YAMLMapper();
 
   @Test
-  void settingsOfTheUnitAreSound() throws IOException {
+  void systemdSettingsAreValid() throws IOException {
     Map<String, String> environment = new HashMap<>();
     for (String line : Files.readAllLines(OPS.resolve("systemd/lanekeeper-worker.service"))) {
       if (line.startsWith("Environment=")) {
@@ -41,18 +44,18 @@ class PackagingTest {
         environment.put(pair[0], pair[1].replace("%L", folder.toString()));
       }
     }
-    requireSound(environment, OPS.resolve("systemd/worker.properties"));
+    assertValidSettings(environment, OPS.resolve("systemd/worker.properties"));
   }
 
   @Test
-  void settingsOfTheComposeFileAreSound() throws IOException {
+  void composeSettingsAreValid() throws IOException {
     JsonNode compose = yaml.readTree(OPS.resolve("compose.yaml").toFile());
     Map<String, String> environment = new HashMap<>();
     compose
         .path("x-worker")
         .path("environment")
         .forEachEntry((name, value) -> environment.put(name, value.asString()));
-    requireSound(environment, Files.createFile(folder.resolve("empty.properties")));
+    assertValidSettings(environment, Files.createFile(folder.resolve("empty.properties")));
   }
 
   /** RocketMQ's image runs as uid 3000, and its brokers here create no consumer group. */
@@ -83,24 +86,25 @@ class PackagingTest {
   }
 
   @Test
-  void settingsOfTheDeploymentAreSound() throws IOException {
+  void kubernetesSettingsAreValid() throws IOException {
     Map<String, String> environment = new HashMap<>();
     for (JsonNode variable : container().path("env")) {
       environment.put(variable.path("name").asString(), variable.path("value").asString());
     }
     JsonNode settings = manifest("ConfigMap").path("data").path("worker.properties");
-    requireSound(
+    assertValidSettings(
         environment, Files.writeString(folder.resolve("worker.properties"), settings.asString()));
   }
 
-  private void requireSound(Map<String, String> environment, Path file) throws IOException {
-    Map<String, String> here = new HashMap<>(environment);
+  private void assertValidSettings(Map<String, String> environment, Path file) throws IOException {
+    Map<String, String> localEnvironment = new HashMap<>(environment);
     Path secret = Files.writeString(folder.resolve("secret"), "secret");
-    here.replaceAll((name, value) -> name.endsWith("_FILE") ? secret.toString() : value);
+    localEnvironment.replaceAll(
+        (name, value) -> name.endsWith("_FILE") ? secret.toString() : value);
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
     int exitCode =
-        new Program(here, new PrintWriter(out), new PrintWriter(err))
+        new Program(localEnvironment, new PrintWriter(out), new PrintWriter(err))
             .run(
                 WorkerCommand.line((message, handle) -> Optional.empty()),
                 "config",
@@ -111,7 +115,7 @@ class PackagingTest {
   }
 
   @Test
-  void workersOfTheComposeFileHaveFewRightsAndTimeToStop() {
+  void composeWorkersHaveMinimalPrivilegesAndAGracePeriod() {
     JsonNode compose = yaml.readTree(OPS.resolve("compose.yaml").toFile());
     JsonNode worker = compose.path("x-worker");
     assertThat(worker.path("read_only").asBoolean()).isTrue();
@@ -125,7 +129,7 @@ class PackagingTest {
   }
 
   @Test
-  void consoleOfTheComposeFileIsWhereRunbooksLinkTo() throws IOException {
+  void composeConsoleUsesThePortThatRunbooksLinkTo() throws IOException {
     JsonNode services = yaml.readTree(OPS.resolve("compose.yaml").toFile()).path("services");
     List<String> addresses =
         services
@@ -140,21 +144,21 @@ class PackagingTest {
   }
 
   @Test
-  void podsHaveFewRightsTimeToStopAndProbesThatAreThere() {
+  void podsHaveMinimalPrivilegesAGracePeriodAndProbes() {
     JsonNode pod = manifest("Deployment").path("spec").path("template").path("spec");
     assertThat(pod.path("terminationGracePeriodSeconds").asInt()).isGreaterThan(DRAIN_SECONDS + 5);
     assertThat(pod.path("securityContext").path("runAsNonRoot").asBoolean()).isTrue();
     assertThat(pod.path("automountServiceAccountToken").asBoolean(true)).isFalse();
-    JsonNode rights = container().path("securityContext");
-    assertThat(rights.path("readOnlyRootFilesystem").asBoolean()).isTrue();
-    assertThat(rights.path("allowPrivilegeEscalation").asBoolean(true)).isFalse();
+    JsonNode securityContext = container().path("securityContext");
+    assertThat(securityContext.path("readOnlyRootFilesystem").asBoolean()).isTrue();
+    assertThat(securityContext.path("allowPrivilegeEscalation").asBoolean(true)).isFalse();
     assertThat(probe("startupProbe")).isEqualTo("/startupz");
     assertThat(probe("readinessProbe")).isEqualTo("/readyz");
     assertThat(probe("livenessProbe")).isEqualTo("/livez");
   }
 
   @Test
-  void serviceBudgetAndPolicyMeanThePodsOfTheDeployment() {
+  void serviceBudgetAndPolicySelectThePodsOfTheDeployment() {
     JsonNode labels =
         manifest("Deployment").path("spec").path("template").path("metadata").path("labels");
     assertThat(manifest("Service").path("spec").path("selector")).isEqualTo(labels);
@@ -184,7 +188,7 @@ class PackagingTest {
 
   @ParameterizedTest
   @CsvSource({"console, Deployment, /livez", "migrate, Job, ''"})
-  void consoleAndMigrationUseTheImageAndRightsOfTheWorkers(
+  void consoleAndMigrationUseTheWorkersImageAndSecurityContext(
       String command, String kind, String probe) throws IOException {
     JsonNode container = manifest(command, kind).findValue("containers").path(0);
     Map<String, String> environment = new HashMap<>();
@@ -195,7 +199,7 @@ class PackagingTest {
                 environment.put(
                     variable.path("name").asString(), variable.path("value").asString()));
 
-    requireSound(environment, Files.createFile(folder.resolve("empty.properties")));
+    assertValidSettings(environment, Files.createFile(folder.resolve("empty.properties")));
     assertThat(container.at("/args/0").asString()).isEqualTo(command);
     assertThat(container.at("/livenessProbe/httpGet/path").asString("")).isEqualTo(probe);
     assertThat(container.path("image")).isEqualTo(container().path("image"));
@@ -207,27 +211,29 @@ class PackagingTest {
   void imageRunsTheJvmAsProcessOneAndNotAsRoot(String program) throws IOException {
     List<String> lines = instructions(program);
     assertThat(lines).contains("USER 10001:10001", "STOPSIGNAL SIGTERM");
-    JsonNode command = yaml.readTree(only(lines, "ENTRYPOINT ").substring("ENTRYPOINT ".length()));
+    JsonNode command =
+        yaml.readTree(lineStartingWith(lines, "ENTRYPOINT ").substring("ENTRYPOINT ".length()));
     assertThat(command.isArray()).isTrue();
     assertThat(command.path(0).asString()).isEqualTo("java");
     assertThat(command.path(command.size() - 1).asString())
         .isEqualTo("/opt/lanekeeper/" + program + ".jar");
   }
 
-  /** Without the options for the log, the JVM tells users of an archive that does not fit. */
+  /** Without the -Xlog options, the JVM prints a warning if the CDS archive does not match. */
   @ParameterizedTest
   @ValueSource(strings = {"worker", "producer-tool"})
   void imageStartsWithTheClassesThatItsBuildArchived(String program) throws IOException {
     List<String> lines = instructions(program);
     String archive = "/opt/lanekeeper/" + program + ".jsa";
-    assertThat(only(lines, "RUN --mount")).contains("-XX:ArchiveClassesAtExit=" + archive + " ");
-    assertThat(only(lines, "ENTRYPOINT "))
+    assertThat(lineStartingWith(lines, "RUN --mount"))
+        .contains("-XX:ArchiveClassesAtExit=" + archive + " ");
+    assertThat(lineStartingWith(lines, "ENTRYPOINT "))
         .contains("\"-XX:SharedArchiveFile=" + archive + "\"")
         .contains("\"-Xlog:cds=off\"", "\"-Xlog:cds+dynamic=off\"");
   }
 
   @Test
-  void unitsAreSoundAndLocked() throws Exception {
+  void systemdUnitsAreValidAndHardened() throws Exception {
     Tool systemd = Tool.onThePath("systemd-analyze", "systemd");
     Path units = OPS.resolve("systemd");
     for (String unit : List.of("lanekeeper-worker.service", "lanekeeper-migrate.service")) {
@@ -235,7 +241,7 @@ class PackagingTest {
       systemd.run(units, "security", "--offline=true", "--threshold=20", "./" + unit);
     }
     List<String> lines = Files.readAllLines(units.resolve("lanekeeper-worker.service"));
-    String stop = only(lines, "TimeoutStopSec=");
+    String stop = lineStartingWith(lines, "TimeoutStopSec=");
     assertThat(Integer.parseInt(stop.substring("TimeoutStopSec=".length())))
         .isGreaterThan(DRAIN_SECONDS + 5);
   }
@@ -253,7 +259,7 @@ class PackagingTest {
   }
 
   @Test
-  void demoExplainsItselfInAnyFolder() throws Exception {
+  void demoPrintsItsHelpFromAnyFolder() throws Exception {
     assertThat(Tool.onThePath("bash", "bash").run(OPS.resolve("grafana"), "../demo", "--help"))
         .contains("usage: ops/demo");
   }
@@ -282,8 +288,9 @@ class PackagingTest {
   void imageLoadsZstdFromOutsideTheTemporaryFolder(String program) throws IOException {
     String library = "/opt/lanekeeper/libzstd-jni.so";
 
-    assertThat(only(instructions(program), "COPY --from=zstd")).endsWith(library);
-    assertThat(only(instructions(program), "ENTRYPOINT")).contains("-DZstdNativePath=" + library);
+    assertThat(lineStartingWith(instructions(program), "COPY --from=zstd")).endsWith(library);
+    assertThat(lineStartingWith(instructions(program), "ENTRYPOINT"))
+        .contains("-DZstdNativePath=" + library);
   }
 
   private JsonNode manifest(String kind) {
@@ -308,7 +315,7 @@ class PackagingTest {
         .toList();
   }
 
-  private static String only(List<String> lines, String start) {
+  private static String lineStartingWith(List<String> lines, String start) {
     return lines.stream().filter(line -> line.startsWith(start)).findFirst().orElseThrow();
   }
 }

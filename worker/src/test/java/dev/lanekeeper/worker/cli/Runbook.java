@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 record Runbook(String anchor, String text) {
   private static final Path PAGE = Path.of("..", "ops", "README.md");
 
-  /** In back quotes, or on a line of its own, where a comment may follow. */
+  /** Matches a command in backticks, or on its own line with an optional trailing comment. */
   private static final Pattern COMMAND =
       Pattern.compile(
           "(?:`(?:java -jar )?(?:worker\\.jar )?|-jar worker\\.jar )"
@@ -43,15 +43,15 @@ record Runbook(String anchor, String text) {
         .orElseThrow();
   }
 
-  /** The worker's commands, without what starts the program, in the page's order. */
+  /** Returns the runbook's commands in order, without the {@code java -jar worker.jar} prefix. */
   List<String> commands() {
     return COMMAND.matcher(text).results().map(found -> found.group(1).strip()).distinct().toList();
   }
 
   /**
-   * The command that begins so, as words.
+   * Returns the arguments of the first command with the given prefix.
    *
-   * @param values what stands for GROUP, FILE and the like
+   * @param values replacements for placeholders such as GROUP and FILE
    */
   String[] command(String start, Map<String, String> values) {
     List<String> found = commands().stream().filter(it -> it.startsWith(start)).toList();
@@ -59,7 +59,7 @@ record Runbook(String anchor, String text) {
     return words(found.get(0), values);
   }
 
-  /** The words of a command as a shell reads them. */
+  /** Splits a command into arguments as a shell would, and replaces placeholders. */
   static String[] words(String command, Map<String, String> values) {
     return WORD.matcher(command)
         .results()

@@ -20,11 +20,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every command of the worker that the runbooks name with its arguments does what they say. */
+/** Runs every worker command that the runbooks show with arguments. */
 class RunbookTest {
   private static final Path RUNBOOKS = Path.of("..", "ops", "README.md");
 
-  /** In back quotes, or on a line of its own, where a comment may follow. */
+  /** Matches a command in backticks, or on its own line with an optional trailing comment. */
   private static final Pattern COMMAND =
       Pattern.compile(
           "(?:`(?:worker\\.jar )?|-jar worker\\.jar )"
@@ -50,7 +50,7 @@ class RunbookTest {
 
   @ParameterizedTest
   @MethodSource("commands")
-  void commandWorksAsItStands(String command) throws IOException {
+  void commandWorksAsWritten(String command) throws IOException {
     fixture.handlerFails();
     fixture.processToTheEnd(sequenced("A", 1));
     if (command.startsWith("groups pause") || command.startsWith("groups resume")) {
@@ -69,9 +69,9 @@ class RunbookTest {
 
     CommandRun run = run(command);
 
-    // There are no receipts and no effects here: such a command is understood, and finds nothing.
-    boolean isOfGroups = command.startsWith("groups") || command.startsWith("dead-letters");
-    ExitCode expected = isOfGroups ? ExitCode.OK : ExitCode.DATA;
+    // The fixture has no receipts or effects, so commands for those parse but find nothing.
+    boolean isGroupCommand = command.startsWith("groups") || command.startsWith("dead-letters");
+    ExitCode expected = isGroupCommand ? ExitCode.OK : ExitCode.DATA;
     assertThat(run.exitCode()).as(run.out() + run.err()).isEqualTo(expected.code());
   }
 

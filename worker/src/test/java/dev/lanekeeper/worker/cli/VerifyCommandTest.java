@@ -13,7 +13,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code verify} refuses before it looks into a database. */
+/** Tests the argument checks that {@code verify} makes before it opens the database. */
 class VerifyCommandTest {
   @TempDir private Path folder = Path.of("");
 
@@ -56,7 +56,7 @@ class VerifyCommandTest {
   }
 
   @Test
-  void emptyReceiptsProveNothing() throws IOException {
+  void emptyReceiptsFileIsRefused() throws IOException {
     Path receipts = Files.createFile(folder.resolve("sent.jsonl"));
 
     Result run = run("--receipts", receipts, "--details", folder.resolve("details"));

@@ -18,13 +18,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
-/** What can only fail later and far from its cause is refused when it is configured. */
+/** Invalid settings are refused at startup instead of causing an obscure failure later. */
 class BoundsTest {
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(3);
 
-  /** Servers before 5.4.0 take 119 characters of both together; the doctor tells that. */
+  /** Servers before 5.4.0 limit both names together to 119 characters, which doctor reports. */
   @Test
-  void namesThatNewServersTakeAreTaken() {
+  void namesUpToTheLimitsOfCurrentServersAreAccepted() {
     assertThat(receive("--topic", "t".repeat(127), "--group", "g".repeat(120)).topic())
         .hasSize(127);
     assertRefused(() -> receive("--topic", "t".repeat(128)), "--topic has to be 1 to 127 letters");
@@ -33,7 +33,7 @@ class BoundsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "with space", "schräg", "a:b", "%RETRY%x"})
-  void namesThatRocketMqDoesNotTakeAreRefused(String name) {
+  void namesThatAreInvalidInRocketMqAreRefused(String name) {
     assertRefused(() -> receive("--topic", name), "--topic has to be 1 to 127 letters");
     assertRefused(() -> receive("--group", name), "--group has to be 1 to 120 letters");
   }
@@ -48,15 +48,15 @@ class BoundsTest {
 
   @ParameterizedTest
   @CsvSource({"simple, 3s, 7, 5", "simple, 6900ms, 7, 5", "push, 27s, 28, 23"})
-  void timeToStopThatIsOverBeforeTheLastReceiveReturnsIsRefused(
-      String mode, String timeout, int least, int receive) {
+  void drainTimeoutShorterThanAReceiveIsRefused(
+      String mode, String timeout, int minSeconds, int receive) {
 
-    ConsumerSettings life = stopping(mode, "--drain-timeout=" + timeout);
+    ConsumerSettings life = shutdownSettings(mode, "--drain-timeout=" + timeout);
     assertRefused(
         () -> life.drainTime(REQUEST_TIMEOUT),
         "--drain-timeout has to be at least %ds in this mode: a receive can take %ds"
-            .formatted(least, receive));
-    ConsumerSettings enough = stopping(mode, "--drain-timeout=" + least + "s");
+            .formatted(minSeconds, receive));
+    ConsumerSettings enough = shutdownSettings(mode, "--drain-timeout=" + minSeconds + "s");
     assertThat(enough.drainTime(REQUEST_TIMEOUT).work())
         .isGreaterThanOrEqualTo(Duration.ofSeconds(receive));
   }
@@ -74,20 +74,20 @@ class BoundsTest {
   }
 
   @Test
-  void batchIsFixedOnlyWhereItIsAskedFor() {
+  void batchSizeIsFixedOnlyIfConfigured() {
     assertThat(receive().batch()).isEmpty();
     assertThat(receive("--receive-batch=2").batch()).hasValue(2);
   }
 
   @Test
-  void partOfTheTimeToStopIsKeptForTheFarewell() {
-    assertThat(stopping("push").drainTime(REQUEST_TIMEOUT))
+  void partOfTheDrainTimeoutIsReservedForDisconnecting() {
+    assertThat(shutdownSettings("push").drainTime(REQUEST_TIMEOUT))
         .isEqualTo(new DrainTime(Duration.ofSeconds(25), Duration.ofSeconds(5)));
     assertThat(parse(new LifeOptions(), "--drain-timeout=10s").drainTime(REQUEST_TIMEOUT))
         .isEqualTo(new DrainTime(Duration.ofSeconds(8), Duration.ofSeconds(2)));
   }
 
-  private static ConsumerSettings stopping(String mode, String... arguments) {
+  private static ConsumerSettings shutdownSettings(String mode, String... arguments) {
     return parse(new LifeOptions(), arguments).withDefault(EngineSetting.MODE, mode);
   }
 

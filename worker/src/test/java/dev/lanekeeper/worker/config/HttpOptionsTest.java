@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** What the http handler is told wrong is told before anything is opened. */
+/** Invalid settings of the HTTP handler are reported before any resource is opened. */
 class HttpOptionsTest {
   private static final String URL = "--http-url=https://host/";
 
@@ -53,7 +53,7 @@ class HttpOptionsTest {
   }
 
   @Test
-  void secretThatIsTooShortIsRefusedAndNotTold() throws Exception {
+  void shortSecretIsRefusedAndNotPrinted() throws Exception {
     Path file = Files.writeString(folder.resolve("secret"), "hunter2\n");
     HandlerOptions options = parse("--handler=http", URL, "--http-secret-file=" + file);
     assertRefused(options, "it has 7 bytes; at least 24 are needed");
@@ -89,7 +89,7 @@ class HttpOptionsTest {
   }
 
   @Test
-  void secretThatIsNoBase64IsRefusedAndNotTold() throws Exception {
+  void invalidBase64SecretIsRefusedAndNotPrinted() throws Exception {
     Path file = Files.writeString(folder.resolve("secret"), "whsec_hunter2-hunter2-hunter2\n");
     HandlerOptions options = parse("--handler=http", URL, "--http-secret-file=" + file);
     assertRefused(options, "the text after whsec_ is not base64");
@@ -97,7 +97,7 @@ class HttpOptionsTest {
   }
 
   @Test
-  void typesMakeItOneOfSeveral() {
+  void httpTypesOptionDeclaresTheHandlersTypes() {
     assertThat(parse("--http-types=a,b").builtIn(List.of()))
         .singleElement()
         .satisfies(provider -> assertThat(provider.types()).containsExactlyInAnyOrder("a", "b"));

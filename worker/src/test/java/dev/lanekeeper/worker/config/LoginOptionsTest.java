@@ -13,17 +13,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** Who may change something in the console is clear before it starts. */
+/** The console's login options are validated before it starts. */
 class LoginOptionsTest {
   @TempDir Path folder = Path.of("");
 
   @Test
-  void consoleReadsByDefault() {
+  void consoleIsReadOnlyByDefault() {
     assertThat(parse().login(true)).isEmpty();
   }
 
   @Test
-  void everyStartHasATokenOfItsOwn() {
+  void everyStartGeneratesANewToken() {
     LoginOptions options = parse("--allow-changes");
     assertThat(options.isTokenNew()).isTrue();
     assertThat(options.login(false).orElseThrow().token().orElseThrow())
@@ -32,7 +32,7 @@ class LoginOptionsTest {
   }
 
   @Test
-  void tokenOfAFileStaysTheSame() throws Exception {
+  void tokenIsReadFromAFileAndMustBeLongEnough() throws Exception {
     Path file = Files.writeString(folder.resolve("token"), "correct-horse-battery\n");
     LoginOptions options = parse("--allow-changes", "--token-file=" + file);
     assertThat(options.isTokenNew()).isFalse();
@@ -53,7 +53,7 @@ class LoginOptionsTest {
     "--allow-changes --user-header=X-User --token-file=t, true, use either",
     "--allow-changes --user-header=X:User, true, has to be the name of a header",
   })
-  void optionsThatDoNotFitAreRefused(String options, boolean hasPublicUrl, String message) {
+  void invalidOptionCombinationsAreRefused(String options, boolean hasPublicUrl, String message) {
     LoginOptions parsed = parse(options.split(" "));
     assertThatThrownBy(() -> parsed.login(hasPublicUrl))
         .isInstanceOf(ProgramException.class)

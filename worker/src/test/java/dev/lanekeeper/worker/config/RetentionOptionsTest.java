@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class RetentionOptionsTest {
   @Test
-  void defaultsKeepWhatCanComeAgain() {
+  void defaultsCoverTheRedeliveryHorizon() {
     assertThat(retention().retention())
         .contains(new Retention(Duration.ofDays(7), Duration.ofDays(90)));
     assertThat(retention("--purge", "--inbox-retention", "4d").retention())
@@ -45,7 +45,7 @@ class RetentionOptionsTest {
   }
 
   @Test
-  void poolHasThreeMoreThanHandlersAndNeverLessThanTwo() {
+  void poolSizeDefaultsToConcurrencyPlusThreeAndIsAtLeastTwo() {
     assertThat(pool()).isEqualTo(19);
     assertThat(pool("--db-pool-size", "2")).isEqualTo(2);
     assertThatThrownBy(() -> pool("--db-pool-size", "1"))
@@ -56,7 +56,7 @@ class RetentionOptionsTest {
   }
 
   @Test
-  void oneConnectionIsKeptForUpkeep() {
+  void oneConnectionIsReservedForMaintenance() {
     assertThat(PoolSizes.handlers(Engine.POSTGRESQL, 16, 19)).isEqualTo(16);
     assertThat(PoolSizes.handlers(Engine.POSTGRESQL, 16, 17)).isEqualTo(16);
     assertThat(PoolSizes.handlers(Engine.POSTGRESQL, 16, 16)).isEqualTo(15);

@@ -9,17 +9,18 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class SharedTransactionsTest {
-  private static final MessageHandler SAYS_NOTHING = (message, handle) -> Optional.empty();
+  private static final MessageHandler DEFAULT_HANDLER = (message, handle) -> Optional.empty();
 
   @Test
   void handlerDecidesWhetherMessagesShareTransactions() {
     assertThat(messagesPerTransaction(new LedgerHandler())).isEqualTo(8);
-    assertThat(messagesPerTransaction(SAYS_NOTHING)).isEqualTo(1);
+    assertThat(messagesPerTransaction(DEFAULT_HANDLER)).isEqualTo(1);
   }
 
   @Test
-  void optionOverridesIt() {
-    assertThat(messagesPerTransaction(SAYS_NOTHING, "--messages-per-transaction=3")).isEqualTo(3);
+  void optionOverridesTheHandlersPreference() {
+    assertThat(messagesPerTransaction(DEFAULT_HANDLER, "--messages-per-transaction=3"))
+        .isEqualTo(3);
     assertThat(messagesPerTransaction(new LedgerHandler(), "--messages-per-transaction=1"))
         .isEqualTo(1);
   }

@@ -15,23 +15,27 @@ import org.jdbi.v3.core.Handle;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 
-/** Time in which no worker received is none in which a missing message could have come. */
+/**
+ * The gap timeout counts only time in which a worker was receiving, because a missing message
+ * cannot arrive otherwise.
+ */
 class ReceivingPeriodsTest {
   private static final Duration TEN_MINUTES = Duration.ofMinutes(10);
   private static final Instant NOW = Instant.parse("2026-12-01T12:00:00Z");
 
   @Test
   void restartsAndOutagesDoNotCount() {
-    assertThat(reachingBack(period(10, 0))).contains(Duration.ofMinutes(10));
-    assertThat(reachingBack(period(4, 0), period(90, 60))).contains(Duration.ofMinutes(66));
-    assertThat(reachingBack(period(4, 1), period(20, 14))).isEmpty();
-    assertThat(reachingBack()).isEmpty();
+    assertThat(timeToReceiveForTenMinutes(period(10, 0))).contains(Duration.ofMinutes(10));
+    assertThat(timeToReceiveForTenMinutes(period(4, 0), period(90, 60)))
+        .contains(Duration.ofMinutes(66));
+    assertThat(timeToReceiveForTenMinutes(period(4, 1), period(20, 14))).isEmpty();
+    assertThat(timeToReceiveForTenMinutes()).isEmpty();
   }
 
   @Test
   void workersThatReceiveAtTheSameTimeCountOnce() {
-    assertThat(reachingBack(period(5, 0), period(6, 0), period(7, 0))).isEmpty();
-    assertThat(reachingBack(period(5, 0), period(6, 0), period(12, 3)))
+    assertThat(timeToReceiveForTenMinutes(period(5, 0), period(6, 0), period(7, 0))).isEmpty();
+    assertThat(timeToReceiveForTenMinutes(period(5, 0), period(6, 0), period(12, 3)))
         .contains(Duration.ofMinutes(10));
   }
 
@@ -68,11 +72,11 @@ class ReceivingPeriodsTest {
     return handle.createQuery("select count(*) from receiving_period").mapTo(Integer.class).one();
   }
 
-  private static Optional<Duration> reachingBack(Period... latestFirst) {
+  private static Optional<Duration> timeToReceiveForTenMinutes(Period... latestFirst) {
     return ReceivingPeriods.timeToReceiveFor(TEN_MINUTES, List.of(latestFirst));
   }
 
-  /** A period that began and ended so many minutes ago. */
+  /** Returns a period that began and ended the given numbers of minutes ago. */
   private static Period period(int began, int ended) {
     return new Period(
         NOW.minus(Duration.ofMinutes(began)), NOW.minus(Duration.ofMinutes(ended)), NOW);

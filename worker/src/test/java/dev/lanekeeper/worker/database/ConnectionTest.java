@@ -34,18 +34,19 @@ class ConnectionTest {
   void sessionIsInUtc(Engine engine) {
     String zone = TestDatabase.of(engine).timeZone();
     inTimeZone(
-        "Asia/Tokyo", () -> assertThat(first(TestDatabases.newUrl(engine), zone)).isEqualTo("UTC"));
+        "Asia/Tokyo",
+        () -> assertThat(queryOne(TestDatabases.newUrl(engine), zone)).isEqualTo("UTC"));
   }
 
-  /** A name of Java's for Australia/Sydney, which PostgreSQL does not have. */
+  /** AET is a Java alias for Australia/Sydney that PostgreSQL does not know. */
   @Test
-  void timeZoneThatTheServerDoesNotKnowIsNoObstacle() {
+  void connectsWithAJvmTimeZoneThatTheServerDoesNotKnow() {
     String url = TestDatabases.newUrl(Engine.POSTGRESQL);
     inTimeZone(
         "AET",
         () -> {
           int offset = TimeZone.getDefault().getRawOffset();
-          assertThat(first(url, "show time zone")).isEqualTo("UTC");
+          assertThat(queryOne(url, "show time zone")).isEqualTo("UTC");
           assertThat(TimeZone.getDefault().getRawOffset()).isEqualTo(offset);
         });
   }
@@ -61,13 +62,13 @@ class ConnectionTest {
   }
 
   @Test
-  void serverThatDropsPacketsLeavesTimeForTheNext() throws Exception {
+  void unresponsiveHostLeavesTimeToTryTheNextOne() throws Exception {
     String url = TestDatabases.newUrl(Engine.POSTGRESQL);
     List<Socket> waiting = new ArrayList<>();
     try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      fill(silent, waiting);
+      fillAcceptQueue(silent, waiting);
       String both = url.replace("://", "://127.0.0.1:" + silent.getLocalPort() + ",");
-      assertThat(first(both, "select 'here'")).isEqualTo("here");
+      assertThat(queryOne(both, "select 'here'")).isEqualTo("here");
     } finally {
       for (Socket socket : waiting) {
         socket.close();
@@ -75,8 +76,8 @@ class ConnectionTest {
     }
   }
 
-  /** From then on the system answers nobody who wants to connect. */
-  private static void fill(ServerSocket silent, List<Socket> waiting) throws Exception {
+  /** Fills the accept queue, so that further connection attempts get no response. */
+  private static void fillAcceptQueue(ServerSocket silent, List<Socket> waiting) throws Exception {
     for (int i = 0; i < 10; i++) {
       Socket socket = new Socket();
       waiting.add(socket);
@@ -90,30 +91,30 @@ class ConnectionTest {
   }
 
   @Test
-  void passwordIsAskedForWithEachNewConnection() throws Exception {
-    AtomicInteger asked = new AtomicInteger();
-    DatabaseSettings usual = TestDatabases.settings(TestDatabases.newUrl(Engine.POSTGRESQL));
+  void passwordIsFetchedForEachNewConnection() throws Exception {
+    AtomicInteger passwordReads = new AtomicInteger();
+    DatabaseSettings defaults = TestDatabases.settings(TestDatabases.newUrl(Engine.POSTGRESQL));
     DatabaseSettings settings =
         new DatabaseSettings(
-            usual.url(),
-            usual.schema(),
-            usual.user(),
-            () -> Optional.of("password " + asked.incrementAndGet()),
+            defaults.url(),
+            defaults.schema(),
+            defaults.user(),
+            () -> Optional.of("password " + passwordReads.incrementAndGet()),
             2,
-            usual.lockTimeout(),
-            usual.statementTimeout(),
-            usual.idleInTransactionTimeout());
+            defaults.lockTimeout(),
+            defaults.statementTimeout(),
+            defaults.idleInTransactionTimeout());
     try (Database database = Database.open(settings);
         Connection one = database.dataSource().getConnection();
         Connection two = database.dataSource().getConnection()) {
       assertThat(one.isValid(5) && two.isValid(5)).isTrue();
-      assertThat(asked).hasValueGreaterThanOrEqualTo(2);
+      assertThat(passwordReads).hasValueGreaterThanOrEqualTo(2);
     }
   }
 
-  /** The pool itself reports only that no connection came in time. */
+  /** The pool itself reports only a connection timeout. */
   @Test
-  void reasonOfAnOutageIsTheServers() {
+  void outageReportsTheServersError() {
     String url = TestDatabases.newUrl(Engine.POSTGRESQL);
     String role = "guest_of_" + url.replaceAll(".*/(\\w+)\\?.*", "$1");
     try (Database owner = Database.open(TestDatabases.settings(url))) {
@@ -142,7 +143,7 @@ class ConnectionTest {
     }
   }
 
-  private static String first(String url, String sql) {
+  private static String queryOne(String url, String sql) {
     try (Database database = Database.open(TestDatabases.settings(url))) {
       return database.reading().withHandle(handle -> handle.select(sql).mapTo(String.class).one());
     }

@@ -44,9 +44,9 @@ class DatabaseTest {
     assertThat(Files.readAllBytes(file)).isEqualTo(damaged);
   }
 
-  /** H2 by itself opens 0 and 8192 bytes as an empty database. */
+  /** H2 itself would open a file of 0 or 8192 bytes as an empty database. */
   @Test
-  void fileThatWasCutOffIsRefusedAndNeverReplacedByAnEmptyOne() throws Exception {
+  void truncatedFileIsRefusedAndLeftUnchanged() throws Exception {
     String url = "jdbc:h2:file:" + folder.resolve("orders");
     try (Database database = Database.open(TestDatabases.settings(url))) {
       new Schema(database).migrate();
@@ -54,15 +54,15 @@ class DatabaseTest {
     Path file = folder.resolve("orders.mv.db");
     byte[] whole = Files.readAllBytes(file);
     for (int length : new int[] {0, 1, 4096, 8192, 12_288, whole.length / 2}) {
-      byte[] cutOff = Arrays.copyOf(whole, length);
-      Files.write(file, cutOff);
+      byte[] truncated = Arrays.copyOf(whole, length);
+      Files.write(file, truncated);
       assertThatThrownBy(() -> Database.open(TestDatabases.settings(url)))
-          .as("cut off at %d of %d bytes", length, whole.length)
+          .as("truncated to %d of %d bytes", length, whole.length)
           .isInstanceOfSatisfying(
               ProgramException.class,
               failure -> assertThat(failure.exitCode()).isEqualTo(ExitCode.IO))
           .hasMessageContaining("is damaged");
-      assertThat(Files.readAllBytes(file)).isEqualTo(cutOff);
+      assertThat(Files.readAllBytes(file)).isEqualTo(truncated);
     }
     Files.write(file, whole);
     try (Database restored = Database.open(TestDatabases.settings(url))) {
@@ -70,9 +70,9 @@ class DatabaseTest {
     }
   }
 
-  /** The file of a killed process does not say how long it was. */
+  /** The file of a killed process does not record its expected length. */
   @Test
-  void fileOfKilledProcessThatWasCutOffIsNeverOpenedWithoutTables() throws Exception {
+  void truncatedFileOfAKilledProcessIsNeverOpenedWithoutTables() throws Exception {
     String url = "jdbc:h2:file:" + folder.resolve("orders");
     Path file = folder.resolve("orders.mv.db");
     byte[] whole;
@@ -84,11 +84,13 @@ class DatabaseTest {
     int refused = 0;
     for (int length = 16_384; length < whole.length; length += 32_768) {
       Files.write(file, Arrays.copyOf(whole, length));
-      try (Database cutOff = Database.open(TestDatabases.settings(url))) {
-        assertThat(new Schema(cutOff).migrate())
-            .as("migrations, where not one was left, with %d bytes", length)
+      try (Database truncated = Database.open(TestDatabases.settings(url))) {
+        assertThat(new Schema(truncated).migrate())
+            .as("migrations applied again after truncation to %d bytes", length)
             .isLessThan(all);
-      } catch (ProgramException failure) { // Without tables, or with some of them.
+      } catch (
+          ProgramException
+              failure) { // The exit code depends on whether all or only some tables are missing.
         assertThat(failure.exitCode()).isIn(ExitCode.IO, ExitCode.CONFIGURATION);
         refused++;
       }
@@ -97,38 +99,38 @@ class DatabaseTest {
   }
 
   @Test
-  void visitorComesThroughTheDoorOfTheProcessThatHasTheFileOpen() throws Exception {
+  void clientConnectsThroughTheProcessThatHasTheFileOpen() throws Exception {
     String url = "jdbc:h2:file:" + folder.resolve("orders");
-    Path sign = folder.resolve("orders.door");
+    Path addressFile = folder.resolve("orders.door");
     try (Database owner = TestDatabases.open(url);
-        EmbeddedServer door = owner.startServer().orElseThrow()) {
-      assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(sign)))
+        EmbeddedServer server = owner.startServer().orElseThrow()) {
+      assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(addressFile)))
           .isEqualTo("rw-------");
       assertThat(EmbeddedServer.find(url).orElseThrow()).startsWith("jdbc:h2:tcp://127.0.0.1:");
-      try (Database visitor = Database.openShared(TestDatabases.settings(url))) {
-        new Schema(visitor).requireCurrent();
+      try (Database client = Database.openShared(TestDatabases.settings(url))) {
+        new Schema(client).requireCurrent();
       }
-      String stranger =
+      String urlWithWrongToken =
           EmbeddedServer.find(url).orElseThrow().replaceAll("[0-9a-f]{64}$", "0".repeat(64));
-      assertThatThrownBy(() -> Database.open(TestDatabases.settings(stranger)))
+      assertThatThrownBy(() -> Database.open(TestDatabases.settings(urlWithWrongToken)))
           .isInstanceOf(ProgramException.class);
     }
-    assertThat(sign).doesNotExist();
-    // Nobody has it open any more: the visitor opens the file itself.
-    try (Database visitor = Database.openShared(TestDatabases.settings(url))) {
-      new Schema(visitor).requireCurrent();
+    assertThat(addressFile).doesNotExist();
+    // The owner has closed the file, so the client opens it directly.
+    try (Database client = Database.openShared(TestDatabases.settings(url))) {
+      new Schema(client).requireCurrent();
     }
   }
 
   @Test
-  void signOfAKilledWorkerLeadsNowhere() throws Exception {
+  void staleAddressFileOfAKilledWorkerIsIgnored() throws Exception {
     String url = "jdbc:h2:file:" + folder.resolve("orders");
     Files.writeString(folder.resolve("orders.door"), "1\ntoken\n");
     assertThat(EmbeddedServer.find(url)).isEmpty();
   }
 
   @Test
-  void schemaThatLacksMigrationsIsNamed() {
+  void pendingMigrationsAreReported() {
     try (Database database =
         Database.open(TestDatabases.settings("jdbc:h2:mem:schema_that_lacks"))) {
       Schema schema = new Schema(database);

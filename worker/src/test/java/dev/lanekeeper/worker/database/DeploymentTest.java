@@ -81,9 +81,9 @@ class DeploymentTest {
     }
   }
 
-  /** Without the right to insert, the table is changed but the history is not. */
+  /** Without the INSERT privilege, the table is changed but the history is not. */
   @Test
-  void migrationCanBeRepeatedAfterAMissingRight() throws IOException {
+  void migrationCanBeRepeatedAfterAMissingPrivilege() throws IOException {
     MariaDbProcess server = MariaDbProcess.launch("--innodb-flush-log-at-trx-commit=0");
     try (Handle administrator = Jdbi.open(server.url(""))) {
       administrator.execute("flush privileges"); // Test servers start without access control.

@@ -24,13 +24,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.jdbi.v3.core.JdbiException;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The one transaction at a time of an embedded H2, for those who come through its door too. */
+/** An embedded H2 runs one transaction at a time, including those of clients of its TCP server. */
 class EmbeddedServerTest {
-  private static final Duration SOON = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   @TempDir Path folder = Path.of("");
 
@@ -38,7 +37,7 @@ class EmbeddedServerTest {
   private DatabaseSettings settings;
   private ProcessingFixture fixture;
   private Database owner;
-  private EmbeddedServer door;
+  private EmbeddedServer server;
 
   EmbeddedServerTest(@TempDir Path folder) {
     url = "jdbc:h2:file:" + folder.resolve("orders");
@@ -46,18 +45,18 @@ class EmbeddedServerTest {
     fixture = new ProcessingFixture(Engine.H2, url);
     fixture.process(sequenced("A", 1));
     owner = fixture.database();
-    door = owner.startServer().orElseThrow();
+    server = owner.startServer().orElseThrow();
   }
 
   @AfterEach
   void close() {
-    door.close();
+    server.close();
     owner.close();
     fixture.close();
   }
 
-  /** The owner waits for a second only, for its turn and for visitors that stand still. */
-  private void impatient() {
+  /** Reopens the database with a one-second limit on lock waits and on idle clients. */
+  private void reopenWithShortTimeout() {
     close();
     DatabaseSettings all = settings;
     settings =
@@ -71,18 +70,18 @@ class EmbeddedServerTest {
             all.statementTimeout(),
             Duration.ofSeconds(1));
     owner = Database.open(settings);
-    door = owner.startServer().orElseThrow();
+    server = owner.startServer().orElseThrow();
   }
 
   @Test
-  void visitorAndOwnerWaitForOneAnother() throws Exception {
+  void ownerWaitsForTheTransactionOfAClient() throws Exception {
     CountDownLatch written = new CountDownLatch(1);
     CompletableFuture<Void> mayEnd = new CompletableFuture<>();
-    try (Database visitor = Database.openShared(settings)) {
-      CompletableFuture<Void> visit =
+    try (Database client = Database.openShared(settings)) {
+      CompletableFuture<Void> clientTransaction =
           CompletableFuture.runAsync(
               () ->
-                  visitor
+                  client
                       .jdbi()
                       .useTransaction(
                           handle -> {
@@ -91,70 +90,66 @@ class EmbeddedServerTest {
                             mayEnd.join();
                           }));
       written.await();
-      // Of another group: no row is in its way.
+      // Uses another group, so that no row lock causes the wait.
       CompletableFuture<Outcome> other =
           CompletableFuture.supplyAsync(() -> fixture.process(sequenced("B", 1)));
       await().during(Duration.ofMillis(300)).until(() -> !other.isDone());
       mayEnd.complete(null);
-      visit.get();
+      clientTransaction.get();
       assertThat(other.get()).isInstanceOf(Outcome.Applied.class);
       assertThat(states(owner)).containsExactly("paused", "open");
     }
   }
 
   @Test
-  @DisplayName(
-      "a visitor that finds no turn in time is told so, and one that only reads needs none")
-  void busy() {
-    impatient();
-    try (Database visitor = Database.openShared(settings)) {
+  void clientTimesOutWaitingForTheLockButCanRead() {
+    reopenWithShortTimeout();
+    try (Database client = Database.openShared(settings)) {
       owner
           .jdbi()
           .useHandle(
               handle -> {
-                assertThatThrownBy(() -> visitor.jdbi().useHandle(second -> {}))
+                assertThatThrownBy(() -> client.jdbi().useHandle(second -> {}))
                     .isInstanceOf(JdbiException.class)
                     .hasRootCauseMessage(
                         "the embedded database runs one transaction at a time, and the earlier"
                             + " ones did not end in time")
                     .satisfies(
                         busy -> assertThat(new FailureClassifier().isOutage(busy)).isFalse());
-                assertThat(states(visitor)).containsExactly("open");
+                assertThat(states(client)).containsExactly("open");
                 assertThat(states(owner)).containsExactly("open");
               });
-      visitor.jdbi().useHandle(handle -> handle.execute("select 1"));
+      client.jdbi().useHandle(handle -> handle.execute("select 1"));
     }
   }
 
   @Test
-  void visitorThatIsKilledGivesTheTurnBackAndLeavesNothing() throws Exception {
-    try (JavaProcess visitor = visitor()) {
-      visitor.kill();
+  void killedClientReleasesTheLockAndIsRolledBack() throws Exception {
+    try (JavaProcess client = startClient()) {
+      client.kill();
       assertThat(fixture.process(sequenced("A", 2))).isInstanceOf(Outcome.Applied.class);
       assertThat(states(owner)).containsExactly("open");
     }
   }
 
   @Test
-  @DisplayName("a visitor that stands still is ended after --idle-in-transaction-timeout")
-  void standsStill() throws Exception {
-    impatient();
-    try (JavaProcess visitor = visitor()) {
-      visitor.standStill();
+  void frozenClientIsDisconnectedAfterTheIdleTimeout() throws Exception {
+    reopenWithShortTimeout();
+    try (JavaProcess client = startClient()) {
+      client.standStill();
       await()
-          .atMost(SOON)
+          .atMost(TIMEOUT)
           .ignoreExceptionsInstanceOf(JdbiException.class) // Busy until then.
           .until(() -> owner.jdbi().withHandle(handle -> handle.execute(H2Visitor.WRITE)) == 1);
     }
   }
 
   @Test
-  @DisplayName("a visitor whose work takes longer than that is let alone")
-  void worksOn() throws Exception {
-    impatient();
-    try (Database visitor = Database.openShared(settings)) {
+  void activeClientMayExceedTheIdleTimeout() throws Exception {
+    reopenWithShortTimeout();
+    try (Database client = Database.openShared(settings)) {
       CompletableFuture<Void> waiting =
-          visitor
+          client
               .jdbi()
               .inTransaction(
                   handle -> {
@@ -164,7 +159,7 @@ class EmbeddedServerTest {
                             () -> owner.jdbi().useHandle(other -> other.execute("select 1")));
                     await()
                         .during(Duration.ofSeconds(2))
-                        .atMost(SOON)
+                        .atMost(TIMEOUT)
                         .until(() -> handle.execute(H2Visitor.WRITE) == 1);
                     return behind;
                   });
@@ -174,15 +169,15 @@ class EmbeddedServerTest {
     }
   }
 
-  private JavaProcess visitor() {
-    JavaProcess visitor =
+  private JavaProcess startClient() {
+    JavaProcess client =
         JavaProcess.start(
             folder,
             Map.of(),
             List.of("-cp", System.getProperty("java.class.path"), H2Visitor.class.getName(), url));
-    await().atMost(SOON).until(() -> !visitor.isAlive() || visitor.stdout().contains("written"));
-    assertThat(visitor.isAlive()).as(visitor.stderr()).isTrue();
-    return visitor;
+    await().atMost(TIMEOUT).until(() -> !client.isAlive() || client.stdout().contains("written"));
+    assertThat(client.isAlive()).as(client.stderr()).isTrue();
+    return client;
   }
 
   private static List<String> states(Database database) {

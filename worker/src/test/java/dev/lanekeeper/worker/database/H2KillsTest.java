@@ -13,23 +13,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An embedded H2 whose process is killed again and again while it writes. */
+/**
+ * Repeatedly kills a process that writes to an embedded H2. Use {@code -Dh2.kills=50} for a longer
+ * run.
+ */
 class H2KillsTest {
   private static final int KILLS = Integer.getInteger("h2.kills", 5);
   private static final int GROUPS = 8;
-  private static final Duration SOON = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   @TempDir Path folder = Path.of("");
 
   @Test
-  @DisplayName(
-      "it opens again, with all of each transaction or nothing, and all that was settled;"
-          + " -Dh2.kills=50: more of them")
-  void opensAgainWithAllThatWasSettled() throws Exception {
+  void transactionsAreAtomicAndDurableAcrossKills() throws Exception {
     String url = "jdbc:h2:file:" + folder.resolve("orders");
     Random random = new Random(5);
     long settled = 0;
@@ -37,7 +36,7 @@ class H2KillsTest {
       int lines = 2 + random.nextInt(60);
       try (JavaProcess writer = start(url)) {
         await()
-            .atMost(SOON)
+            .atMost(TIMEOUT)
             .until(() -> !writer.isAlive() || writer.stdout().lines().count() > lines);
         writer.kill();
         List<Long> sequences = completeLines(writer.stdout());
@@ -45,12 +44,12 @@ class H2KillsTest {
         assertThat(sequences.get(0)).isGreaterThanOrEqualTo(settled);
         settled = sequences.get(sequences.size() - 1);
       }
-      assertThat(requireWholeTransactions(url)).isGreaterThanOrEqualTo(settled);
+      assertThat(assertAtomicTransactions(url)).isGreaterThanOrEqualTo(settled);
     }
   }
 
   /** The handler's rows, the inbox and the group are written in one transaction. */
-  private static long requireWholeTransactions(String url) {
+  private static long assertAtomicTransactions(String url) {
     try (ProcessingFixture fixture = new ProcessingFixture(Engine.H2, url)) {
       for (int i = 0; i < GROUPS; i++) {
         String group = H2Writer.group(i);
@@ -82,7 +81,7 @@ class H2KillsTest {
         List.of("-cp", classPath, H2Writer.class.getName(), url, Integer.toString(GROUPS)));
   }
 
-  /** What a kill cut off in the middle of a line says nothing. */
+  /** Ignores the last line if the kill truncated it. */
   private static List<Long> completeLines(String text) {
     return text.substring(0, text.lastIndexOf('\n')).lines().map(Long::valueOf).toList();
   }

@@ -6,14 +6,12 @@ import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.jdbc.Engine;
 import dev.lanekeeper.worker.testing.TestDatabases;
 import java.util.List;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 class KeysTest {
 
   @Test
-  @DisplayName("PostgreSQL: no key's order depends on the machine's language or its libraries")
-  void byteOrder() {
+  void postgresqlIndexesUseALocaleIndependentCollation() {
     try (Database database = TestDatabases.create(Engine.POSTGRESQL)) {
       List<String> others =
           database

@@ -21,7 +21,7 @@ import java.util.Objects;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** With {@code -Dschema.write=true} the lists of what the migrations make are written again. */
+/** Checks the lists of schema objects. {@code -Dschema.write=true} regenerates them. */
 class SchemaPartsTest {
   private static final Path LISTS =
       Path.of("engine/src/main/resources/dev/lanekeeper/worker/database");
@@ -30,10 +30,10 @@ class SchemaPartsTest {
 
   @ParameterizedTest
   @EachDatabase
-  void listIsWhatTheMigrationsMake(Engine engine) throws Exception {
+  void listMatchesTheMigratedSchema(Engine engine) throws Exception {
     try (Database database = TestDatabases.open(TestDatabases.newUrl(engine));
         Connection connection = database.dataSource().getConnection()) {
-      List<String> lines = made(database, connection);
+      List<String> lines = describeSchema(database, connection);
       assertGenerated(LISTS.resolve(SchemaParts.file(engine)), lines);
       assertGenerated(
           TABLE_LIST,
@@ -52,7 +52,7 @@ class SchemaPartsTest {
     }
     assertThat(Files.readAllLines(list))
         .as(
-            "write it again with: mvn verify -pl worker -am -DskipITs -Dtest=SchemaPartsTest"
+            "regenerate it with: mvn verify -pl worker -am -DskipITs -Dtest=SchemaPartsTest"
                 + " -Dsurefire.failIfNoSpecifiedTests=false -Dschema.write=true")
         .isEqualTo(lines);
   }
@@ -68,7 +68,8 @@ class SchemaPartsTest {
                 .toList());
   }
 
-  private static List<String> made(Database database, Connection connection) throws SQLException {
+  private static List<String> describeSchema(Database database, Connection connection)
+      throws SQLException {
     List<String> lines = new ArrayList<>();
     new Schema(database)
         .history()
@@ -114,7 +115,7 @@ class SchemaPartsTest {
             + " | unique key of inbox (consumer_group, source, event_id)",
         "drop index effect_by_age | index on effect (consumer_group, state, changed_at)",
       })
-  void whatIsMissingIsNamed(String damage, String missing) {
+  void missingSchemaObjectIsReported(String damage, String missing) {
     assertMissing(Engine.H2, damage, missing);
     assertMissing(Engine.POSTGRESQL, damage, missing);
   }
@@ -128,7 +129,7 @@ class SchemaPartsTest {
         "drop index inbox_key on inbox | unique key of inbox (dedup_key)",
         "drop index effect_by_age on effect | index on effect (consumer_group, state, changed_at)",
       })
-  void whatIsMissingIsNamedOnMariaDb(String damage, String missing) {
+  void missingSchemaObjectIsReportedOnMariaDb(String damage, String missing) {
     assertMissing(Engine.MARIADB, damage, missing);
   }
 

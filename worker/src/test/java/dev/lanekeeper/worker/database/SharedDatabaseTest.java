@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The database of an application, which had it first. */
+/** Lanekeeper is installed into the existing database of an application. */
 class SharedDatabaseTest {
   private static final String APPLICATION =
       "create table customer (id int primary key); insert into customer values (7)";
@@ -64,7 +64,7 @@ class SharedDatabaseTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"lanekeeper", "Order Service", "a\"b'c", "select", "100%_äß"})
-  void schemaOfItsOwnMayHaveAnyName(String name) {
+  void dedicatedSchemaMayHaveAnyName(String name) {
     String url = TestDatabases.newUrl(Engine.POSTGRESQL);
     try (Database database = open(url, name)) {
       execute(database, "create table public.inbox (id int)");
@@ -81,7 +81,7 @@ class SharedDatabaseTest {
     }
   }
 
-  /** An application may have a table inbox too: its handlers mean that one. */
+  /** An application may have its own table named inbox, which its handlers must get. */
   @Test
   void handlerFindsTheTablesOfTheApplicationFirst() {
     String url = TestDatabases.newUrl(Engine.POSTGRESQL);
@@ -114,7 +114,7 @@ class SharedDatabaseTest {
     }
   }
 
-  /** There a schema is another database of the server; both are in one transaction. */
+  /** In MariaDB a schema is another database on the server. One transaction covers both. */
   @Test
   void mariaDbHasTheTablesInAnotherDatabase() {
     String url = TestDatabases.newUrl(Engine.MARIADB);
@@ -165,7 +165,7 @@ class SharedDatabaseTest {
         "create type attempt as enum ('a')|the type \"attempt\"",
         "create table own (id int); create index inbox_old on own (id)|the index \"inbox_old\""
       })
-  void nameThatIsTakenIsNamedBeforeAnythingIsCreated(String taken) {
+  void nameClashIsReportedBeforeAnythingIsCreated(String taken) {
     try (Database database = open(TestDatabases.newUrl(Engine.POSTGRESQL), null)) {
       execute(database, taken.split("\\|")[0]);
       assertThatThrownBy(() -> new Schema(database).migrate())
@@ -181,7 +181,7 @@ class SharedDatabaseTest {
   }
 
   @Test
-  void userWithoutTheRightToCreateTablesIsToldTheGrant() {
+  void missingPrivilegeErrorShowsTheGrantStatement() {
     String url = TestDatabases.newUrl(Engine.POSTGRESQL);
     String role = "clerk_of_" + url.replaceAll(".*/(\\w+)\\?.*", "$1");
     try (Database owner = open(url, null)) {

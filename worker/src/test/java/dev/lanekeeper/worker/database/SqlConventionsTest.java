@@ -55,7 +55,7 @@ class SqlConventionsTest {
   }
 
   @Test
-  void semicolonsInTextsAndCommentsEndNoStatement() {
+  void semicolonsInLiteralsAndCommentsDoNotEndAStatement() {
     Migration migration =
         Migration.of("V1__a.sql", "-- it's; so\nselect ';--''';\ndo $$ a; $$ /* ; */ -- end");
     assertThat(migration.statements(Map.of()))

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Nobody waits for a database, or for another worker's transaction, for ever. */
+/** Every wait for the database, or for another worker's transaction, has a timeout. */
 class TimeoutsTest {
   private static final int CONNECTIONS = 3;
 
@@ -29,9 +29,10 @@ class TimeoutsTest {
         all.add(database.dataSource().getConnection());
       }
       for (Connection connection : all) {
-        assertThat(first(connection, "show lock_timeout")).isEqualTo("1500ms");
-        assertThat(first(connection, "show statement_timeout")).isEqualTo("2s");
-        assertThat(first(connection, "show idle_in_transaction_session_timeout")).isEqualTo("3s");
+        assertThat(queryOne(connection, "show lock_timeout")).isEqualTo("1500ms");
+        assertThat(queryOne(connection, "show statement_timeout")).isEqualTo("2s");
+        assertThat(queryOne(connection, "show idle_in_transaction_session_timeout"))
+            .isEqualTo("3s");
         assertThat(connection.getNetworkTimeout()).isEqualTo(3000);
         connection.close();
       }
@@ -46,7 +47,7 @@ class TimeoutsTest {
         all.add(database.dataSource().getConnection());
       }
       for (Connection connection : all) {
-        assertThat(first(connection, "call lock_timeout()")).isEqualTo("1500");
+        assertThat(queryOne(connection, "call lock_timeout()")).isEqualTo("1500");
         connection.close();
       }
     }
@@ -56,11 +57,11 @@ class TimeoutsTest {
   void postgresqlThatStallsWithoutAResetFreesTheThread() throws Exception {
     try (Database database = Database.open(settings(Engine.POSTGRESQL));
         Connection connection = database.dataSource().getConnection()) {
-      String backend = first(connection, "select pg_backend_pid()");
+      String backend = queryOne(connection, "select pg_backend_pid()");
       signal("STOP", backend);
       long begun = System.nanoTime();
       try {
-        assertThatThrownBy(() -> first(connection, "select 1"))
+        assertThatThrownBy(() -> queryOne(connection, "select 1"))
             .isInstanceOfSatisfying(
                 SQLException.class, failure -> assertThat(failure.getSQLState()).startsWith("08"));
       } finally {
@@ -71,13 +72,13 @@ class TimeoutsTest {
   }
 
   @Test
-  void transactionWithoutStatementsIsCutOffAndFreesItsLocks() throws Exception {
+  void idleTransactionIsTerminatedAndReleasesItsLocks() throws Exception {
     try (Database database = Database.open(settings(Engine.POSTGRESQL))) {
       database.jdbi().useHandle(handle -> handle.execute("create table t (n int)"));
       database.jdbi().useHandle(handle -> handle.execute("insert into t values (1)"));
       try (Connection idle = database.dataSource().getConnection()) {
         idle.setAutoCommit(false);
-        first(idle, "select n from t for update");
+        queryOne(idle, "select n from t for update");
         String locked = "select n from t for update";
         assertThatThrownBy(() -> database.jdbi().useHandle(handle -> handle.execute(locked)))
             .hasMessageContaining("lock timeout");
@@ -90,7 +91,7 @@ class TimeoutsTest {
                             .jdbi()
                             .withHandle(handle -> handle.select(locked).mapTo(Integer.class).one())
                         == 1);
-        assertThatThrownBy(() -> first(idle, "select 1"))
+        assertThatThrownBy(() -> queryOne(idle, "select 1"))
             .isInstanceOfSatisfying(
                 SQLException.class,
                 failure -> assertThat(failure.getSQLState()).isEqualTo("25P03"));
@@ -99,16 +100,16 @@ class TimeoutsTest {
   }
 
   @Test
-  void socketTimeoutLeavesTheDatabaseTimeForItsOwn() {
+  void socketTimeoutIsLongerThanTheStatementTimeout() {
     DatabaseSettings settings = settings(Engine.H2);
     assertThat(settings.session().socketTimeout()).isEqualTo(Duration.ofSeconds(3));
-    assertThat(with(Duration.ofSeconds(30)).session().socketTimeout())
+    assertThat(withStatementTimeout(Duration.ofSeconds(30)).session().socketTimeout())
         .isEqualTo(Duration.ofSeconds(40));
-    assertThat(with(Duration.ofMillis(200)).session().socketTimeout())
+    assertThat(withStatementTimeout(Duration.ofMillis(200)).session().socketTimeout())
         .isEqualTo(Duration.ofSeconds(2));
   }
 
-  private static DatabaseSettings with(Duration statementTimeout) {
+  private static DatabaseSettings withStatementTimeout(Duration statementTimeout) {
     return new DatabaseSettings(
         "jdbc:h2:mem:x",
         Optional.empty(),
@@ -130,7 +131,7 @@ class TimeoutsTest {
         Duration.ofSeconds(3));
   }
 
-  private static String first(Connection connection, String sql) throws SQLException {
+  private static String queryOne(Connection connection, String sql) throws SQLException {
     try (var statement = connection.createStatement();
         var rows = statement.executeQuery(sql)) {
       rows.next();

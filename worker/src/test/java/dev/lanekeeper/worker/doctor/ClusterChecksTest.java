@@ -65,7 +65,7 @@ class ClusterChecksTest {
     "5.1.4, false, false, WARNING, useServerSideResetOffset=true",
     "5.5.0, true, true, OK, version 5.5.0"
   })
-  void faultsOfOlderServersAreNamed(
+  void knownBugsOfOlderServersAreReported(
       String version, boolean authorizes, boolean resetsOffsets, Severity severity, String text) {
     BrokerConfig config = new BrokerConfig(version, Duration.ZERO, authorizes, resetsOffsets);
 

@@ -18,12 +18,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Databases that a worker should not use: sessions that lost their settings, and other schemas. */
+/** Tests the doctor's checks of session settings, schema version and pool size. */
 class DatabaseChecksTest {
 
   @ParameterizedTest
   @EachDatabase
-  void sessionAsTheWorkerAsksForItIsFine(Engine engine) {
+  void sessionWithTheWorkersSettingsPasses(Engine engine) {
     try (Database database = oneConnection(TestDatabases.newUrl(engine))) {
       assertThat(new SessionCheck(database).examine())
           .singleElement()
@@ -32,7 +32,7 @@ class DatabaseChecksTest {
     }
   }
 
-  /** What a pooler does that gives a session to others in between, or that a later setting does. */
+  /** Simulates a pooler that lends the session to other clients, or a later SET statement. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -48,7 +48,7 @@ class DatabaseChecksTest {
         "set idle_in_transaction_session_timeout = 0"
             + " | idle_in_transaction_session_timeout is lost | --db-sessions shared"
       })
-  void sessionThatLostItsSettingsIsNoPlaceToWork(String change, String what, String mend) {
+  void sessionThatLostItsSettingsIsAnError(String change, String problem, String fix) {
     try (Database database = oneConnection(TestDatabases.newUrl(Engine.POSTGRESQL))) {
       database.jdbi().useHandle(handle -> handle.execute(change));
       assertThat(new SessionCheck(database).examine())
@@ -56,8 +56,8 @@ class DatabaseChecksTest {
           .satisfies(
               found -> {
                 assertThat(found.severity()).isEqualTo(Severity.ERROR);
-                assertThat(found.what()).contains(what);
-                assertThat(found.mend()).contains(mend);
+                assertThat(found.what()).contains(problem);
+                assertThat(found.mend()).contains(fix);
               });
     }
   }
@@ -69,7 +69,7 @@ class DatabaseChecksTest {
         "set session transaction isolation level repeatable read | not read committed",
         "set session binlog_format = 'STATEMENT' | the binary log has statements"
       })
-  void neitherIsOneOfMariaDb(String change, String what) {
+  void unsafeMariaDbSessionIsAnError(String change, String problem) {
     try (Database database = oneConnection(TestDatabases.newUrl(Engine.MARIADB))) {
       database.jdbi().useHandle(handle -> handle.execute(change));
       assertThat(new SessionCheck(database).examine())
@@ -77,7 +77,7 @@ class DatabaseChecksTest {
           .satisfies(
               found -> {
                 assertThat(found.severity()).isEqualTo(Severity.ERROR);
-                assertThat(found.what()).contains(what);
+                assertThat(found.what()).contains(problem);
               });
     }
   }
@@ -115,9 +115,9 @@ class DatabaseChecksTest {
     }
   }
 
-  /** What a crash would lose, and what the server could not write. */
+  /** Covers durability, the connection limit and read-only mode. */
   @Test
-  void settingsOfMariaDbThatAreNoPlaceToWorkAreTold() {
+  void unsafeMariaDbServerSettingsAreReported() {
     try (Database database = TestDatabases.create(Engine.MARIADB)) {
       assertThat(new SessionCheck(database).examine())
           .extracting(Finding::severity)
@@ -164,10 +164,10 @@ class DatabaseChecksTest {
     }
   }
 
-  /** One connection is kept for upkeep, so as many as there are handlers is one too few. */
+  /** One connection is reserved for maintenance, so the pool needs one more than the handlers. */
   @ParameterizedTest
   @CsvSource({"17,OK,''", "16,WARNING,--db-pool-size 17", "4,WARNING,--db-pool-size 17"})
-  void poolThatLeavesAHandlerWithoutAConnectionIsTold(int size, Severity severity, String mend) {
+  void poolThatIsTooSmallForTheHandlersIsReported(int size, Severity severity, String fix) {
     try (Database database = oneConnection(TestDatabases.newUrl(Engine.POSTGRESQL))) {
       assertThat(new PoolCheck(database, needs(size)).examine())
           .singleElement()
@@ -175,13 +175,13 @@ class DatabaseChecksTest {
               found -> {
                 assertThat(found.severity()).isEqualTo(severity);
                 assertThat(found.what()).startsWith(size + " ");
-                assertThat(found.mend()).startsWith(mend);
+                assertThat(found.mend()).startsWith(fix);
               });
     }
   }
 
   @Test
-  void embeddedDatabaseSaysThatOneHandlerRunsAtATime() {
+  void embeddedDatabaseReportsThatOneHandlerRunsAtATime() {
     try (Database database = oneConnection(TestDatabases.newUrl(Engine.H2))) {
       assertThat(new PoolCheck(database, needs(19)).examine())
           .singleElement()
@@ -194,7 +194,7 @@ class DatabaseChecksTest {
   }
 
   @Test
-  void poolThatTheServerCannotServeIsTold() {
+  void poolAboveTheServersConnectionLimitIsReported() {
     try (Database database = oneConnection(TestDatabases.newUrl(Engine.POSTGRESQL))) {
       assertThat(new PoolCheck(database, needs(10_000)).examine())
           .singleElement()
@@ -208,22 +208,22 @@ class DatabaseChecksTest {
   }
 
   private static Needs needs(int poolSize) {
-    Needs usual = DoctorTest.NEEDS;
+    Needs defaults = DoctorTest.NEEDS;
     return new Needs(
-        usual.topic(),
-        usual.consumerGroup(),
+        defaults.topic(),
+        defaults.consumerGroup(),
         false,
-        usual.simple(),
+        defaults.simple(),
         16,
         poolSize,
-        usual.maxAttempts(),
-        usual.invisibleTime(),
-        usual.lockTimeout(),
-        usual.statementTimeout(),
-        usual.migrates(),
-        usual.databaseFlags(),
-        usual.redeliveryHorizon(),
-        usual.nameServers());
+        defaults.maxAttempts(),
+        defaults.invisibleTime(),
+        defaults.lockTimeout(),
+        defaults.statementTimeout(),
+        defaults.migrates(),
+        defaults.databaseFlags(),
+        defaults.redeliveryHorizon(),
+        defaults.nameServers());
   }
 
   private static void migrateByALaterVersion(Database database) {

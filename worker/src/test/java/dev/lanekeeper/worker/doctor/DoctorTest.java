@@ -39,7 +39,7 @@ class DoctorTest {
           Optional.empty());
 
   @Test
-  void checkThatFailsHidesNoOther() {
+  void failingCheckDoesNotHideOtherFindings() {
     Diagnosis diagnosis =
         new Doctor(
                 List.of(
@@ -54,10 +54,10 @@ class DoctorTest {
   }
 
   @Test
-  void whatIsUnsafeOutweighsWhatIsAway() {
-    Finding away = Finding.unreachable("a", "away", "", "");
+  void errorTakesPrecedenceOverUnreachable() {
+    Finding unreachable = Finding.unreachable("a", "away", "", "");
     Finding unsafe = Finding.error("b", "unsafe", "", "");
-    Diagnosis diagnosis = new Diagnosis(List.of(away, unsafe));
+    Diagnosis diagnosis = new Diagnosis(List.of(unreachable, unsafe));
     assertThat(diagnosis.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
     assertThat(diagnosis.obstacle()).contains(unsafe);
     assertThat(new Diagnosis(List.of(Finding.warning("c", "so so", "", ""))).exitCode())
@@ -66,7 +66,7 @@ class DoctorTest {
 
   @ParameterizedTest
   @CsvSource({"REFUSED,UNREACHABLE", "BROKER_ERROR,UNREACHABLE", "UNAUTHORIZED,NOTE"})
-  void orderThatNobodyVouchesForIsNoReasonToStart(ClientFailure kind, Severity severity) {
+  void topicAndGroupChecksDoNotPassWithoutABrokerResponse(ClientFailure kind, Severity severity) {
     BrokerAnswers answers =
         new BrokerAnswers(
             List.of(new BrokerAnswers.ProxyResponse("h:1", new Answer.Failed<>(kind, "no"))),
@@ -82,7 +82,7 @@ class DoctorTest {
   }
 
   @Test
-  void refusedCredentialsAreTold() {
+  void refusedCredentialsAreReported() {
     BrokerAnswers answers =
         new BrokerAnswers(
             List.of(
@@ -106,9 +106,9 @@ class DoctorTest {
             });
   }
 
-  /** All of it also happens while the only broker is down, and a supervisor has to try again. */
+  /** The same errors occur while the only broker is down, so a supervisor must retry. */
   @Test
-  void topicAndGroupThatNobodyKnowsMayComeBack() {
+  void unknownTopicAndGroupCountAsUnavailable() {
     BrokerAnswers answers =
         new BrokerAnswers(
             List.of(
@@ -128,7 +128,8 @@ class DoctorTest {
   /** A proxy that has lost its broker still knows the topic for a while. */
   @ParameterizedTest
   @CsvSource({"false,ERROR", "true,UNREACHABLE"})
-  void groupThatHasReceivedBeforeMayComeBack(boolean receivedBefore, Severity severity) {
+  void missingGroupCountsAsUnreachableIfItHasReceivedBefore(
+      boolean receivedBefore, Severity severity) {
     TopicRoute route = new TopicRoute(16, Map.of("a", 1), Set.of("FIFO"), "h:1");
     BrokerAnswers answers =
         new BrokerAnswers(
@@ -144,7 +145,7 @@ class DoctorTest {
   }
 
   @Test
-  void topicOfAnUnorderedTypeIsReplacedAndNotChanged() {
+  void fixForAnUnorderedTopicIsANewTopic() {
     TopicRoute route = new TopicRoute(48, Map.of("a", 1), Set.of("DELAY"), "h:1");
     BrokerAnswers answers =
         new BrokerAnswers(
@@ -159,7 +160,7 @@ class DoctorTest {
   }
 
   @Test
-  void encryptionIsNotTakenForProofOfWhoAnswers() {
+  void tlsFindingMentionsTheUncheckedCertificate() {
     BrokerAnswers answers =
         new BrokerAnswers(
             List.of(
@@ -176,8 +177,7 @@ class DoctorTest {
 
   @ParameterizedTest
   @CsvSource({"TLS_MISMATCH,true,ERROR,--no-tls", "TLS_MISMATCH,false,ERROR,--tls"})
-  void encryptionThatDoesNotMatchIsTold(
-      ClientFailure kind, boolean tls, Severity severity, String mend) {
+  void tlsMismatchIsReported(ClientFailure kind, boolean tls, Severity severity, String fix) {
     BrokerAnswers answers =
         new BrokerAnswers(
             List.of(new BrokerAnswers.ProxyResponse("h:1", new Answer.Failed<>(kind, "no"))),
@@ -187,7 +187,7 @@ class DoctorTest {
         .satisfies(
             found -> {
               assertThat(found.severity()).isEqualTo(severity);
-              assertThat(found.mend()).startsWith(mend);
+              assertThat(found.mend()).startsWith(fix);
             });
   }
 
@@ -200,20 +200,20 @@ class DoctorTest {
     "5.2.2,OK",
     "unknown,NOTE"
   })
-  void clientsWithKnownFaultsAreNamed(String version, Severity severity) {
+  void clientsWithKnownBugsAreReported(String version, Severity severity) {
     assertThat(VersionsCheck.client(version).severity()).isEqualTo(severity);
   }
 
   @ParameterizedTest
   @CsvSource({"0,OK", "1,OK", "-1,OK", "4,WARNING", "-4,WARNING", "3600,WARNING"})
-  void clockThatIsOffIsTold(long seconds, Severity severity) {
+  void clockSkewIsReported(long seconds, Severity severity) {
     Instant now = Instant.parse("2026-11-30T08:00:00Z");
     assertThat(ClockCheck.evaluate(now, now.plusSeconds(seconds), now.plusMillis(5)).severity())
         .isEqualTo(severity);
   }
 
   @Test
-  void invisibleTimeBelowTheStatementTimeoutIsTold() {
+  void invisibleTimeBelowTheStatementTimeoutIsReported() {
     Needs tight =
         new Needs(
             "topic",
@@ -239,19 +239,22 @@ class DoctorTest {
             });
   }
 
-  /** The default, 72 hours and up to a day until they are removed, is what 4 days are made for. */
+  /**
+   * The four-day horizon covers the broker's default of 72 hours plus up to a day until deletion.
+   */
   @ParameterizedTest
   @CsvSource({"72,OK,''", "48,OK,''", "73,WARNING,--redelivery-horizon 97h --inbox-retention 97h"})
-  void messagesThatOutlastTheirRecordsAreTold(int hours, Severity severity, String mend) {
+  void brokerRetentionBeyondTheRedeliveryHorizonIsReported(
+      int hours, Severity severity, String fix) {
     Finding found =
         new RetentionCheck(NEEDS).evaluate(new Kept("broker-a", Duration.ofHours(hours)));
     assertThat(found.severity()).isEqualTo(severity);
     assertThat(found.what()).contains("broker-a keeps messages for " + hours + " h");
-    assertThat(found.mend()).startsWith(mend);
+    assertThat(found.mend()).startsWith(fix);
   }
 
   @Test
-  void messagesThatAGroupWouldSkipAreTold() {
+  void messagesThatAGroupWouldSkipAreReported() {
     SkippedMessagesCheck check =
         new SkippedMessagesCheck(NameServers.parse("127.0.0.1:9876"), NEEDS);
     assertThat(check.evaluate(0).severity()).isEqualTo(Severity.OK);

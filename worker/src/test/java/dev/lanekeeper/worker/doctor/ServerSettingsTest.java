@@ -25,7 +25,7 @@ class ServerSettingsTest {
 
   @ParameterizedTest
   @EachDatabase
-  void handlersRunInTheChosenZoneWhichDoesNotChangeOwnTimes(Engine engine) {
+  void sessionTimeZoneAffectsHandlersButNotStoredTimestamps(Engine engine) {
     try (Database utc = TestDatabases.create(engine);
         Database east =
             Database.open(

@@ -31,14 +31,14 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The claim, the call, and the transaction that settles. */
+/** Tests the three steps of an effect: claiming it, making the call, and settling the message. */
 @ParameterizedClass
 @UsualDatabases
 class EffectCallsTest {
 
   private final EffectFixture effects;
   private final ProcessingFixture fixture;
-  private final Caller caller;
+  private final ScriptedEffectHandler caller;
 
   EffectCallsTest(Engine engine) throws SQLException {
     effects = new EffectFixture(engine);
@@ -52,7 +52,7 @@ class EffectCallsTest {
   }
 
   @Test
-  void callIsMadeWithoutATransactionOnceItIsOnRecord() {
+  void callIsMadeOutsideATransactionAfterTheClaimCommits() {
     caller.during =
         () -> {
           assertThat(fixture.database().dataSource().getHikariPoolMXBean().getActiveConnections())
@@ -68,16 +68,16 @@ class EffectCallsTest {
   }
 
   @Test
-  void messageThatComesAgainIsNotCalledForAndTheStoredResultCounts() {
+  void redeliveryReturnsTheStoredResultWithoutACall() {
     fixture.process(sequenced("A", 1));
     assertThat(fixture.processToTheEnd(again(sequenced("A", 1), 2)))
         .isEqualTo(new Outcome.Duplicate(Optional.of("settled: called 1")));
     assertThat(caller.calls).hasSize(1);
   }
 
-  /** The second delivery finds a live claim, does not run, and is no failure. */
+  /** The second delivery finds an active claim, so it makes no call and uses no attempt. */
   @Test
-  void liveClaimKeepsOthersAway() {
+  void activeClaimPreventsASecondCall() {
     caller.during =
         () -> {
           caller.during = () -> {};
@@ -93,14 +93,14 @@ class EffectCallsTest {
     assertThat(fixture.query("select 'left' from attempt")).isEmpty();
   }
 
-  /** No dead letter either, when the start on record is old and the last allowed. */
+  /** This holds even if the recorded attempt is old and was the last one allowed. */
   @Test
-  void liveClaimIsNoDeathHoweverLongItsCallTakes() {
+  void longCallWithAnActiveClaimIsNotTreatedAsACrash() {
     List<Outcome> meanwhile = new ArrayList<>();
     caller.during =
         () -> {
           caller.during = () -> {};
-          effects.usedUp("attempt set started = " + ProcessingFixture.MAX_ATTEMPTS);
+          effects.restartAndUpdate("attempt set started = " + ProcessingFixture.MAX_ATTEMPTS);
           meanwhile.add(fixture.process(again(sequenced("A", 1), 2), new ProcessingState(true)));
         };
     assertThat(fixture.process(again(sequenced("A", 1), 2), new ProcessingState(true)))
@@ -124,16 +124,16 @@ class EffectCallsTest {
   }
 
   @Test
-  void failureBehindTheCallDoesNotRepeatIt() {
-    caller.brokenSettlements = 2;
+  void failureAfterTheCallDoesNotRepeatIt() {
+    caller.settleFailures = 2;
     assertThat(fixture.processToTheEnd(sequenced("A", 1))).isInstanceOf(Outcome.Applied.class);
     assertThat(caller.calls).hasSize(1);
     assertThat(effects.states()).containsExactly("done 1");
   }
 
   @Test
-  void handedBackBehindItsCallItIsSettledByTheNextWithoutAnother() {
-    caller.brokenSettlements = 1;
+  void messageReleasedAfterItsCallIsSettledWithoutASecondCall() {
+    caller.settleFailures = 1;
     ProcessingState run = new ProcessingState(false);
     assertThat(fixture.process(sequenced("A", 1), run)).isInstanceOf(Outcome.TryAgain.class);
     fixture.processing().processor().handBack(run);
@@ -151,7 +151,7 @@ class EffectCallsTest {
   /** The transaction that would record the next attempt holds the message instead. */
   @Test
   void effectOfAMessageThatIsHeldBeforeItsNextAttemptIsRecorded() {
-    caller.brokenSettlements = 1;
+    caller.settleFailures = 1;
     ProcessingState run = new ProcessingState(false);
     assertThat(fixture.process(sequenced("A", 1), run)).isInstanceOf(Outcome.TryAgain.class);
     fixture
@@ -165,18 +165,18 @@ class EffectCallsTest {
 
   @Test
   void effectOfAMessageThatIsGivenUpBeforeItsNextAttemptIsRecorded() {
-    caller.brokenSettlements = 1;
+    caller.settleFailures = 1;
     ProcessingState run = new ProcessingState(false);
     assertThat(fixture.process(sequenced("A", 1), run)).isInstanceOf(Outcome.TryAgain.class);
-    effects.usedUp("attempt set started = " + ProcessingFixture.MAX_ATTEMPTS);
-    effects.claimsEnd();
+    effects.restartAndUpdate("attempt set started = " + ProcessingFixture.MAX_ATTEMPTS);
+    effects.expireClaims();
     assertThat(fixture.process(sequenced("A", 1), run))
         .isEqualTo(new Outcome.Parked(Fate.HELD, Reason.ATTEMPTS));
     assertThat(effects.states()).containsExactly("done 1");
   }
 
   @Test
-  void misroutedMessageIsNotCalledFor() {
+  void misroutedMessageCausesNoCall() {
     caller.owner = Optional.of("another");
     assertThat(fixture.processToTheEnd(sequenced("A", 1)))
         .isEqualTo(new Outcome.Parked(Fate.REJECTED, Reason.MISROUTED));
@@ -185,7 +185,7 @@ class EffectCallsTest {
   }
 
   @Test
-  void messageWithoutALeaseIsNotCalledFor() {
+  void messageWithoutALeaseCausesNoCall() {
     assertThat(
             fixture.process(
                 sequenced("A", 1), new ProcessingState(false, () -> false, () -> Duration.ZERO)))
@@ -193,14 +193,14 @@ class EffectCallsTest {
     assertThat(caller.calls).isEmpty();
   }
 
-  /** The lease ends while the call runs, and what happened is settled all the same. */
   @Test
-  void leaseThatEndsInTheCallChangesNothing() {
-    boolean[] ours = {true};
-    caller.during = () -> ours[0] = false;
+  void messageIsAppliedIfItsLeaseExpiresDuringTheCall() {
+    boolean[] hasLease = {true};
+    caller.during = () -> hasLease[0] = false;
     assertThat(
             fixture.process(
-                sequenced("A", 1), new ProcessingState(false, () -> ours[0], () -> Duration.ZERO)))
+                sequenced("A", 1),
+                new ProcessingState(false, () -> hasLease[0], () -> Duration.ZERO)))
         .isInstanceOf(Outcome.Applied.class);
     assertThat(caller.calls).hasSize(1);
   }
@@ -213,8 +213,8 @@ class EffectCallsTest {
   }
 
   /**
-   * The process stood still between its claim and its call: others may look too early. What an
-   * earlier call may have done is as unknown as before.
+   * The process stalled between the claim and the call, so another worker could reconcile while the
+   * call still runs. The outcome of an earlier call remains unknown.
    */
   @ParameterizedTest
   @CsvSource({"false, failed 1", "true, unknown 2"})
@@ -239,9 +239,9 @@ class EffectCallsTest {
     assertThat(effects.states()).containsExactly(state);
   }
 
-  /** Before the call too: a class that is missing in the handler's jar ends no worker. */
+  /** A class missing from the handler's jar must not stop the worker, even before the call. */
   @Test
-  void errorsOfTheHandlersOwnBeforeItsCallAreFailures() {
+  void handlerErrorBeforeTheCallFailsTheAttempt() {
     caller.brokenClass = true;
     assertThat(fixture.processToTheEnd(sequenced("A", 1)))
         .isEqualTo(new Outcome.Parked(Fate.HELD, Reason.ATTEMPTS));

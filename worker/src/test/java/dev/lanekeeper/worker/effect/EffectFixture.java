@@ -13,13 +13,13 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * Processing of messages with effects outside the database, with one connection in all: whatever
- * would need a second while it holds one cannot pass.
+ * Processes messages with external effects on a pool of one connection, so that a test fails if the
+ * code borrows a second connection while it holds one.
  */
 final class EffectFixture implements AutoCloseable {
   private final ProcessingFixture fixture;
   private final Connection keptOpen;
-  private final Caller caller = new Caller();
+  private final ScriptedEffectHandler caller = new ScriptedEffectHandler();
 
   EffectFixture(Engine engine) throws SQLException {
     fixture = new ProcessingFixture(engine, OnExhausted.PARK, FirstSequence.ONE);
@@ -37,7 +37,7 @@ final class EffectFixture implements AutoCloseable {
     return fixture;
   }
 
-  Caller caller() {
+  ScriptedEffectHandler caller() {
     return caller;
   }
 
@@ -47,8 +47,8 @@ final class EffectFixture implements AutoCloseable {
     fixture.close();
   }
 
-  /** Another process looks, and finds the last attempt started long ago. */
-  void usedUp(String change) {
+  /** Simulates a restart long after the last attempt began, and runs {@code "update " + change}. */
+  void restartAndUpdate(String change) {
     fixture.processDies();
     fixture.database().jdbi().useHandle(handle -> handle.execute("update " + change));
   }
@@ -57,15 +57,16 @@ final class EffectFixture implements AutoCloseable {
     fixture.callsOutside(caller, policy);
   }
 
-  /** As SIGKILL would have it: nothing is written once the call was made. */
-  void dieInTheCall() {
-    caller.during = Caller::die;
-    assertThatThrownBy(() -> fixture.process(sequenced("A", 1))).isInstanceOf(Caller.Killed.class);
+  /** Simulates SIGKILL during the call: nothing is written after the call is made. */
+  void crashDuringCall() {
+    caller.during = ScriptedEffectHandler::die;
+    assertThatThrownBy(() -> fixture.process(sequenced("A", 1)))
+        .isInstanceOf(ScriptedEffectHandler.Killed.class);
     caller.during = () -> {};
     fixture.processDies();
   }
 
-  void claimsEnd() {
+  void expireClaims() {
     fixture
         .database()
         .jdbi()

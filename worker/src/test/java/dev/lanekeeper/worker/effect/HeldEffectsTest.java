@@ -36,7 +36,7 @@ class HeldEffectsTest {
 
   private final EffectFixture effects;
   private final ProcessingFixture fixture;
-  private final Caller caller;
+  private final ScriptedEffectHandler caller;
 
   HeldEffectsTest(Engine engine) throws SQLException {
     effects = new EffectFixture(engine);
@@ -50,17 +50,17 @@ class HeldEffectsTest {
   }
 
   @Test
-  void liveClaimOfAHeldMessageIsNoDeathEither() {
+  void activeClaimOfAHeldMessageIsNotTreatedAsACrash() {
     fixture.process(sequenced("A", 2));
     fixture.process(sequenced("A", 1));
     List<Outcome> meanwhile = new ArrayList<>();
     caller.during =
         () -> {
           caller.during = () -> {};
-          effects.usedUp("held_message set attempts = " + ProcessingFixture.MAX_ATTEMPTS);
+          effects.restartAndUpdate("held_message set attempts = " + ProcessingFixture.MAX_ATTEMPTS);
           meanwhile.add(
               fixture.processing().heldMessages().drainNext(key("A"), new ProcessingState(true)));
-          effects.usedUp("held_message set attempts = 1");
+          effects.restartAndUpdate("held_message set attempts = 1");
         };
     fixture.processing().heldMessages().drainNext(key("A"), new ProcessingState(true));
     assertThat(meanwhile).hasOnlyElementsOfType(Outcome.TryAgain.class);
@@ -69,8 +69,8 @@ class HeldEffectsTest {
   }
 
   @Test
-  void parkedBehindItsCallItIsRedrivenWithoutAnother() {
-    caller.brokenSettlements = ProcessingFixture.MAX_ATTEMPTS;
+  void messageParkedAfterItsCallIsRedrivenWithoutASecondCall() {
+    caller.settleFailures = ProcessingFixture.MAX_ATTEMPTS;
     assertThat(fixture.processToTheEnd(sequenced("A", 1)))
         .isEqualTo(new Outcome.Parked(Fate.HELD, Reason.ATTEMPTS));
     assertThat(effects.states()).containsExactly("done 1");
@@ -80,10 +80,10 @@ class HeldEffectsTest {
   }
 
   @Test
-  void heldMessageThatIsParkedBehindItsCallIsRedrivenWithoutAnother() {
+  void heldMessageParkedAfterItsCallIsRedrivenWithoutASecondCall() {
     fixture.process(sequenced("A", 2));
     fixture.process(sequenced("A", 1));
-    caller.brokenSettlements = ProcessingFixture.MAX_ATTEMPTS;
+    caller.settleFailures = ProcessingFixture.MAX_ATTEMPTS;
     assertThat(fixture.drain("A")).containsExactly(new Outcome.Parked(Fate.HELD, Reason.ATTEMPTS));
     assertThat(effects.states()).containsExactly("done 1", "done 1");
     assertThat(fixture.redrive("A")).containsExactly(new Outcome.Applied(false));
@@ -91,10 +91,10 @@ class HeldEffectsTest {
   }
 
   @Test
-  void drainThatIsHandedBackBehindItsCallKeepsWhatHappened() {
+  void drainReleasedAfterItsCallRecordsTheEffect() {
     fixture.process(sequenced("A", 2));
     fixture.process(sequenced("A", 1));
-    caller.brokenSettlements = 1;
+    caller.settleFailures = 1;
     ProcessingState run = new ProcessingState(true);
     HeldMessageProcessor heldMessages = fixture.processing().heldMessages();
     assertThat(heldMessages.drainNext(key("A"), run)).isInstanceOf(Outcome.TryAgain.class);
@@ -107,7 +107,7 @@ class HeldEffectsTest {
   }
 
   @Test
-  void pausedInTheCallItIsHeldAndSettledLaterWithoutAnother() {
+  void messagePausedDuringItsCallIsSettledLaterWithoutASecondCall() {
     GroupOperations operations = new GroupOperations(fixture.database().jdbi());
     fixture.process(sequenced("A", 1));
     caller.during = () -> operations.pause(key("A"), OPERATOR);
@@ -125,7 +125,7 @@ class HeldEffectsTest {
     fixture.process(sequenced("A", 2));
     assertThat(caller.calls).isEmpty();
     fixture.process(sequenced("A", 1));
-    caller.brokenSettlements = 1;
+    caller.settleFailures = 1;
     assertThat(fixture.drain("A")).hasSize(2).hasOnlyElementsOfType(Outcome.Applied.class);
     assertThat(caller.calls).hasSize(3).doesNotHaveDuplicates();
     assertThat(fixture.query("select result from inbox order by sequence"))
@@ -133,13 +133,13 @@ class HeldEffectsTest {
   }
 
   @Test
-  void heldMessageWhoseCallDiedParksItsGroupToo() {
+  void crashDuringTheCallOfAHeldMessageParksItsGroup() {
     fixture.process(sequenced("A", 2));
     fixture.process(sequenced("A", 1));
-    caller.during = Caller::die;
-    assertThatThrownBy(() -> fixture.drain("A")).isInstanceOf(Caller.Killed.class);
+    caller.during = ScriptedEffectHandler::die;
+    assertThatThrownBy(() -> fixture.drain("A")).isInstanceOf(ScriptedEffectHandler.Killed.class);
     fixture.processDies();
-    effects.claimsEnd();
+    effects.expireClaims();
     caller.during = () -> {};
     assertThat(fixture.drain("A")).containsExactly(UNKNOWN);
     assertThat(caller.calls).hasSize(2);
@@ -152,7 +152,7 @@ class HeldEffectsTest {
         .isEqualTo(new Outcome.Parked(Fate.REJECTED, Reason.REJECTED));
     assertThat(effects.states()).containsExactly("failed 1");
     caller.failure = Optional.empty();
-    caller.brokenSettlements = 1;
+    caller.settleFailures = 1;
     assertThat(fixture.redrive("A"))
         .containsExactly(new Outcome.Parked(Fate.HELD, Reason.ATTEMPTS));
     assertThat(effects.states()).containsExactly("done 2");
@@ -161,7 +161,7 @@ class HeldEffectsTest {
   }
 
   @Test
-  void drainWhoseGroupIsPausedInTheCallKeepsWhatHappened() {
+  void drainRecordsTheEffectIfTheGroupIsPausedDuringTheCall() {
     GroupOperations operations = new GroupOperations(fixture.database().jdbi());
     fixture.process(sequenced("A", 2));
     fixture.process(sequenced("A", 1));
@@ -176,9 +176,9 @@ class HeldEffectsTest {
     assertThat(caller.calls).hasSize(2);
   }
 
-  /** However long the first one's call takes: its start on record may be old by then. */
+  /** This holds even if the first call takes so long that its recorded attempt looks stale. */
   @Test
-  void secondRedriveLeavesTheCallOfTheFirstAlone() {
+  void secondRedriveDoesNotRepeatARunningCall() {
     parkWithoutAnEffect();
     List<Outcome> meanwhile = new ArrayList<>();
     HeldMessageProcessor first = fixture.processing().heldMessages();
@@ -195,7 +195,7 @@ class HeldEffectsTest {
   }
 
   @Test
-  void redriveWhoseMessageIsSkippedInTheCallKeepsWhatHappened() {
+  void redriveRecordsTheEffectIfTheMessageIsSkippedDuringTheCall() {
     parkWithoutAnEffect();
     caller.during =
         () ->
@@ -210,7 +210,7 @@ class HeldEffectsTest {
   @Test
   void deadLetterIsReplayedWithItsEffectOnce() throws Exception {
     HeldRow letter = deadLetter();
-    caller.brokenSettlements = 1;
+    caller.settleFailures = 1;
     assertThatThrownBy(() -> replay(letter)).hasMessage("cannot settle");
     assertThat(effects.states()).containsExactly("done 2");
     assertThat(replay(letter)).isTrue();
@@ -219,7 +219,7 @@ class HeldEffectsTest {
   }
 
   @Test
-  void deadLetterThatIsGoneAfterItsCallKeepsWhatHappened() throws Exception {
+  void replayRecordsTheEffectIfTheDeadLetterIsDeletedDuringTheCall() throws Exception {
     HeldRow letter = deadLetter();
     caller.during =
         () ->

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 
-/** What operators may do to a head with an effect outside the database. */
+/** Tests operator actions on a head message that has an external effect. */
 @ParameterizedClass
 @EachDatabase
 class OperatorsAndEffectsTest {
@@ -33,7 +33,7 @@ class OperatorsAndEffectsTest {
 
   private final EffectFixture effects;
   private final ProcessingFixture fixture;
-  private final Caller caller;
+  private final ScriptedEffectHandler caller;
   private final GroupOperations operations;
 
   OperatorsAndEffectsTest(Engine engine) throws SQLException {
@@ -68,10 +68,10 @@ class OperatorsAndEffectsTest {
     assertThat(caller.calls).hasSize(3);
   }
 
-  /** It would be applied without a call of its own. */
+  /** The replacement would be applied without a call of its own. */
   @Test
-  void headWhoseEffectHappenedIsNotReplacedButSkipped() {
-    caller.brokenSettlements = ProcessingFixture.MAX_ATTEMPTS;
+  void headWhoseEffectHappenedCanBeSkippedButNotReplaced() {
+    caller.settleFailures = ProcessingFixture.MAX_ATTEMPTS;
     fixture.processToTheEnd(sequenced("A", 1));
     assertThatThrownBy(this::replaceHead)
         .isInstanceOf(NotPossibleException.class)
@@ -80,9 +80,9 @@ class OperatorsAndEffectsTest {
     assertThat(operations.skipHead(key("A"), OPERATOR)).contains("is a dead letter now");
   }
 
-  /** It would be called for under the key of the original. */
+  /** The replacement's call would use the idempotency key of the original. */
   @Test
-  void headWhoseEffectIsUnknownIsReplacedOnceSomebodyKnows() {
+  void headWithAnUnknownEffectCanBeReplacedOnlyAfterItIsResolved() {
     caller.failure = Optional.of(new IllegalStateException("no answer"));
     fixture.processToTheEnd(sequenced("A", 1));
     assertThatThrownBy(this::replaceHead)
@@ -98,13 +98,12 @@ class OperatorsAndEffectsTest {
     assertThat(fixture.redrive("A")).containsExactly(new Outcome.Applied(false));
   }
 
-  /** Finding out takes its time: an operator pauses the group meanwhile. */
   @Test
-  void messageThatLosesItsTurnWhileItsHandlerIsAskedIsNotCalledForAgain() {
+  void pauseDuringReconciliationPostponesTheCall() {
     caller.reconciliation = Reconciliation.didNotHappen();
     fixture.process(sequenced("B", 1));
-    effects.dieInTheCall();
-    effects.claimsEnd();
+    effects.crashDuringCall();
+    effects.expireClaims();
     caller.duringReconcile = () -> operations.pause(key("A"), OPERATOR);
     assertThat(fixture.processToTheEnd(sequenced("A", 1)))
         .isEqualTo(new Outcome.Held(Reason.BEHIND));
@@ -117,30 +116,31 @@ class OperatorsAndEffectsTest {
   }
 
   @Test
-  void heldMessageThatLosesItsTurnWhileItsHandlerIsAskedIsNotCalledForAgain() {
+  void pauseDuringReconciliationOfAHeldMessagePreventsTheCall() {
     caller.reconciliation = Reconciliation.didNotHappen();
     fixture.process(sequenced("A", 2));
     fixture.process(sequenced("A", 1));
-    caller.during = Caller::die;
-    assertThatThrownBy(() -> fixture.drain("A")).isInstanceOf(Caller.Killed.class);
+    caller.during = ScriptedEffectHandler::die;
+    assertThatThrownBy(() -> fixture.drain("A")).isInstanceOf(ScriptedEffectHandler.Killed.class);
     caller.during = () -> {};
     fixture.processDies();
-    effects.claimsEnd();
+    effects.expireClaims();
     caller.duringReconcile = () -> operations.pause(key("A"), OPERATOR);
     assertThat(fixture.drain("A")).isEmpty();
     assertThat(caller.calls).hasSize(2);
   }
 
   @Test
-  void leaseThatEndsWhileTheHandlerIsAskedIsTheEndOfIt() {
+  void leaseExpiryDuringReconciliationPreventsTheCall() {
     caller.reconciliation = Reconciliation.didNotHappen();
-    effects.dieInTheCall();
-    effects.claimsEnd();
-    boolean[] ours = {true};
-    caller.duringReconcile = () -> ours[0] = false;
+    effects.crashDuringCall();
+    effects.expireClaims();
+    boolean[] hasLease = {true};
+    caller.duringReconcile = () -> hasLease[0] = false;
     assertThat(
             fixture.process(
-                sequenced("A", 1), new ProcessingState(false, () -> ours[0], () -> Duration.ZERO)))
+                sequenced("A", 1),
+                new ProcessingState(false, () -> hasLease[0], () -> Duration.ZERO)))
         .isInstanceOf(Outcome.Nothing.class);
     assertThat(caller.calls).hasSize(1);
   }

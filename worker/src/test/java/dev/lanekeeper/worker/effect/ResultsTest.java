@@ -25,12 +25,12 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a handler returned is stored, and given back when its message comes again. */
+/** A handler's result is stored, and passed to {@code repeated} when a duplicate arrives. */
 @ParameterizedClass
 @EachDatabase
 class ResultsTest {
   private final ProcessingFixture fixture;
-  private final Answering handler = new Answering();
+  private final ResultHandler handler = new ResultHandler();
 
   ResultsTest(Engine engine) {
     fixture = new ProcessingFixture(engine, OnExhausted.SKIP, FirstSequence.ONE);
@@ -43,26 +43,26 @@ class ResultsTest {
   }
 
   @Test
-  void resultIsGivenBackEachTimeItsMessageComesAgain() {
+  void repeatedIsCalledWithTheResultForEachDuplicate() {
     handler.answer = Optional.of("yes");
     fixture.process(sequenced("A", 1));
-    assertThat(handler.givenBack).isEmpty();
+    assertThat(handler.repeatedCalls).isEmpty();
 
     fixture.process(again(sequenced("A", 1), 2));
     fixture.process(sequenced("A", 1));
-    assertThat(handler.givenBack).containsExactly("1: yes", "1: yes");
+    assertThat(handler.repeatedCalls).containsExactly("1: yes", "1: yes");
     assertThat(fixture.runs()).isEqualTo(1);
   }
 
   @Test
-  void nothingIsGivenBackWhereNothingWasReturned() {
+  void repeatedIsNotCalledWithoutAResult() {
     fixture.process(sequenced("A", 1));
     fixture.process(sequenced("A", 1));
-    assertThat(handler.givenBack).isEmpty();
+    assertThat(handler.repeatedCalls).isEmpty();
   }
 
   @Test
-  void handlerThatFailsWithAResultChangesNothing() {
+  void failureInRepeatedDoesNotChangeTheOutcome() {
     handler.answer = Optional.of("yes");
     handler.broken = true;
     fixture.process(sequenced("A", 1));
@@ -77,7 +77,7 @@ class ResultsTest {
     handler.answer = Optional.of("\u00e4".repeat(MessageHandler.MAX_RESULT_LENGTH));
     assertThat(fixture.process(sequenced("A", 1))).isInstanceOf(Outcome.Applied.class);
     fixture.process(sequenced("A", 1));
-    assertThat(handler.givenBack).containsExactly("1: " + handler.answer.get());
+    assertThat(handler.repeatedCalls).containsExactly("1: " + handler.answer.get());
   }
 
   @ParameterizedTest
@@ -95,13 +95,13 @@ class ResultsTest {
   }
 
   @Test
-  void resultOfAMessageThatWasHeldIsGivenBackToo() {
+  void repeatedIsCalledWithTheResultOfAHeldMessage() {
     handler.answer = Optional.of("late");
     fixture.process(sequenced("A", 2));
     fixture.process(sequenced("A", 1));
     assertThat(fixture.drain("A")).hasSize(1);
     fixture.process(sequenced("A", 2));
-    assertThat(handler.givenBack).containsExactly("2: late");
+    assertThat(handler.repeatedCalls).containsExactly("2: late");
     assertThat(fixture.groupsToDrain()).doesNotContain(key("A"));
   }
 
@@ -118,13 +118,13 @@ class ResultsTest {
 
     fixture.process(again(sequenced("A", 1), 2));
     assertThat(fixture.runs()).isEqualTo(2);
-    assertThat(handler.givenBack).containsExactly("1: yes");
+    assertThat(handler.repeatedCalls).containsExactly("1: yes");
     assertThat(fixture.query("select event_id from inbox order by event_id"))
         .containsExactly("1", "2");
   }
 
-  private static final class Answering implements MessageHandler {
-    private final List<String> givenBack = new ArrayList<>();
+  private static final class ResultHandler implements MessageHandler {
+    private final List<String> repeatedCalls = new ArrayList<>();
     private Optional<String> answer = Optional.empty();
     private boolean broken;
     private boolean idempotent;
@@ -144,7 +144,7 @@ class ResultsTest {
       if (broken) {
         throw new IllegalStateException("cannot answer");
       }
-      givenBack.add(message.dedupKey().id() + ": " + result);
+      repeatedCalls.add(message.dedupKey().id() + ": " + result);
     }
   }
 }

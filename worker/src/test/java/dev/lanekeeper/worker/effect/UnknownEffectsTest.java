@@ -24,7 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 
-/** Effects of which it is unknown whether they happened. */
+/** Tests effects whose outcome is unknown. */
 @ParameterizedClass
 @UsualDatabases
 class UnknownEffectsTest {
@@ -33,7 +33,7 @@ class UnknownEffectsTest {
 
   private final EffectFixture effects;
   private final ProcessingFixture fixture;
-  private final Caller caller;
+  private final ScriptedEffectHandler caller;
 
   UnknownEffectsTest(Engine engine) throws SQLException {
     effects = new EffectFixture(engine);
@@ -46,14 +46,14 @@ class UnknownEffectsTest {
     effects.close();
   }
 
-  /** The row of one that died blocks nobody for ever, and nothing before its end. */
+  /** A crashed worker's claim blocks other workers until it expires, but no longer. */
   @Test
-  void claimOfOneThatDiedIsTakenOverAfterItsEnd() {
-    effects.dieInTheCall();
+  void claimOfACrashedWorkerIsTakenOverAfterItExpires() {
+    effects.crashDuringCall();
     assertThat(fixture.process(sequenced("A", 1))).isInstanceOf(Outcome.TryAgain.class);
     assertThat(caller.calls).hasSize(1);
 
-    effects.claimsEnd();
+    effects.expireClaims();
     caller.mayCallAgain = true;
     assertThat(fixture.processToTheEnd(sequenced("A", 1))).isInstanceOf(Outcome.Applied.class);
     assertThat(caller.calls).hasSize(2);
@@ -72,7 +72,7 @@ class UnknownEffectsTest {
   }
 
   @Test
-  void interruptInTheCallIsNoAttempt() {
+  void interruptDuringTheCallCostsNoAttempt() {
     caller.isInterrupted = true;
     assertThat(fixture.process(sequenced("A", 1))).isInstanceOf(Outcome.TryAgain.class);
     assertThat(fixture.failures()).containsExactly(FailureClassifier.Kind.ENVIRONMENT);
@@ -80,9 +80,9 @@ class UnknownEffectsTest {
   }
 
   @Test
-  void unknownEffectParksTheGroupWhereNobodyCanTell() {
-    effects.dieInTheCall();
-    effects.claimsEnd();
+  void unknownEffectParksTheGroupIfItCannotBeReconciled() {
+    effects.crashDuringCall();
+    effects.expireClaims();
     assertThat(fixture.processToTheEnd(sequenced("A", 1))).isEqualTo(UNKNOWN);
     assertThat(caller.calls).hasSize(1);
     assertThat(fixture.query("select reason from message_group")).containsExactly("unknown effect");
@@ -93,44 +93,44 @@ class UnknownEffectsTest {
   }
 
   @Test
-  void policyParkAsksNobody() {
+  void policyParkDoesNotReconcile() {
     effects.policy(OnUnknownEffect.PARK);
     caller.mayCallAgain = true;
     caller.reconciliation = Reconciliation.didNotHappen();
-    effects.dieInTheCall();
-    effects.claimsEnd();
+    effects.crashDuringCall();
+    effects.expireClaims();
     assertThat(fixture.processToTheEnd(sequenced("A", 1))).isEqualTo(UNKNOWN);
-    assertThat(caller.asked).isZero();
+    assertThat(caller.reconcileCalls).isZero();
   }
 
   @Test
   void policyAgainCallsAgainWithTheSameKey() {
     effects.policy(OnUnknownEffect.AGAIN);
-    effects.dieInTheCall();
-    effects.claimsEnd();
+    effects.crashDuringCall();
+    effects.expireClaims();
     assertThat(fixture.processToTheEnd(sequenced("A", 1))).isInstanceOf(Outcome.Applied.class);
     assertThat(caller.calls).hasSize(2).containsOnly(caller.calls.get(0));
   }
 
   @Test
-  void handlerThatFindsOutThatItHappenedIsNotCalledAgain() {
+  void effectReconciledAsHappenedIsNotRepeated() {
     effects.policy(OnUnknownEffect.RECONCILE);
     caller.mayCallAgain = true;
     caller.reconciliation = Reconciliation.happened(Optional.of("found"));
-    effects.dieInTheCall();
-    effects.claimsEnd();
+    effects.crashDuringCall();
+    effects.expireClaims();
     assertThat(fixture.processToTheEnd(sequenced("A", 1))).isInstanceOf(Outcome.Applied.class);
     assertThat(caller.calls).hasSize(1);
-    assertThat(caller.asked).isEqualTo(1);
+    assertThat(caller.reconcileCalls).isEqualTo(1);
     assertThat(effects.states()).containsExactly("done 2");
     assertThat(fixture.query("select result from inbox")).containsExactly("settled: found");
   }
 
   @Test
-  void handlerThatFindsOutThatItDidNotHappenIsCalled() {
+  void effectReconciledAsNotHappenedIsRepeated() {
     caller.reconciliation = Reconciliation.didNotHappen();
-    effects.dieInTheCall();
-    effects.claimsEnd();
+    effects.crashDuringCall();
+    effects.expireClaims();
     assertThat(fixture.processToTheEnd(sequenced("A", 1))).isInstanceOf(Outcome.Applied.class);
     assertThat(caller.calls).hasSize(2);
   }
@@ -139,7 +139,7 @@ class UnknownEffectsTest {
   void callThatLostItsClaimSettlesNothing() {
     caller.during =
         () -> {
-          effects.claimsEnd();
+          effects.expireClaims();
           assertThat(fixture.process(again(sequenced("A", 1), 2))).isEqualTo(UNKNOWN);
         };
     Outcome outcome = fixture.process(sequenced("A", 1));
@@ -150,14 +150,14 @@ class UnknownEffectsTest {
         .containsExactly("A");
   }
 
-  /** The second has called and applied by the time the first one's call returns. */
+  /** A second worker makes the call and applies the message before the first call returns. */
   @Test
-  void callThatComesBackAfterAnotherWorkerHasAppliedIsSeen() {
+  void callThatReturnsAfterATakeoverReportsItsLostClaim() {
     effects.policy(OnUnknownEffect.AGAIN);
     caller.during =
         () -> {
           caller.during = () -> {};
-          effects.claimsEnd();
+          effects.expireClaims();
           assertThat(fixture.process(again(sequenced("A", 1), 2)))
               .isInstanceOf(Outcome.Applied.class);
         };
@@ -174,12 +174,12 @@ class UnknownEffectsTest {
   }
 
   @Test
-  void callThatFailsAfterItsClaimWasLostIsSeenToo() {
+  void callThatFailsAfterATakeoverReportsItsLostClaim() {
     effects.policy(OnUnknownEffect.AGAIN);
     caller.during =
         () -> {
           caller.during = () -> {};
-          effects.claimsEnd();
+          effects.expireClaims();
           fixture.process(again(sequenced("A", 1), 2));
           caller.failure = Optional.of(new IllegalStateException("no answer"));
         };
@@ -189,11 +189,11 @@ class UnknownEffectsTest {
   }
 
   @Test
-  void callThatLostItsClaimToALookAloneIsNotWrittenEither() {
+  void callWhoseEffectWasMarkedUnknownMeanwhileIsNotRecorded() {
     caller.during =
         () -> {
           caller.during = () -> {};
-          effects.claimsEnd();
+          effects.expireClaims();
           fixture
               .database()
               .jdbi()
@@ -210,7 +210,7 @@ class UnknownEffectsTest {
   }
 
   @Test
-  void callThatSaysItHadNoEffectIsMadeAgainAtOnceWhateverThePolicy() {
+  void callKnownToHaveNoEffectIsRetriedRegardlessOfThePolicy() {
     effects.policy(OnUnknownEffect.PARK);
     caller.failure = Optional.of(new EnvironmentException("busy", Duration.ZERO, null));
     ProcessingState run = new ProcessingState(false);
@@ -224,15 +224,15 @@ class UnknownEffectsTest {
   }
 
   @Test
-  void callThatSaysThatNobodyKnowsIsUnknown() {
+  void unknownOutcomeExceptionLeavesTheEffectUnknown() {
     caller.failure = Optional.of(new UnknownOutcomeException("lost", Duration.ZERO, null));
     assertThat(fixture.process(sequenced("A", 1))).isInstanceOf(Outcome.TryAgain.class);
     assertThat(effects.states()).containsExactly("unknown 2");
   }
 
-  /** A class that is missing in the handler's jar may be missed behind the request. */
+  /** The handler may hit a missing class after it has sent the request. */
   @Test
-  void errorOfTheHandlersOwnInItsCallLeavesTheEffectUnknown() {
+  void handlerErrorDuringTheCallLeavesTheEffectUnknown() {
     caller.during =
         () -> {
           throw new NoClassDefFoundError("gone");
@@ -242,7 +242,7 @@ class UnknownEffectsTest {
   }
 
   @Test
-  void environmentThatMayHaveActedCostsNoAttemptAndLeavesItUnknown() {
+  void environmentFailureWithAnUnknownOutcomeCostsNoAttempt() {
     caller.failure =
         Optional.of(
             new EnvironmentException(
@@ -260,9 +260,9 @@ class UnknownEffectsTest {
     assertThat(fixture.effectOutcomes()).containsExactly(EffectOutcome.UNKNOWN);
   }
 
-  /** The first call may have happened; that the second is refused, or not let in, says nothing. */
+  /** The first call may have taken effect even if its retry is rejected or cannot connect. */
   @Test
-  void refusalOfACallAgainLeavesTheEffectUnknown() {
+  void refusedRetryLeavesTheEffectUnknown() {
     caller.mayCallAgain = true;
     caller.failure = Optional.of(new IllegalStateException("no answer"));
     ProcessingState run = new ProcessingState(false);
@@ -279,17 +279,17 @@ class UnknownEffectsTest {
   }
 
   @Test
-  void refusalOfACallThatIsKnownNotToHaveHappenedStands() {
+  void rejectedRetryOfAnEffectThatDidNotHappenMarksItFailed() {
     caller.reconciliation = Reconciliation.didNotHappen();
-    effects.dieInTheCall();
-    effects.claimsEnd();
+    effects.crashDuringCall();
+    effects.expireClaims();
     caller.failure = Optional.of(new RejectedMessageException("409"));
     fixture.processToTheEnd(sequenced("A", 1));
     assertThat(effects.states()).containsExactly("failed 3");
   }
 
   @Test
-  void lastAttemptThatLeavesTheEffectUnknownSaysSo() {
+  void unknownEffectAfterTheLastAttemptIsTheParkingReason() {
     caller.mayCallAgain = true;
     caller.failure = Optional.of(new IllegalStateException("no answer"));
     assertThat(fixture.processToTheEnd(sequenced("A", 1))).isEqualTo(UNKNOWN);
@@ -299,7 +299,7 @@ class UnknownEffectsTest {
   }
 
   @Test
-  void lastAttemptOfAHeldMessageThatLeavesTheEffectUnknownSaysSoToo() {
+  void unknownEffectAfterTheLastAttemptOfAHeldMessageIsTheParkingReason() {
     fixture.process(sequenced("A", 2));
     fixture.process(sequenced("A", 1));
     caller.mayCallAgain = true;
@@ -308,12 +308,12 @@ class UnknownEffectsTest {
   }
 
   @Test
-  void deathInTheLastAttemptLeavesTheEffectUnknown() {
-    caller.during = Caller::die;
+  void crashInTheLastAttemptLeavesTheEffectUnknown() {
+    caller.during = ScriptedEffectHandler::die;
     assertThatThrownBy(() -> fixture.process(sequenced("A", 1), new ProcessingState(true)))
-        .isInstanceOf(Caller.Killed.class);
-    effects.usedUp("attempt set started = " + ProcessingFixture.MAX_ATTEMPTS);
-    effects.claimsEnd();
+        .isInstanceOf(ScriptedEffectHandler.Killed.class);
+    effects.restartAndUpdate("attempt set started = " + ProcessingFixture.MAX_ATTEMPTS);
+    effects.expireClaims();
     assertThat(fixture.process(again(sequenced("A", 1), 2), new ProcessingState(true)))
         .isEqualTo(UNKNOWN);
   }

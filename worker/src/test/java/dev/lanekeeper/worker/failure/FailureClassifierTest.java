@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class FailureClassifierTest {
   private final FailureClassifier classifier = new FailureClassifier();
 
-  /** What it says about the message, and whether nothing can be settled at present. */
+  /** Columns: SQLSTATE, kind of failure, and whether it is an outage that blocks all messages. */
   @ParameterizedTest
   @CsvSource({
     "08006, ENVIRONMENT, true", // connection failure
@@ -47,20 +47,20 @@ class FailureClassifierTest {
     "42P01, FAILED, false", // no such table
     "55000, FAILED, false", // such as currval() before nextval()
   })
-  void sqlStatesTellTheEnvironmentFromTheMessage(String state, Kind kind, boolean outage) {
+  void failuresAreClassifiedBySqlState(String state, Kind kind, boolean outage) {
     Exception wrapped = new IllegalStateException(new SQLException("failed", state));
     assertThat(classifier.classify(wrapped)).isEqualTo(kind);
     assertThat(classifier.isOutage(wrapped)).isEqualTo(outage);
   }
 
-  /** Of Lanekeeper's own statements, whatever is missing stops every message. */
+  /** A missing schema object in one of Lanekeeper's own statements blocks every message. */
   @ParameterizedTest
   @CsvSource({
     "42P01, true", // no such table
     "42S02, true", // H2: the same
     "42703, true", // no such column
     "42P10, true", // no key for "on conflict"
-    "42501, true", // no right
+    "42501, true", // insufficient privilege
     "3F000, true", // no such schema
     "XX002, true", // a damaged index
     "40P01, false", // deadlock
@@ -72,20 +72,20 @@ class FailureClassifierTest {
     assertThat(classifier.isOutage(UnusableTablesException.explain(wrapped))).isEqualTo(outage);
   }
 
-  /** As HikariCP tells it. */
+  /** The exceptions have the form that HikariCP throws. */
   @Test
-  void poolThatIsExhaustedIsNoOutageAndOneThatCanMakeNoConnectionIs() {
+  void connectionFailureIsAnOutageButPoolExhaustionIsNot() {
     SQLException refused = new SQLException("refused", "08001");
     Exception exhausted = new SQLTransientConnectionException("time-out");
-    Exception away = new SQLTransientConnectionException("time-out", "08001", refused);
-    Exception odd =
+    Exception unavailable = new SQLTransientConnectionException("time-out", "08001", refused);
+    Exception unexpectedCause =
         new SQLTransientConnectionException("time-out", null, new IllegalStateException());
-    for (Exception failure : List.of(exhausted, away, odd)) {
+    for (Exception failure : List.of(exhausted, unavailable, unexpectedCause)) {
       assertThat(classifier.classify(failure)).isEqualTo(Kind.ENVIRONMENT);
     }
     assertThat(classifier.isOutage(exhausted)).isFalse();
-    assertThat(classifier.isOutage(away)).isTrue();
-    assertThat(classifier.isOutage(odd)).isTrue();
+    assertThat(classifier.isOutage(unavailable)).isTrue();
+    assertThat(classifier.isOutage(unexpectedCause)).isTrue();
   }
 
   @Test
@@ -95,20 +95,20 @@ class FailureClassifierTest {
   }
 
   @Test
-  void handlerThatSaysWhenToTryAgainIsCountedUnlessItIsTheEnvironment() {
-    SQLException away = new SQLException("away", "08006");
-    Duration soon = Duration.ofSeconds(1);
-    assertThat(classifier.classify(new TryAgainException("not yet", soon, away)))
+  void tryAgainExceptionCountsAsAFailureButEnvironmentExceptionDoesNot() {
+    SQLException unavailable = new SQLException("away", "08006");
+    Duration delay = Duration.ofSeconds(1);
+    assertThat(classifier.classify(new TryAgainException("not yet", delay, unavailable)))
         .isEqualTo(Kind.FAILED);
-    assertThat(classifier.classify(new EnvironmentException("busy", soon, null)))
+    assertThat(classifier.classify(new EnvironmentException("busy", delay, null)))
         .isEqualTo(Kind.ENVIRONMENT);
   }
 
   @Test
-  void handlerThatIsToldWhenToComeAgainIsNoOutage() {
-    Duration soon = Duration.ofSeconds(1);
+  void failureWithARetryDelayIsNotAnOutage() {
+    Duration delay = Duration.ofSeconds(1);
     assertThat(classifier.isOutage(new EnvironmentException("no answer"))).isTrue();
-    assertThat(classifier.isOutage(new EnvironmentException("busy", soon, null))).isFalse();
-    assertThat(classifier.isOutage(new TryAgainException("not yet", soon))).isFalse();
+    assertThat(classifier.isOutage(new EnvironmentException("busy", delay, null))).isFalse();
+    assertThat(classifier.isOutage(new TryAgainException("not yet", delay))).isFalse();
   }
 }

@@ -12,7 +12,7 @@ class RetryPolicyTest {
       new RetryPolicy(3, Duration.ofMillis(200), Duration.ofSeconds(10), Duration.ofMinutes(1));
 
   @RepeatedTest(20)
-  void delaysDoubleWithJitterOfAHalfUpToTheCap() {
+  void delaysDoubleUpToTheCapWithFiftyPercentJitter() {
     assertThat(policy.delayAfter(1)).isBetween(Duration.ofMillis(100), Duration.ofMillis(300));
     assertThat(policy.delayAfter(3)).isBetween(Duration.ofMillis(400), Duration.ofMillis(1200));
     assertThat(policy.delayAfter(1000)).isBetween(Duration.ofSeconds(5), Duration.ofSeconds(15));
@@ -29,15 +29,15 @@ class RetryPolicyTest {
   }
 
   @Test
-  void delayThatAHandlerAsksForIsKeptWithinItsBounds() {
+  void delayRequestedByAHandlerIsClamped() {
     assertThat(policy.bounded(Duration.ofSeconds(7))).isEqualTo(Duration.ofSeconds(7));
     assertThat(policy.bounded(Duration.ofDays(1))).isEqualTo(Duration.ofMinutes(1));
     assertThat(policy.bounded(Duration.ZERO)).isEqualTo(Duration.ofMillis(10));
     assertThatThrownBy(() -> policy(1, Duration.ZERO)).isInstanceOf(IllegalArgumentException.class);
   }
 
-  private static RetryPolicy policy(int maxAttempts, Duration longestAskedFor) {
+  private static RetryPolicy policy(int maxAttempts, Duration maxRequestedDelay) {
     return new RetryPolicy(
-        maxAttempts, Duration.ofMillis(1), Duration.ofMillis(1), longestAskedFor);
+        maxAttempts, Duration.ofMillis(1), Duration.ofMillis(1), maxRequestedDelay);
   }
 }

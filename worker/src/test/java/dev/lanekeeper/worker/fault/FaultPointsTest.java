@@ -14,15 +14,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The seam through which tests kill workers. */
+/** Tests the fault injection that other tests use to kill workers. */
 class FaultPointsTest {
   private static final int SIGKILL = 128 + 9;
 
   @TempDir Path folder = Path.of("");
 
-  /** Passes a step three times, and tells of each. */
-  static final class Passer {
-    private Passer() {}
+  /** Reaches two fault points three times, and prints a line after each iteration. */
+  static final class FaultPointLoop {
+    private FaultPointLoop() {}
 
     public static void main(String[] arguments) {
       FaultPoints faults = FaultPoints.ofThisProcess();
@@ -35,8 +35,8 @@ class FaultPointsTest {
   }
 
   @Test
-  void killsTheProcessAtTheNthPassingOfTheStep() throws InterruptedException {
-    JavaProcess.Result result = passer("-Dlanekeeper.fault=committed:2");
+  void killsTheProcessWhenItReachesTheStepForTheNthTime() throws InterruptedException {
+    JavaProcess.Result result = runLoop("-Dlanekeeper.fault=committed:2");
     assertThat(result.exitCode()).as(result.stderr()).isEqualTo(SIGKILL);
     assertThat(result.stdout()).contains("passing 1").doesNotContain("passing 2");
     assertThat(result.stderr()).contains("kills itself at committed:2");
@@ -44,7 +44,7 @@ class FaultPointsTest {
 
   @Test
   void isInertWithoutTheProperty() throws InterruptedException {
-    JavaProcess.Result result = passer("-Dunrelated=true");
+    JavaProcess.Result result = runLoop("-Dunrelated=true");
     assertThat(result.exitCode()).as(result.stderr()).isZero();
     assertThat(result.stdout()).contains("passing 3");
     assertThat(result.stderr()).isEmpty();
@@ -52,17 +52,21 @@ class FaultPointsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "comitted", "committed:0", "committed:x", "committed:", ":1"})
-  void refusesWhatNamesNoStep(String setting) {
+  void refusesAnInvalidSetting(String setting) {
     assertThatThrownBy(() -> FaultPoints.of(setting))
         .isInstanceOf(ProgramException.class)
         .hasMessageContaining("group-locked");
   }
 
-  private JavaProcess.Result passer(String property) throws InterruptedException {
+  private JavaProcess.Result runLoop(String property) throws InterruptedException {
     return JavaProcess.start(
             folder,
             Map.of(),
-            List.of(property, "-cp", System.getProperty("java.class.path"), Passer.class.getName()))
+            List.of(
+                property,
+                "-cp",
+                System.getProperty("java.class.path"),
+                FaultPointLoop.class.getName()))
         .await(Duration.ofSeconds(30));
   }
 }

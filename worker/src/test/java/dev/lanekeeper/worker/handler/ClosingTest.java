@@ -17,14 +17,14 @@ import org.jdbi.v3.core.Handle;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Handlers are closed once, each, whatever another does. */
+/** Each handler is closed exactly once, even if another one fails. */
 class ClosingTest {
   @TempDir Path folder = Path.of("");
 
   private final List<String> closed = new ArrayList<>();
 
   @Test
-  void everyChosenHandlerIsClosedAlsoAfterOneThatFails() {
+  void everySelectedHandlerIsClosedEvenIfOneFails() {
     Handlers handlers =
         new Handlers(
             List.of(new Provider("first"), new Provider("second"), new Provider("unused")),
@@ -36,11 +36,11 @@ class ClosingTest {
   }
 
   @Test
-  void handlersThatWereMadeAreClosedWhenAnotherCannotBe() {
+  void createdHandlersAreClosedIfStartupFails() {
     List<HandlerProvider> builtIn = List.of(new Provider("first"), new Provider("second"));
     assertThatThrownBy(() -> new Handlers(builtIn, List.of(), List.of("first", "no-such")))
         .isInstanceOf(ProgramException.class);
-    assertThat(closed).isEmpty(); // None was made: names are checked before.
+    assertThat(closed).isEmpty(); // Names are checked before any handler is created.
 
     Path jar =
         new HandlerJar(folder)
@@ -107,14 +107,14 @@ class ClosingTest {
 
     @Override
     public MessageHandler create() {
-      return new Closing(name);
+      return new FailingOnCloseHandler(name);
     }
   }
 
-  private final class Closing implements MessageHandler, AutoCloseable {
+  private final class FailingOnCloseHandler implements MessageHandler, AutoCloseable {
     private final String name;
 
-    Closing(String name) {
+    FailingOnCloseHandler(String name) {
       this.name = name;
     }
 

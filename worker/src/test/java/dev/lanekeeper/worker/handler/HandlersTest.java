@@ -22,7 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Handlers from jars, compiled by the test as somebody else would. */
+/** Tests handlers loaded from jars, which the test compiles as a user would. */
 class HandlersTest {
   private static final List<HandlerProvider> BUILT_IN = List.of(new LedgerProvider());
 
@@ -65,7 +65,7 @@ class HandlersTest {
   }
 
   @Test
-  void handlerSeesNothingElseOfTheWorker() throws Exception {
+  void workerInternalsAreHiddenFromHandlers() throws Exception {
     String look =
         """
         String seen = "";
@@ -87,7 +87,7 @@ class HandlersTest {
   }
 
   @Test
-  void librariesFindTheirPartsByTheThreadsContext() throws Exception {
+  void handlerRunsWithItsOwnContextClassLoader() throws Exception {
     Path jar =
         jar(
             "context",
@@ -100,7 +100,7 @@ class HandlersTest {
   }
 
   @Test
-  void jarsOfAFolderBelongTogetherAndJarsThatAreNamedDoNot() throws Exception {
+  void jarsInAFolderShareAClassLoaderButASingleJarIsIsolated() throws Exception {
     for (String version : List.of("1", "2")) {
       Path set = folder.resolve("set" + version);
       Path library =
@@ -133,7 +133,7 @@ class HandlersTest {
   }
 
   @Test
-  void handlerThatIsNamedAloneGetsEveryType() throws Exception {
+  void singleHandlerReceivesEveryType() throws Exception {
     Path jar =
         new HandlerJar(folder)
             .handler("typed", List.of("a"), "return java.util.Optional.of(message.type());")
@@ -144,7 +144,7 @@ class HandlersTest {
   }
 
   @Test
-  void typesChooseAmongSeveralAndAnotherTypeIsRejected() throws Exception {
+  void messagesAreRoutedByTypeAndUnknownTypesAreRejected() throws Exception {
     Path jar =
         new HandlerJar(folder)
             .handler("one", List.of("a", "b"), "return java.util.Optional.of(\"one\");")
@@ -164,7 +164,7 @@ class HandlersTest {
   }
 
   @Test
-  void handlerThatSaysItIsIdempotentIsShownAsSuch() {
+  void idempotentHandlerIsMarkedInTheDescription() {
     Path jar =
         new HandlerJar(folder)
             .handler(
@@ -183,7 +183,7 @@ class HandlersTest {
   }
 
   @Test
-  void storedResultIsGivenBackToTheHandlerOfTheType() {
+  void storedResultIsPassedToTheHandlerOfTheType() {
     String body =
         """
         return java.util.Optional.empty();
@@ -202,7 +202,7 @@ class HandlersTest {
   }
 
   @Test
-  void typesThatLeaveADoubtAreRefused() {
+  void ambiguousTypesAreRefused() {
     Path jar =
         new HandlerJar(folder)
             .handler("one", List.of("a"), "return java.util.Optional.empty();")
@@ -214,7 +214,7 @@ class HandlersTest {
   }
 
   @Test
-  void nameThatNobodyHasIsToldWithThoseThatAreThere() {
+  void unknownNameErrorListsTheAvailableHandlers() {
     Path jar = jar("points", "return java.util.Optional.empty();");
     assertRefused(
         List.of(jar),
@@ -224,7 +224,7 @@ class HandlersTest {
   }
 
   @Test
-  void nameThatSeveralHaveIsRefused() {
+  void duplicateHandlerNameIsRefused() {
     Path jar = jar("ledger", "return java.util.Optional.empty();");
     assertRefused(
         List.of(jar), List.of("ledger"), "several have this name: ledger (built in), ledger (");
@@ -247,7 +247,7 @@ class HandlersTest {
   }
 
   @Test
-  void brokenHandlerIsToldWithWhatIsWrong() {
+  void brokenHandlerIsReportedWithTheCause() {
     Path missing = new HandlerJar(folder).missingProvider("acme.Gone").build("missing.jar");
     assertRefused(
         List.of(missing), List.of("ledger"), "a handler is broken", "acme.Gone not found");
@@ -264,7 +264,7 @@ class HandlersTest {
   }
 
   @Test
-  void handlerThatCannotWorkDoesNotStart() {
+  void handlerThatCannotBeCreatedPreventsTheStart() {
     Path jar =
         new HandlerJar(folder)
             .provider(

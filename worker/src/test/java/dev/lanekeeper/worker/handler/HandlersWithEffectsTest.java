@@ -21,7 +21,7 @@ import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Handlers in jars whose effects lie outside the database, alone and beside others. */
+/** Tests effect handlers loaded from jars, alone and together with other handlers. */
 class HandlersWithEffectsTest {
   private static final String SHOP =
       """
@@ -55,13 +55,13 @@ class HandlersWithEffectsTest {
   @TempDir Path folder = Path.of("");
 
   @Test
-  void handlerFromAJarIsAskedWithItsOwnClassLoader() throws Exception {
-    requireShop("shop");
+  void effectHandlerFromAJarRunsWithItsOwnClassLoader() throws Exception {
+    assertDelegatesToShop("shop");
   }
 
   @Test
   void effectsAreRoutedByTypeAndOthersHaveNone() throws Exception {
-    requireShop("shop", "plain");
+    assertDelegatesToShop("shop", "plain");
     try (Handlers handlers = open("shop", "plain")) {
       EffectHandler handler = (EffectHandler) handlers.handler();
       assertThat(handler.hasEffect(message("plain.v1"))).isFalse();
@@ -71,7 +71,7 @@ class HandlersWithEffectsTest {
     }
   }
 
-  private void requireShop(String... names) throws Exception {
+  private void assertDelegatesToShop(String... names) throws Exception {
     Message message = message("shop.v1");
     try (Handlers handlers = open(names);
         Handle handle = Jdbi.open("jdbc:h2:mem:")) {

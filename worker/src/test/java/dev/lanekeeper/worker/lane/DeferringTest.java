@@ -144,7 +144,7 @@ class DeferringTest {
   }
 
   @Test
-  void messageThatCommitsWhileItIsStoredIsNoDuplicate() throws Exception {
+  void messageThatCommitsWhileBeingDeferredIsNotADuplicate() throws Exception {
     blockOnSlow();
     Batch batch = first.submit(unsequenced("A", "slow"));
     FutureTask<Boolean> deferring = new FutureTask<>(() -> batch.await(LaneWorker.TIMEOUT));

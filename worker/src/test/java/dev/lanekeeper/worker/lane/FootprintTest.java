@@ -25,23 +25,22 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
- * What a message and a group cost, by counts that no clock and no other process changes: memory
- * stays flat, whatever the number of groups.
+ * Memory use does not grow with the number of groups. The tests count bytes and threads, which do
+ * not depend on timing or machine load.
  */
 class FootprintTest {
-  private static final Duration LONG = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final int THREADS = 4;
   private static final int GROUPS = 2_000;
 
-  /** Bytes, less than the smallest lane; measured were 5. */
-  private static final int LEFT_OF_A_GROUP = 64;
+  /** Less than the size of the smallest lane. The measured value was 5. */
+  private static final int MAX_RETAINED_BYTES_PER_GROUP = 64;
 
-  /** Measured were 27,900 (JDK 17), those of the PostgreSQL driver and of the handler included. */
-  private static final int BYTES_OF_A_MESSAGE = 42_000;
+  /** The measured value was 27,900 on JDK 17, including the PostgreSQL driver and the handler. */
+  private static final int MAX_ALLOCATED_BYTES_PER_MESSAGE = 42_000;
 
   private final ProcessingFixture fixture =
       new ProcessingFixture(Engine.POSTGRESQL, OnExhausted.PARK, FirstSequence.ONE);
@@ -67,39 +66,39 @@ class FootprintTest {
   }
 
   @Test
-  @DisplayName("of a group without work here nothing is left: no lane, no thread, no memory")
-  void idleGroupsCostNothing() {
-    pass("warm", GROUPS / 4);
+  void idleGroupsRetainNoLaneThreadOrMemory() {
+    processGroups("warm", GROUPS / 4);
     int threadsBefore = ManagementFactory.getThreadMXBean().getThreadCount();
     long memoryBefore = settledMemory();
-    pass("group", GROUPS);
+    processGroups("group", GROUPS);
     assertThat(lanes.lanes()).isZero();
     assertThat(ManagementFactory.getThreadMXBean().getThreadCount())
-        .isLessThanOrEqualTo(threadsBefore + 2); // Of the JVM and the pool, not of groups.
+        .isLessThanOrEqualTo(threadsBefore + 2); // Allows for JVM and pool threads.
     await()
-        .atMost(LONG)
+        .atMost(TIMEOUT)
         .untilAsserted(
-            () -> assertThat(memory() - memoryBefore).isLessThan(GROUPS * LEFT_OF_A_GROUP));
+            () ->
+                assertThat(memory() - memoryBefore)
+                    .isLessThan(GROUPS * MAX_RETAINED_BYTES_PER_GROUP));
   }
 
   @Test
-  @DisplayName("a message on the happy path allocates a bounded number of bytes")
-  void bytesOfAMessage() {
+  void allocationPerMessageIsBounded() {
     int messages = 300;
     IntStream.rangeClosed(1, messages).forEach(sequence -> apply(sequenced("W", sequence)));
     ThreadMXBean bean = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     long before = bean.getCurrentThreadAllocatedBytes();
     IntStream.rangeClosed(1, messages).forEach(sequence -> apply(sequenced("A", sequence)));
     long bytes = bean.getCurrentThreadAllocatedBytes() - before;
-    assertThat(bytes / messages).isLessThan(BYTES_OF_A_MESSAGE);
+    assertThat(bytes / messages).isLessThan(MAX_ALLOCATED_BYTES_PER_MESSAGE);
   }
 
   private void apply(RawMessage message) {
     assertThat(fixture.process(message)).isInstanceOf(Outcome.Applied.class);
   }
 
-  /** One message of each of so many groups passes the lanes. */
-  private void pass(String name, int groups) {
+  /** Processes one message for each of the given number of groups. */
+  private void processGroups(String name, int groups) {
     List<CompletableFuture<Outcome>> outcomes = new ArrayList<>();
     for (int i = 0; i < groups; i++) {
       outcomes.add(lanes.submit(new Delivered(sequenced(name + i, 1), () -> true)));
@@ -107,12 +106,14 @@ class FootprintTest {
     assertThat(outcomes)
         .allSatisfy(
             outcome ->
-                assertThat(outcome.get(LONG.toSeconds(), TimeUnit.SECONDS))
+                assertThat(outcome.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS))
                     .isInstanceOf(Outcome.Applied.class));
-    await().atMost(LONG).until(() -> lanes.lanes() == 0);
+    await().atMost(TIMEOUT).until(() -> lanes.lanes() == 0);
   }
 
-  /** What earlier tests have left goes in more than one collection. */
+  /**
+   * Collects until heap usage stops falling, because garbage of earlier tests needs several runs.
+   */
   private static long settledMemory() {
     long before = memory();
     long after = memory();
@@ -123,7 +124,7 @@ class FootprintTest {
     return after;
   }
 
-  /** Bytes that are reachable. */
+  /** Returns the bytes of heap in use after a garbage collection. */
   private static long memory() {
     MemoryMXBean bean = ManagementFactory.getMemoryMXBean();
     bean.gc();

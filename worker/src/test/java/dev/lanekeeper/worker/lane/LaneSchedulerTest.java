@@ -60,7 +60,7 @@ class LaneSchedulerTest {
   }
 
   @Test
-  void laneThatWaitsForItsNextAttemptTellsWhichAndWhenAndHowManyWaitBehind() {
+  void retryingLaneReportsItsAttemptRetryTimeAndQueueLength() {
     fixture.handlerDoes(
         (message, handle) -> {
           throw new TryAgainException("later", Duration.ofMinutes(1));
@@ -86,18 +86,18 @@ class LaneSchedulerTest {
   }
 
   @Test
-  void oneMessageOfAGroupAtATimeAndManyGroupsAtOnce() {
-    AtomicInteger atOnce = new AtomicInteger();
-    AtomicInteger most = new AtomicInteger();
-    CountDownLatch three = new CountDownLatch(3);
+  void groupsRunConcurrentlyWithOneMessageEachAtATime() {
+    AtomicInteger active = new AtomicInteger();
+    AtomicInteger maxActive = new AtomicInteger();
+    CountDownLatch threeStarted = new CountDownLatch(3);
     fixture.handlerDoes(
         (message, handle) -> {
-          most.accumulateAndGet(atOnce.incrementAndGet(), Math::max);
+          maxActive.accumulateAndGet(active.incrementAndGet(), Math::max);
           if (message.sequence().orElse(0) == 1) {
-            three.countDown();
-            assertThat(three.await(30, TimeUnit.SECONDS)).isTrue();
+            threeStarted.countDown();
+            assertThat(threeStarted.await(30, TimeUnit.SECONDS)).isTrue();
           }
-          atOnce.decrementAndGet();
+          active.decrementAndGet();
           return Optional.empty();
         });
     List<CompletableFuture<Outcome>> outcomes = new ArrayList<>();
@@ -110,7 +110,7 @@ class LaneSchedulerTest {
         .allSatisfy(
             outcome ->
                 assertThat(outcome.get(30, TimeUnit.SECONDS)).isInstanceOf(Outcome.Applied.class));
-    assertThat(most.get()).isEqualTo(3);
+    assertThat(maxActive.get()).isEqualTo(3);
     assertThat(fixture.effects("B")).containsExactly("1", "2", "3", "4", "5");
     await().atMost(Duration.ofSeconds(10)).until(() -> lanes.lanes() == 0);
   }
@@ -130,18 +130,18 @@ class LaneSchedulerTest {
     assertThat(lanes.busy()).isZero();
   }
 
-  /** Each has a connection, and there are no more. */
+  /** Each running handler needs a connection, and the pool is sized by the number of threads. */
   @Test
-  void neverMorePassesThanThreadsHoweverManyCallersWait() throws Exception {
-    AtomicInteger atOnce = new AtomicInteger();
-    AtomicInteger most = new AtomicInteger();
-    CountDownLatch allAtWork = new CountDownLatch(THREADS);
+  void concurrencyNeverExceedsTheNumberOfThreads() throws Exception {
+    AtomicInteger active = new AtomicInteger();
+    AtomicInteger maxActive = new AtomicInteger();
+    CountDownLatch allStarted = new CountDownLatch(THREADS);
     fixture.handlerDoes(
         (message, handle) -> {
-          most.accumulateAndGet(atOnce.incrementAndGet(), Math::max);
-          allAtWork.countDown();
-          assertThat(allAtWork.await(30, TimeUnit.SECONDS)).isTrue();
-          atOnce.decrementAndGet();
+          maxActive.accumulateAndGet(active.incrementAndGet(), Math::max);
+          allStarted.countDown();
+          assertThat(allStarted.await(30, TimeUnit.SECONDS)).isTrue();
+          active.decrementAndGet();
           return Optional.empty();
         });
     ExecutorService callers = Executors.newFixedThreadPool(3 * THREADS);
@@ -161,11 +161,11 @@ class LaneSchedulerTest {
     } finally {
       callers.shutdownNow();
     }
-    assertThat(most).hasValue(THREADS);
+    assertThat(maxActive).hasValue(THREADS);
   }
 
   @Test
-  void failingGroupHoldsUpNoOther() throws Exception {
+  void failingGroupDoesNotBlockOthers() throws Exception {
     fixture.handlerDoes(
         (message, handle) -> {
           if (message.messageGroup().equals("P")) {
@@ -205,7 +205,7 @@ class LaneSchedulerTest {
   }
 
   @Test
-  void messageWhoseLeaseIsGoneTakesAlongThoseBehindIt() throws Exception {
+  void lostLeaseAlsoReleasesLaterMessagesOfTheGroup() throws Exception {
     List<CompletableFuture<Outcome>> outcomes =
         lanes
             .submit(
@@ -220,18 +220,18 @@ class LaneSchedulerTest {
     }
     assertThat(outcomes.get(2).get(30, TimeUnit.SECONDS)).isInstanceOf(Outcome.Applied.class);
     assertThat(fixture.effects("A")).isEmpty();
-    assertAppliedInOrderWhenTheyComeAgain("1", "2", "3");
+    assertAppliedInOrderOnRedelivery("1", "2", "3");
   }
 
-  /** The worker goes on before all that waited has gone back. */
+  /** The worker resumes before all waiting messages have been released. */
   @Test
   void pauseThatEndsAtOnceAppliesNothingOutOfOrder() throws Exception {
     CountDownLatch started = new CountDownLatch(1);
-    CountDownLatch goOn = new CountDownLatch(1);
+    CountDownLatch release = new CountDownLatch(1);
     fixture.handlerDoes(
         (message, handle) -> {
           started.countDown();
-          goOn.await();
+          release.await();
           return Optional.empty();
         });
     List<CompletableFuture<Outcome>> outcomes =
@@ -244,7 +244,7 @@ class LaneSchedulerTest {
     CompletableFuture<Void> resumed = outcomes.get(1).thenRun(lanes::resume);
     assertThat(started.await(30, TimeUnit.SECONDS)).isTrue();
     lanes.pause();
-    goOn.countDown();
+    release.countDown();
 
     assertThat(outcomes.get(0).get(30, TimeUnit.SECONDS)).isInstanceOf(Outcome.Applied.class);
     for (CompletableFuture<Outcome> waiting : outcomes.subList(1, 4)) {
@@ -252,10 +252,10 @@ class LaneSchedulerTest {
     }
     resumed.get(30, TimeUnit.SECONDS);
     assertThat(fixture.effects("A")).containsExactly("0");
-    assertAppliedInOrderWhenTheyComeAgain("0", "1", "2", "3");
+    assertAppliedInOrderOnRedelivery("0", "1", "2", "3");
   }
 
-  private void assertAppliedInOrderWhenTheyComeAgain(String... all) throws Exception {
+  private void assertAppliedInOrderOnRedelivery(String... all) throws Exception {
     for (String id : List.of("1", "2", "3")) {
       assertThat(
               lanes
@@ -267,20 +267,20 @@ class LaneSchedulerTest {
   }
 
   @Test
-  void stopEndsWhatRunsAndHandsBackWhatWaits() throws Exception {
+  void stopFinishesRunningMessagesAndReleasesWaitingOnes() throws Exception {
     CountDownLatch started = new CountDownLatch(1);
-    CountDownLatch goOn = new CountDownLatch(1);
+    CountDownLatch release = new CountDownLatch(1);
     fixture.handlerDoes(
         (message, handle) -> {
           started.countDown();
-          goOn.await();
+          release.await();
           return Optional.empty();
         });
     CompletableFuture<Outcome> running = lanes.submit(new Delivered(sequenced("A", 1), () -> true));
     CompletableFuture<Outcome> waiting = lanes.submit(new Delivered(sequenced("A", 2), () -> true));
     assertThat(started.await(30, TimeUnit.SECONDS)).isTrue();
     lanes.stop();
-    goOn.countDown();
+    release.countDown();
 
     assertThat(running.get(30, TimeUnit.SECONDS)).isInstanceOf(Outcome.Applied.class);
     assertThat(waiting.get(30, TimeUnit.SECONDS)).isInstanceOf(Outcome.Nothing.class);

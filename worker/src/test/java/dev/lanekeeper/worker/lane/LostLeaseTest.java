@@ -24,7 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 
-/** A lease that ends while the pass waits for the group's row, which somebody else has. */
+/** A message's lease expires while another transaction holds the lock on its group's row. */
 @ParameterizedClass
 @EachDatabase
 class LostLeaseTest {
@@ -34,8 +34,8 @@ class LostLeaseTest {
       new ThreadPoolExecutor(2, 2, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>());
   private final ScheduledExecutorService timer = Executors.newScheduledThreadPool(1);
   private final List<Throwable> fatal = new ArrayList<>();
-  private final CountDownLatch asked = new CountDownLatch(1);
-  private final AtomicBoolean ours = new AtomicBoolean(true);
+  private final CountDownLatch leaseChecked = new CountDownLatch(1);
+  private final AtomicBoolean leaseHeld = new AtomicBoolean(true);
 
   LostLeaseTest(Engine engine) {
     fixture = new ProcessingFixture(engine, OnExhausted.PARK, FirstSequence.ONE);
@@ -50,12 +50,12 @@ class LostLeaseTest {
   }
 
   @Test
-  void handlerDoesNotStartAndTheMessageIsAppliedWhenItComesAgain() throws Exception {
+  void handlerDoesNotStartAndTheMessageIsAppliedOnRedelivery() throws Exception {
     assertNotStartedAndAppliedLater(false);
   }
 
   @Test
-  void attemptThatIsOnRecordAlreadyIsNotCharged() throws Exception {
+  void recordedAttemptIsNotCounted() throws Exception {
     assertNotStartedAndAppliedLater(true);
   }
 
@@ -70,9 +70,9 @@ class LostLeaseTest {
                 holder -> {
                   holder.execute("update message_group set held_count = 0 where name = 'A'");
                   CompletableFuture<Outcome> waiting =
-                      lanes.submit(new Delivered(sequenced("A", 2), this::isOurs));
-                  assertThat(asked.await(30, TimeUnit.SECONDS)).isTrue();
-                  ours.set(false);
+                      lanes.submit(new Delivered(sequenced("A", 2), this::hasLease));
+                  assertThat(leaseChecked.await(30, TimeUnit.SECONDS)).isTrue();
+                  leaseHeld.set(false);
                   return waiting;
                 });
 
@@ -89,11 +89,11 @@ class LostLeaseTest {
     assertThat(fixture.query("select attempts from inbox where sequence = 2")).containsExactly("1");
   }
 
-  /** It is when the pass begins, and is not any more once that waits for the row. */
-  private boolean isOurs() {
-    boolean answer = ours.get();
-    asked.countDown();
-    return answer;
+  /** Returns true when processing starts, and false once it waits for the row lock. */
+  private boolean hasLease() {
+    boolean held = leaseHeld.get();
+    leaseChecked.countDown();
+    return held;
   }
 
   private LaneScheduler lanes(boolean afterACrash) {

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /** Lanes whose messages share transactions (ops/adr/0010): one thread, four messages at most. */
 class SharedLanesTest {
-  private static final int TOGETHER = 4;
+  private static final int MESSAGES_PER_TRANSACTION = 4;
 
   private final ProcessingFixture fixture =
       new ProcessingFixture(Engine.POSTGRESQL, OnExhausted.PARK, FirstSequence.ONE);
@@ -37,11 +37,11 @@ class SharedLanesTest {
       new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>());
   private final ScheduledExecutorService timer = Executors.newScheduledThreadPool(1);
   private final List<Throwable> fatal = new ArrayList<>();
-  private final CountDownLatch goOn = new CountDownLatch(1);
+  private final CountDownLatch release = new CountDownLatch(1);
 
   @AfterEach
   void close() {
-    goOn.countDown();
+    release.countDown();
     threads.shutdownNow();
     timer.shutdownNow();
     fixture.close();
@@ -49,8 +49,7 @@ class SharedLanesTest {
   }
 
   @Test
-  @DisplayName("groups that wait for a thread share, and each keeps its order")
-  void groupsShareAndKeepTheirOrder() {
+  void waitingGroupsShareTransactionsAndKeepTheirOrder() {
     LaneScheduler lanes = lanes(false);
     List<CompletableFuture<Outcome>> outcomes =
         submit(
@@ -68,13 +67,14 @@ class SharedLanesTest {
     assertThat(fixture.shared()).hasSizeGreaterThanOrEqualTo(3).containsOnly(true);
     assertThat(fixture.query("select count(*) from inbox group by settled_at"))
         .as("no more than four in one transaction")
-        .allSatisfy(count -> assertThat(Integer.parseInt(count)).isLessThanOrEqualTo(TOGETHER))
-        .contains(Integer.toString(TOGETHER));
+        .allSatisfy(
+            count ->
+                assertThat(Integer.parseInt(count)).isLessThanOrEqualTo(MESSAGES_PER_TRANSACTION))
+        .contains(Integer.toString(MESSAGES_PER_TRANSACTION));
   }
 
   @Test
-  @DisplayName("messages of a busy group share in their order; those behind a failure are held")
-  void busyGroupSharesWithItself() throws Exception {
+  void messagesOfOneGroupShareTransactionsUntilOneFails() throws Exception {
     fixture.handlerDoes(
         (message, handle) -> {
           if (message.sequence().getAsLong() == 7) {
@@ -92,8 +92,7 @@ class SharedLanesTest {
   }
 
   @Test
-  @DisplayName("a group that fails goes alone, with all its attempts, and takes no other along")
-  void groupThatFailsGoesAlone() throws Exception {
+  void failingGroupIsRetriedSeparatelyWithAllItsAttempts() throws Exception {
     fixture.handlerDoes(
         (message, handle) -> {
           if (message.messageGroup().equals("P")) {
@@ -114,8 +113,9 @@ class SharedLanesTest {
   }
 
   @Test
-  @DisplayName("what a worker may have died of goes alone")
-  void redeliveredMessagesGoAlone() {
+  @DisplayName(
+      "a redelivered message runs in its own transaction, since it may have caused a crash")
+  void redeliveredMessagesRunInTheirOwnTransactions() {
     List<CompletableFuture<Outcome>> outcomes =
         submit(lanes(false), List.of(again(sequenced("A", 1), 2), again(sequenced("B", 1), 2)));
     assertThat(outcomes).allSatisfy(outcome -> assertThat(isApplied(outcome)).isTrue());
@@ -132,10 +132,9 @@ class SharedLanesTest {
   }
 
   @Test
-  @DisplayName("a message that is not ours any more takes no other along")
-  void lostMessageTakesNoOtherAlong() throws Exception {
+  void lostLeaseDoesNotAffectOtherGroups() throws Exception {
     LaneScheduler lanes = lanes(false);
-    threads.execute(this::standStill);
+    threads.execute(this::awaitRelease);
     List<CompletableFuture<Outcome>> outcomes =
         lanes
             .submit(
@@ -144,7 +143,7 @@ class SharedLanesTest {
                     new Delivered(sequenced("B", 1), () -> false),
                     new Delivered(sequenced("C", 1), () -> true)))
             .outcomes();
-    goOn.countDown();
+    release.countDown();
     assertThat(isApplied(outcomes.get(0))).isTrue();
     assertThat(outcomes.get(1).get(30, TimeUnit.SECONDS)).isInstanceOf(Outcome.Nothing.class);
     assertThat(isApplied(outcomes.get(2))).isTrue();
@@ -152,7 +151,7 @@ class SharedLanesTest {
   }
 
   private LaneScheduler lanes(boolean afterACrash) {
-    fixture.shares(TOGETHER);
+    fixture.shares(MESSAGES_PER_TRANSACTION);
     return new LaneScheduler(
         ProcessingFixture.CONSUMER_GROUP,
         LaneSettings.STRICT,
@@ -164,20 +163,20 @@ class SharedLanesTest {
         fatal::add);
   }
 
-  /** All of them are ready before the one thread takes the first. */
+  /** Submits the messages so that all are queued before the single thread takes the first. */
   private List<CompletableFuture<Outcome>> submit(LaneScheduler lanes, List<RawMessage> messages) {
-    threads.execute(this::standStill);
+    threads.execute(this::awaitRelease);
     List<CompletableFuture<Outcome>> outcomes =
         lanes
             .submit(messages.stream().map(raw -> new Delivered(raw, () -> true)).toList())
             .outcomes();
-    goOn.countDown();
+    release.countDown();
     return outcomes;
   }
 
-  private void standStill() {
+  private void awaitRelease() {
     try {
-      goOn.await();
+      release.await();
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
     }

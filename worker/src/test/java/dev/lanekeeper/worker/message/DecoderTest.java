@@ -54,7 +54,7 @@ class DecoderTest {
     "sequence, 9999999999999999999, sequence is",
     "lastinsequence, yes, lastinsequence is \"yes\"",
   })
-  void whatBreaksTheContractIsNamed(String property, String value, String error) {
+  void invalidAttributeIsNamedInTheError(String property, String value, String error) {
     assertThatThrownBy(() -> decode(with(sequenced("A", 1), property, value)))
         .isInstanceOf(UndecodableMessageException.class)
         .hasMessageContaining(error);
@@ -75,7 +75,7 @@ class DecoderTest {
   }
 
   @Test
-  void extensionThatStandsTwiceMustMeanTheSame() {
+  void extensionGivenTwiceMustHaveEqualValues() {
     RawMessage twice = with(last("A", 7), "CE_sequence", "007");
     assertThat(decode(twice).sequence()).hasValue(7);
 
@@ -85,14 +85,14 @@ class DecoderTest {
   }
 
   @Test
-  void idThatTheDatabaseCannotHoldIsRefusedAndNotCut() {
+  void oversizedIdIsRefusedInsteadOfTruncated() {
     assertThatThrownBy(() -> decode(with(sequenced("A", 1), "CE_id", "\u00e9".repeat(126))))
         .isInstanceOf(UndecodableMessageException.class)
         .hasMessageContaining("id has 252 bytes; at most 250");
   }
 
   @Test
-  void otherMessagesHaveTheirIdWhereTheRuleSays() {
+  void dedupKeyRuleSelectsTheId() {
     RawMessage raw = with(unsequenced("A", "x"), "order-event", "42");
 
     assertThat(decode(raw, "message-id").dedupKey())
@@ -106,7 +106,7 @@ class DecoderTest {
   }
 
   @Test
-  void messageThatIsNoCloudEventHasItsTagAsType() {
+  void plainMessageUsesItsTagAsType() {
     RawMessage raw = unsequenced("A", "x");
     RawMessage bare =
         new RawMessage(raw.topic(), "A", "paid", "k", Map.of(), raw.body(), "id", 1, raw.bornAt());

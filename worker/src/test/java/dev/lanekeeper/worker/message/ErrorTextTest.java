@@ -10,13 +10,13 @@ import org.junit.jupiter.api.Test;
 class ErrorTextTest {
 
   @Test
-  void handlersOwnWordsAreTheWholeTextOfARejection() {
+  void rejectionTextIsOnlyTheHandlersMessage() {
     assertThat(ErrorText.of(new RejectedMessageException("the amount is negative")))
         .isEqualTo("the amount is negative");
   }
 
   @Test
-  void wrapperWithoutWordsOfItsOwnIsLeftOut() {
+  void wrapperWithoutItsOwnMessageIsOmitted() {
     Exception wrapped = new IllegalStateException(new IOException("connection refused"));
     assertThat(ErrorText.brief(wrapped)).isEqualTo("connection refused");
   }

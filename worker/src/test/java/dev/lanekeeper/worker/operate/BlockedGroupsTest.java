@@ -23,12 +23,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 
-/** What many groups have in common, and changes to all of them: the same on every database. */
+/** Tests grouping blocked groups by cause and changing them in bulk. */
 @ParameterizedClass
 @UsualDatabases
 class BlockedGroupsTest {
   private static final Operator OPERATOR = new Operator("ada", "because of a test");
-  private static final EnumSet<GroupState> NOT_MOVING =
+  private static final EnumSet<GroupState> BLOCKED_STATES =
       EnumSet.of(GroupState.WAITING, GroupState.PARKED, GroupState.PAUSED);
 
   private final Engine engine;
@@ -56,7 +56,7 @@ class BlockedGroupsTest {
     reject("other", "the amount is negative");
     fixture.process(sequenced("gap", 2));
 
-    List<BlockedGroups.Cause> causes = groups.causes(CONSUMER_GROUP, NOT_MOVING);
+    List<BlockedGroups.Cause> causes = groups.causes(CONSUMER_GROUP, BLOCKED_STATES);
 
     assertThat(causes)
         .extracting(cause -> cause.groups() + " " + cause.state().label() + " " + cause.error())
@@ -92,45 +92,45 @@ class BlockedGroupsTest {
                   "{}".getBytes(UTF_8));
             });
 
-    assertThat(groups.causes(CONSUMER_GROUP, NOT_MOVING))
+    assertThat(groups.causes(CONSUMER_GROUP, BLOCKED_STATES))
         .extracting(cause -> cause.groups() + " " + cause.error())
         .containsExactly("20000 no answer after *");
-    assertThat(like("no answer after *")).hasSize(20_000);
+    assertThat(parkedWithError("no answer after *")).hasSize(20_000);
   }
 
   @Test
-  void causesBeyondAnOverviewAreCountedTogether() {
+  void causesBeyondTheLimitAreCountedTogether() {
     for (int i = 0; i < BlockedGroups.MAX_CAUSES + 2; i++) {
       reject("G" + i, "no currency " + new String(Character.toChars(0x4E00 + i)));
     }
-    List<BlockedGroups.Cause> causes = groups.causes(CONSUMER_GROUP, NOT_MOVING);
+    List<BlockedGroups.Cause> causes = groups.causes(CONSUMER_GROUP, BLOCKED_STATES);
     assertThat(causes).hasSize(BlockedGroups.MAX_CAUSES + 1);
     assertThat(causes.get(0).groups() + causes.get(0).error()).isEqualTo("2(other errors)");
   }
 
   @Test
-  void listedErrorSelectsItsGroupsAloneAndAPartOfAnErrorAllThatHaveIt() {
+  void listedErrorMatchesExactlyAndOtherTextMatchesAsASubstring() {
     reject("A", "broken");
     reject("B", "broken pipe");
     reject("C", "no currency \"X\"");
 
-    assertThat(names(like("broken"))).containsExactly("A");
-    assertThat(names(like("brok"))).containsExactly("A", "B");
-    assertThat(names(like("no currency *"))).containsExactly("C");
-    assertThat(names(like("currency \"X"))).containsExactly("C");
-    assertThat(like("%")).isEmpty();
-    assertThatThrownBy(() -> like(" ")).isInstanceOf(NotPossibleException.class);
+    assertThat(names(parkedWithError("broken"))).containsExactly("A");
+    assertThat(names(parkedWithError("brok"))).containsExactly("A", "B");
+    assertThat(names(parkedWithError("no currency *"))).containsExactly("C");
+    assertThat(names(parkedWithError("currency \"X"))).containsExactly("C");
+    assertThat(parkedWithError("%")).isEmpty();
+    assertThatThrownBy(() -> parkedWithError(" ")).isInstanceOf(NotPossibleException.class);
   }
 
   @Test
-  void headThatWasCorrectedHasItsOriginalsErrorNoMore() {
+  void correctedHeadNoLongerMatchesItsOriginalError() {
     reject("A", "no currency");
     reject("B", "no currency");
     new GroupOperations(fixture.database().jdbi())
         .replaceHead(key("A"), new Payload("{}".getBytes(UTF_8)), OPERATOR);
 
-    assertThat(names(like("no currency"))).containsExactly("B");
-    assertThat(names(like(ErrorPattern.CORRECTED))).containsExactly("A");
+    assertThat(names(parkedWithError("no currency"))).containsExactly("B");
+    assertThat(names(parkedWithError(ErrorPattern.CORRECTED))).containsExactly("A");
   }
 
   @Test
@@ -139,7 +139,7 @@ class BlockedGroupsTest {
       reject(group, "no currency");
       fixture.process(sequenced(group, 2));
     }
-    List<BlockedGroup> before = like("no currency");
+    List<BlockedGroup> before = parkedWithError("no currency");
     reject("later", "no currency");
     fixture.handlerSucceeds();
     fixture.redrive("fixed");
@@ -166,11 +166,11 @@ class BlockedGroupsTest {
     reject("A", "no currency");
     fixture.process(sequenced("A", 2));
 
-    assertThat(selected.pause(like("no currency"), OPERATOR))
+    assertThat(selected.pause(parkedWithError("no currency"), OPERATOR))
         .allMatch(SelectedGroups.Result::isDone);
-    assertThat(like("no currency")).isEmpty();
+    assertThat(parkedWithError("no currency")).isEmpty();
     assertThat(fixture.redrive("A")).isEmpty();
-    assertThat(groups.causes(CONSUMER_GROUP, NOT_MOVING))
+    assertThat(groups.causes(CONSUMER_GROUP, BLOCKED_STATES))
         .extracting(cause -> cause.state().label() + " " + cause.error())
         .containsExactly("paused no currency");
 
@@ -188,7 +188,7 @@ class BlockedGroupsTest {
     fixture.process(sequenced(group, 1));
   }
 
-  private List<BlockedGroup> like(String error) {
+  private List<BlockedGroup> parkedWithError(String error) {
     return groups.parked(CONSUMER_GROUP, "test", Optional.empty(), Optional.of(error));
   }
 

@@ -7,14 +7,14 @@ import org.junit.jupiter.api.Test;
 
 class BodyTextTest {
   @Test
-  void textStaysTextAndCannotControlATerminal() {
+  void controlCharactersAreEscaped() {
     assertThat(line("{\"name\":\"Zoë €😀\"}")).isEqualTo("{\"name\":\"Zoë €😀\"}");
     assertThat(line("a\r\n\tb\u001b[2Jc\u202ed\u0085"))
         .isEqualTo("a\\r\\n\\tb\\u001b[2Jc\\u202ed\\u0085");
   }
 
   @Test
-  void longBodyIsCutWithARemark() {
+  void longBodyIsTruncatedWithANote() {
     assertThat(line("😀".repeat(3000)))
         .isEqualTo("😀".repeat(2000) + "… (cut, 12000 bytes in all)");
   }

@@ -38,7 +38,7 @@ class ConditionalHeadChangesTest {
   @Test
   void headThatHasChangedIsLeftAlone() {
     park(sequenced("A", 1));
-    String seen = seen();
+    String seen = headIdentity();
     heads.correct(key("A"), seen, "{\"by\": \"another operator\"}", OPERATOR);
 
     assertThatThrownBy(() -> heads.skip(key("A"), seen, OPERATOR))
@@ -46,16 +46,16 @@ class ConditionalHeadChangesTest {
         .hasMessageContaining("has changed since you opened this page");
     assertThatThrownBy(() -> heads.correct(key("A"), seen, "{}", OPERATOR))
         .isInstanceOf(NotPossibleException.class);
-    assertThat(heads.skip(key("A"), seen(), OPERATOR)).contains("is a dead letter now");
+    assertThat(heads.skip(key("A"), headIdentity(), OPERATOR)).contains("is a dead letter now");
   }
 
   @Test
-  void jsonStaysJsonAndMustBeDifferent() {
+  void correctionMustBeValidJsonAndDifferFromTheOriginal() {
     park(sequenced("A", 1, "{\"n\": 1}"));
-    assertThatThrownBy(() -> heads.correct(key("A"), seen(), "{\r\n\"n\": }", OPERATOR))
+    assertThatThrownBy(() -> heads.correct(key("A"), headIdentity(), "{\r\n\"n\": }", OPERATOR))
         .isInstanceOf(NotPossibleException.class)
         .hasMessageContaining("not valid JSON (line 2, column 6)");
-    assertThatThrownBy(() -> heads.correct(key("A"), seen(), "{ \"n\" : 1.0 }", OPERATOR))
+    assertThatThrownBy(() -> heads.correct(key("A"), headIdentity(), "{ \"n\" : 1.0 }", OPERATOR))
         .isInstanceOf(NotPossibleException.class)
         .hasMessageContaining("the same as before");
   }
@@ -63,7 +63,7 @@ class ConditionalHeadChangesTest {
   @Test
   void lineBreaksStayAsTheyWere() {
     park(with(sequenced("A", 1, "a\nb"), "CE_contenttype", "text/csv"));
-    heads.correct(key("A"), seen(), "a\r\nc", OPERATOR);
+    heads.correct(key("A"), headIdentity(), "a\r\nc", OPERATOR);
     assertThat(body()).isEqualTo("a\nc");
   }
 
@@ -73,7 +73,7 @@ class ConditionalHeadChangesTest {
     fixture.handlerSucceeds();
   }
 
-  private String seen() {
+  private String headIdentity() {
     return ConditionalHeadChanges.identity(detail().firstMessage().orElseThrow());
   }
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 
-/** What operators do to consumer groups: the same on every database. */
+/** Tests operator actions on consumer groups, on every database. */
 @ParameterizedClass
 @EachDatabase
 class ConsumerOperationsTest {
@@ -68,7 +68,7 @@ class ConsumerOperationsTest {
   }
 
   @Test
-  void pauseEndsByItselfAtItsTime() {
+  void timedPauseExpires() {
     Instant later = Instant.now().plus(Duration.ofHours(1));
     operations.pause(GROUP, ADA, Optional.of(later));
     assertThat(operations.status(GROUP).pause().flatMap(ConsumerPause::until)).isPresent();

@@ -29,7 +29,7 @@ class ErrorPatternTest {
         "at 2026-12-21T15:04:57.123Z and 2026-12-21T15:04:57Z | at * and *",
         "java.lang.IllegalStateException: broken | broken"
       })
-  void textThatDiffersFromMessageToMessageIsLeftOut(String error, String pattern) {
+  void variablePartsAreReplacedWithWildcards(String error, String pattern) {
     assertThat(ErrorPattern.of(error, "O-17").text()).isEqualTo(pattern);
     assertThat(ErrorPattern.of(pattern, "O-17").text()).isEqualTo(pattern);
   }

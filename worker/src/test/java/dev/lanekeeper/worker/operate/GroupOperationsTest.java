@@ -32,7 +32,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 
-/** What operators do to groups: the same on every database. */
+/** Tests operator actions on message groups, on every database. */
 @ParameterizedClass
 @EachDatabase
 class GroupOperationsTest {
@@ -61,7 +61,7 @@ class GroupOperationsTest {
     assertThat(explain("A")).contains("ada paused it").contains("because of a test");
 
     operations.resume(key("A"), OPERATOR);
-    // The next one arrives before anybody drained what is held: it does not overtake.
+    // A message that arrives before the held ones are drained must not overtake them.
     assertThat(fixture.process(sequenced("A", 3))).isEqualTo(new Outcome.Held(Reason.EARLY));
     fixture.drain("A");
     assertThat(fixture.effects("A")).containsExactly("1", "2", "3");
@@ -101,7 +101,7 @@ class GroupOperationsTest {
   }
 
   @Test
-  void skippedGapLetsTheHeldMessagesGoOn() {
+  void skippingAGapReleasesTheHeldMessages() {
     fixture.process(sequenced("A", 3));
     fixture.hoursPass();
     fixture.processing().gapTimeout().parkOverdue();
@@ -112,7 +112,7 @@ class GroupOperationsTest {
     assertThat(fixture.effects("A")).containsExactly("3");
     assertThat(state("A")).isEqualTo(GroupState.OPEN);
 
-    // What comes after all is no repeat: it is refused, and kept.
+    // A skipped message that arrives late is not a duplicate: it is rejected and stored.
     assertThat(fixture.process(sequenced("A", 2)))
         .isEqualTo(new Outcome.GivenUp(Fate.REJECTED, Reason.GAP, false));
     assertThat(fixture.query("select event_id || ' ' || why from held_message"))
@@ -140,7 +140,7 @@ class GroupOperationsTest {
   }
 
   @Test
-  void headOfAConflictIsTheMessageThatContradictsAndNotTheGoodOne() {
+  void headOfAConflictIsTheLaterMessage() {
     fixture.process(sequenced("A", 1));
     fixture.process(sequenced("A", 3));
     fixture.process(sequenced("A", 3, "{\"other\":true}"));
@@ -168,7 +168,7 @@ class GroupOperationsTest {
   }
 
   @Test
-  void skippedMessageWithoutSequenceIsNotAppliedByARepeat() {
+  void skippedMessageWithoutSequenceIsNotAppliedWhenResent() {
     fixture.handlerFails();
     fixture.processToTheEnd(unsequenced("A", "x"));
     fixture.handlerSucceeds();
@@ -212,7 +212,7 @@ class GroupOperationsTest {
     assertThat(fixture.effects("A")).containsExactly("1");
     assertThat(fixture.query("select status || ' ' || why from held_message"))
         .containsExactly("dead replaced");
-    // An honest resend of the original is still known.
+    // A resend of the original is still recognized as a duplicate.
     assertThat(fixture.process(sequenced("A", 1))).isInstanceOf(Outcome.Duplicate.class);
   }
 
@@ -253,7 +253,7 @@ class GroupOperationsTest {
   }
 
   @Test
-  void severalCorrectionsAreAcceptedTogetherAndOnlyWhenToldTo() {
+  void acceptingSeveralCorrectionsRequiresAllConflicts() {
     badContentIsRejected();
     fixture.process(sequenced("A", 1, "{\"bad\":1}"));
     fixture.process(sequenced("A", 2, "{\"bad\":2}"));
@@ -329,7 +329,7 @@ class GroupOperationsTest {
   }
 
   @Test
-  void whatIsNotPossibleIsRefusedAndChangesNothing() {
+  void operationInTheWrongStateIsRefusedAndChangesNothing() {
     fixture.process(sequenced("A", 1));
     assertThatThrownBy(() -> operations.resume(key("A"), OPERATOR))
         .isInstanceOf(NotPossibleException.class)
@@ -360,7 +360,7 @@ class GroupOperationsTest {
   }
 
   @Test
-  void countsShowWhatDoesNotMove() {
+  void countsIncludeBlockedGroupsAndHeldMessages() {
     park("A");
     fixture.process(sequenced("A", 2));
     fixture.process(sequenced("B", 2));

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
 
-/** Many heads corrected from one ledger: the same on every database. */
+/** Tests replacing many head messages from one corrected ledger, on every database. */
 @ParameterizedClass
 @EachDatabase
 class HeadReplacementsTest {
@@ -43,7 +43,7 @@ class HeadReplacementsTest {
   }
 
   @Test
-  void headsGetTheirRecordsOfTheCorrectedLedger() throws IOException {
+  void headsAreReplacedByTheirRecordsInTheCorrectedLedger() throws IOException {
     fixture.process(sequenced("B", 1, record("B", 1, "1.00")));
     park("A", 1);
     park("B", 2);
@@ -80,7 +80,7 @@ class HeadReplacementsTest {
   }
 
   @Test
-  void ledgerWithoutNumbersIsCountedInEachOrder() throws IOException {
+  void recordsWithoutSequenceAreNumberedPerOrder() throws IOException {
     fixture.process(sequenced("A", 1, record("A", 1, "1.00")));
     park("A", 2);
     Path ledger =
@@ -93,7 +93,7 @@ class HeadReplacementsTest {
   }
 
   @Test
-  void oneWrongRecordKeepsAllFromBeingWritten() throws IOException {
+  void oneInvalidRecordPreventsAllReplacements() throws IOException {
     park("A", 1);
     park("B", 1);
     fixture.process(sequenced("C", 1, record("C", 1, "1.00")));
@@ -166,7 +166,7 @@ class HeadReplacementsTest {
         + "}";
   }
 
-  /** As the producer-tool sends it, with a negative amount. */
+  /** Parks a record with a negative amount, in the form that the producer-tool sends. */
   private void park(String group, long sequence) {
     fixture.handlerDoes(
         (message, handle) -> {

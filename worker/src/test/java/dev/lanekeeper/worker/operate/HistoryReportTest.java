@@ -24,11 +24,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 
-/** What is known of a group's past: the same on every database. */
+/** Tests the history of a message group, on every database. */
 @ParameterizedClass
 @EachDatabase
 class HistoryReportTest {
-  private static final int MOST = 1000;
+  private static final int MAX_ENTRIES = 1000;
 
   private final ProcessingFixture fixture;
   private final HistoryReport report;
@@ -44,7 +44,7 @@ class HistoryReportTest {
   }
 
   @Test
-  void everythingIsStillKnownAfterARedrive() throws Exception {
+  void historyIsCompleteAfterARedrive() throws Exception {
     fixture.process(sequenced("A", 1));
     fixture.handlerFails();
     fixture.processToTheEnd(sequenced("A", 2));
@@ -165,23 +165,23 @@ class HistoryReportTest {
   }
 
   @Test
-  void topicIsNeededOnlyWhereSeveralKnowTheGroup() {
+  void topicIsRequiredOnlyIfTheGroupNameIsAmbiguous() {
     fixture.process(inTopic("one", sequenced("A", 1)));
-    assertThat(report.of(CONSUMER_GROUP, Optional.empty(), "A", MOST).key().topic())
+    assertThat(report.of(CONSUMER_GROUP, Optional.empty(), "A", MAX_ENTRIES).key().topic())
         .isEqualTo("one");
 
     fixture.process(inTopic("two", sequenced("A", 1)));
-    assertThatThrownBy(() -> report.of(CONSUMER_GROUP, Optional.empty(), "A", MOST))
+    assertThatThrownBy(() -> report.of(CONSUMER_GROUP, Optional.empty(), "A", MAX_ENTRIES))
         .isInstanceOf(NotPossibleException.class)
         .hasMessage("several topics have a group A; choose one with --topic one or two");
-    assertThatThrownBy(() -> report.of(CONSUMER_GROUP, Optional.of("three"), "A", MOST))
+    assertThatThrownBy(() -> report.of(CONSUMER_GROUP, Optional.of("three"), "A", MAX_ENTRIES))
         .hasMessageContaining("it has a group of this name with --topic one or two");
-    assertThatThrownBy(() -> report.of(CONSUMER_GROUP, Optional.empty(), "B", MOST))
+    assertThatThrownBy(() -> report.of(CONSUMER_GROUP, Optional.empty(), "B", MAX_ENTRIES))
         .hasMessage("group B was never seen by consumer group " + CONSUMER_GROUP);
   }
 
   @Test
-  void repeatsAreListedMostFirst() {
+  void groupsWithTheMostRepeatsAreListedFirst() {
     for (String group : List.of("A", "B", "C", "D")) {
       fixture.process(sequenced(group, 1));
     }
@@ -198,7 +198,8 @@ class HistoryReportTest {
                     "update group_history set last_at = last_at - interval '2' day"
                         + " where message_group = 'D'"));
 
-    List<Timeline.Repeats> repeats = report.repeats(CONSUMER_GROUP, Duration.ofDays(1), MOST);
+    List<Timeline.Repeats> repeats =
+        report.repeats(CONSUMER_GROUP, Duration.ofDays(1), MAX_ENTRIES);
     assertThat(repeats)
         .extracting(it -> it.key().name() + " " + it.duplicates() + " " + it.conflicts())
         .containsExactly("B 2 0", "C 0 1");
@@ -206,7 +207,7 @@ class HistoryReportTest {
   }
 
   @Test
-  void retentionRemovesWhatIsOldUnlessItExplainsAHeldMessage() {
+  void oldHistoryIsPurgedUnlessItExplainsAHeldMessage() {
     Purge purge =
         new Purge(
             fixture.database().jdbi(),
@@ -236,7 +237,7 @@ class HistoryReportTest {
   }
 
   private List<String> history(String group) {
-    return report.of(CONSUMER_GROUP, Optional.empty(), group, MOST).entries().stream()
+    return report.of(CONSUMER_GROUP, Optional.empty(), group, MAX_ENTRIES).entries().stream()
         .map(HistoryReportTest::text)
         .toList();
   }

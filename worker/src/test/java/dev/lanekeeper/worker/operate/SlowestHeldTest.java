@@ -16,7 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 
-/** Which groups have been held longest: the same on every database. */
+/** Tests the query for the longest-held groups, on every database. */
 @ParameterizedClass
 @EachDatabase
 class SlowestHeldTest {
@@ -32,7 +32,7 @@ class SlowestHeldTest {
   }
 
   @Test
-  void groupHeldLongestComesFirstWithWhatWaitsBehindItsHead() {
+  void longestHeldGroupComesFirstWithItsHeldCount() {
     fixture.handlerFails();
     fixture.processToTheEnd(sequenced("parked", 1));
     fixture.process(sequenced("parked", 2));

@@ -12,7 +12,7 @@ class ReleasedCommandsTest extends ReleasedCommandsContract {
         ReleasedDatabase.SCHEMA_8.resource("commands.txt"));
   }
 
-  /** Still 1 with every handler of that version: none could say that it shares transactions. */
+  /** The default is still 1 for that version's handlers, which cannot opt in to sharing. */
   @Override
   protected boolean isReplaced(String line) {
     return line.endsWith("--messages-per-transaction=VALUE (1)");

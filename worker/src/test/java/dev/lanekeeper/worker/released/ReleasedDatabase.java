@@ -20,7 +20,7 @@ import java.util.zip.GZIPInputStream;
 import org.postgresql.PGConnection;
 
 /**
- * The databases and files that a released version has left.
+ * The databases and files written by a released version.
  *
  * @param commit the name of the version's folder
  */

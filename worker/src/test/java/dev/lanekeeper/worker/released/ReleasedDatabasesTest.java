@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A database that a released version has filled opens completely, and its work goes on. */
+/** A database written by a released version migrates without loss, and processing continues. */
 class ReleasedDatabasesTest {
   @TempDir Path folder = Path.of("");
 
@@ -30,7 +30,7 @@ class ReleasedDatabasesTest {
 
   @ParameterizedTest
   @EnumSource(names = {"H2", "POSTGRESQL"})
-  void everythingIsStillThere(Engine engine) throws Exception {
+  void migrationKeepsAllData(Engine engine) throws Exception {
     url = ReleasedDatabase.SCHEMA_8.copy(engine, folder);
     run(0, "migrate");
 
@@ -84,7 +84,7 @@ class ReleasedDatabasesTest {
 
   @ParameterizedTest
   @EnumSource(names = {"H2", "POSTGRESQL"})
-  void messagesThatItHeldAreAppliedAsTheyWereSent(Engine engine) throws Exception {
+  void heldMessagesAreAppliedWithTheirOriginalContent(Engine engine) throws Exception {
     url = ReleasedDatabase.SCHEMA_8.copy(engine, folder);
     run(0, "migrate");
 

@@ -1,4 +1,4 @@
-/** Data and calls of released versions, which every later version understands. */
+/** Tests backward compatibility with the data, commands and handlers of released versions. */
 @NullMarked
 package dev.lanekeeper.worker.released;
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 
-/** Which records of effects are removed when they are old, and which never. */
+/** Tests which effect rows the retention purge deletes. */
 @ParameterizedClass
 @EachDatabase
 class OldEffectsTest {
@@ -36,15 +36,15 @@ class OldEffectsTest {
   }
 
   @Test
-  void onlyWhatIsDoneAndOldAndSettledGoes() {
+  void onlyOldCompletedEffectsOfSettledMessagesArePurged() {
     for (String group : new String[] {"done", "young", "unknown", "in_progress", "held"}) {
       assertThat(fixture.process(sequenced(group, 1))).isInstanceOf(Outcome.Applied.class);
     }
     fixture.process(sequenced("held", 3));
-    change("state = 'unknown' where message_group = 'unknown'");
-    change("state = 'in_progress' where message_group = 'in_progress'");
-    change("event_id = '3' where message_group = 'held'");
-    change("changed_at = timestamp '2020-01-01 00:00:00' where message_group <> 'young'");
+    updateEffects("state = 'unknown' where message_group = 'unknown'");
+    updateEffects("state = 'in_progress' where message_group = 'in_progress'");
+    updateEffects("event_id = '3' where message_group = 'held'");
+    updateEffects("changed_at = timestamp '2020-01-01 00:00:00' where message_group <> 'young'");
     Duration week = Duration.ofDays(7);
     Purge purge =
         new Purge(fixture.database().jdbi(), CONSUMER_GROUP, "this", new Retention(week, week));
@@ -54,7 +54,7 @@ class OldEffectsTest {
         .containsExactly("held", "in_progress", "unknown", "young");
   }
 
-  private void change(String what) {
-    fixture.database().jdbi().useHandle(handle -> handle.execute("update effect set " + what));
+  private void updateEffects(String setClause) {
+    fixture.database().jdbi().useHandle(handle -> handle.execute("update effect set " + setClause));
   }
 }

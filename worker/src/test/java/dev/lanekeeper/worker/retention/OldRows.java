@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import org.jdbi.v3.core.Handle;
 
-/** Fills a database with what was settled long ago. */
+/** Creates rows that are older than the retention period. */
 final class OldRows {
   private OldRows() {}
 
@@ -42,7 +42,7 @@ final class OldRows {
             .formatted(CONSUMER_GROUP, numbers));
   }
 
-  /** Moves what the database knows into the past. */
+  /** Moves the stored timestamps into the past by the given number of days. */
   static void daysPass(Handle handle, int days) {
     for (String column :
         new String[] {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 
-/** Old rows go in small batches, and one process at a time removes them. */
+/** Old rows are deleted in small batches, by one process at a time. */
 @ParameterizedClass
 @UsualDatabases
 class PurgeBatchesTest {
@@ -49,7 +49,7 @@ class PurgeBatchesTest {
   }
 
   @Test
-  void othersLeaveWhileOneWorks() {
+  void purgeIsSkippedWhileAnotherProcessHoldsTheLock() {
     fixture.process(sequenced("A", 1));
     daysPass(8);
     PurgeLock lock = new PurgeLock(CONSUMER_GROUP, "other");
@@ -61,14 +61,14 @@ class PurgeBatchesTest {
         .useTransaction(
             (Handle handle) -> {
               assertThat(lock.tryAcquire(handle)).isPresent();
-              // On another connection, as another process would: it does not even wait.
+              // The purge uses another connection, like a second process, and does not wait.
               assertThat(purge.next()).isEqualTo(Purged.NOTHING);
             });
-    // Between two batches of the other too.
+    // The other process also keeps the lock between its batches.
     assertThat(purge.next()).isEqualTo(Purged.NOTHING);
     assertThat(fixture.query("select event_id from inbox")).containsExactly("1");
 
-    // The other is not heard of for a while.
+    // The other process's lock expires.
     daysPass(1);
     assertThat(purge.next().inboxRows()).isEqualTo(1);
     assertThat(purgeAs("other").next()).isEqualTo(Purged.NOTHING);

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 
-/** Old rows are found by index, with as many rows as it takes for that to matter. */
+/** The purge queries use indexes. The tables are large enough for the planner to prefer them. */
 @ParameterizedClass
 @EachDatabase
 class PurgePlanTest {

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 
-/** What is removed when it is old, and what never: the same on every database. */
+/** Tests which rows the retention purge deletes and which it keeps, on every database. */
 @ParameterizedClass
 @EachDatabase
 class RetentionTest {
@@ -49,7 +49,7 @@ class RetentionTest {
   }
 
   @Test
-  void onlyAppliedRowsOlderThanTheRetentionGo() {
+  void onlyAppliedRowsOlderThanTheRetentionArePurged() {
     fixture.process(sequenced("A", 1));
     fixture.process(sequenced("A", 2));
     daysPass(4);
@@ -72,7 +72,7 @@ class RetentionTest {
     assertThat(purge.next()).isEqualTo(new Purged(2, 0, true));
   }
 
-  /** The process's clock may have jumped, and is not asked: only the database's is put on here. */
+  /** The process's clock may jump, so the purge ignores it. Only the database's is shifted here. */
   @Test
   void ageIsMeasuredByTheDatabasesClockAlone() {
     fixture.process(sequenced("A", 1));
@@ -101,7 +101,7 @@ class RetentionTest {
   }
 
   @Test
-  void highWaterMarkRefusesWhatComesAgainAfterItsRowIsGone() {
+  void highWaterMarkDetectsDuplicatesAfterTheirRowsArePurged() {
     fixture.process(sequenced("A", 1));
     fixture.process(sequenced("A", 2));
     fixture.process(sequenced("B", 1));
@@ -135,7 +135,7 @@ class RetentionTest {
   }
 
   @Test
-  void whatIsUnsettledHeldOrDeadStays() {
+  void unsettledHeldAndDeadMessagesAreKept() {
     fixture.handlerFails();
     fixture.processToTheEnd(sequenced("A", 1));
     fixture.process(sequenced("A", 2));
@@ -158,7 +158,7 @@ class RetentionTest {
   }
 
   @Test
-  void discardedDeadLetterStaysForTheRetentionAndThenGoesWithItsInboxRow() {
+  void discardedDeadLetterIsPurgedWithItsInboxRowAfterTheRetention() {
     fixture.handlerFails();
     fixture.processToTheEnd(sequenced("A", 1));
     fixture.processToTheEnd(last("B", 1));
@@ -198,7 +198,7 @@ class RetentionTest {
   }
 
   @Test
-  void messageOfASkippedGapIsStillToldFromARepeat() {
+  void messageOfASkippedGapIsStillDistinguishedFromADuplicate() {
     fixture.process(sequenced("A", 2));
     fixture.hoursPass();
     fixture.processing().gapTimeout().parkOverdue();
@@ -213,7 +213,7 @@ class RetentionTest {
   }
 
   @Test
-  void onlyEndedGroupsGoAfterTheirRetention() {
+  void onlyEndedGroupsArePurgedAfterTheirRetention() {
     fixture.process(sequenced("open", 1));
     fixture.process(sequenced("waiting", 2));
     new GroupOperations(fixture.database().jdbi()).pause(key("open2"), OPERATOR);
@@ -232,7 +232,7 @@ class RetentionTest {
   }
 
   @Test
-  void groupThatEndsIsAsOldAsItsEnd() {
+  void groupRetentionStartsWhenTheGroupEnds() {
     fixture.process(sequenced("A", 1));
     fixture.process(unsequenced("B", "x"));
     daysPass(400);
@@ -257,7 +257,7 @@ class RetentionTest {
 
   private void purgeAll() {
     while (purge.next().moreMayFollow()) {
-      // The next batch.
+      // The loop condition purges one batch.
     }
   }
 

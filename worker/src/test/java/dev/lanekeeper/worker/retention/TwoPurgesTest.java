@@ -31,8 +31,8 @@ import org.junit.jupiter.params.ParameterizedClass;
 @ParameterizedClass
 @UsualDatabases
 class TwoPurgesTest {
-  private static final Duration SOON = Duration.ofSeconds(30);
-  private static final int OLD = 4 * ExpiredRows.BATCH_SIZE;
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final int OLD_ROWS = 4 * ExpiredRows.BATCH_SIZE;
   private static final int GROUPS = 8;
   private static final int MESSAGES = 25;
   private static final Retention RETENTION = new Retention(Duration.ofDays(7), Duration.ofDays(90));
@@ -56,25 +56,25 @@ class TwoPurgesTest {
   }
 
   @Test
-  void oneWorksTheOtherSkipsAndBothGoOnApplying() throws Exception {
+  void onlyOneProcessPurgesWhileMessagesAreStillApplied() throws Exception {
     insertOld();
-    CyclicBarrier together = new CyclicBarrier(GROUPS + 2);
+    CyclicBarrier barrier = new CyclicBarrier(GROUPS + 2);
     Future<Integer> here =
         threads.submit(
             () -> {
-              together.await(30, TimeUnit.SECONDS);
+              barrier.await(30, TimeUnit.SECONDS);
               return purgeAll(purge(fixture.database(), "here"));
             });
     Future<Integer> there =
         threads.submit(
             () -> {
-              together.await(30, TimeUnit.SECONDS);
+              barrier.await(30, TimeUnit.SECONDS);
               return purgeAll(purge(other, "there"));
             });
     List<Future<List<Outcome>>> groups = new ArrayList<>();
     for (int group = 0; group < GROUPS; group++) {
       String name = "G" + group;
-      groups.add(threads.submit(() -> processAll(name, together)));
+      groups.add(threads.submit(() -> processAll(name, barrier)));
     }
 
     int removedHere = here.get(1, TimeUnit.MINUTES);
@@ -84,13 +84,13 @@ class TwoPurgesTest {
           .hasSize(MESSAGES)
           .allMatch(Outcome.Applied.class::isInstance);
     }
-    assertThat(List.of(removedHere, removedThere)).containsExactlyInAnyOrder(OLD, 0);
+    assertThat(List.of(removedHere, removedThere)).containsExactlyInAnyOrder(OLD_ROWS, 0);
     assertThat(rows()).isEqualTo(GROUPS * MESSAGES);
     assertThat(fixture.failures()).isEmpty();
   }
 
   @Test
-  void batchThatIsInterruptedIsRemovedAsAWholeOrNotAtAll() throws Exception {
+  void interruptedBatchIsAtomic() throws Exception {
     insertOld();
     Purge purge = purge(other, "there");
     Thread batch = new Thread(() -> nextIgnoringFailure(purge));
@@ -99,16 +99,16 @@ class TwoPurgesTest {
       holder.execute("update inbox set attempts = 1");
       batch.start();
       await()
-          .atMost(SOON)
+          .atMost(TIMEOUT)
           .until(() -> !fixture.query(TestDatabase.of(engine).blockedSessions()).isEmpty());
       batch.interrupt();
       holder.rollback();
     }
-    batch.join(SOON.toMillis());
+    batch.join(TIMEOUT.toMillis());
     assertThat(batch.isAlive()).isFalse();
 
     int left = rows();
-    assertThat(left).isIn(OLD, OLD - ExpiredRows.BATCH_SIZE);
+    assertThat(left).isIn(OLD_ROWS, OLD_ROWS - ExpiredRows.BATCH_SIZE);
     assertThat(purgeAll(purge)).isEqualTo(left);
     assertThat(rows()).isZero();
   }
@@ -117,7 +117,7 @@ class TwoPurgesTest {
     try {
       purge.next();
     } catch (RuntimeException interrupted) {
-      // Upkeep would tell it; the database has to be as if it had not begun.
+      // A worker would log this. The test checks that the batch left no partial result.
     }
   }
 
@@ -126,7 +126,7 @@ class TwoPurgesTest {
   }
 
   private void insertOld() {
-    String numbers = TestDatabase.of(engine).numbersTo(OLD);
+    String numbers = TestDatabase.of(engine).numbersTo(OLD_ROWS);
     fixture.database().jdbi().useHandle(handle -> OldRows.insert(handle, numbers));
   }
 
@@ -145,8 +145,8 @@ class TwoPurgesTest {
     return removed;
   }
 
-  private List<Outcome> processAll(String group, CyclicBarrier together) throws Exception {
-    together.await(30, TimeUnit.SECONDS);
+  private List<Outcome> processAll(String group, CyclicBarrier barrier) throws Exception {
+    barrier.await(30, TimeUnit.SECONDS);
     List<Outcome> outcomes = new ArrayList<>();
     for (int sequence = 1; sequence <= MESSAGES; sequence++) {
       outcomes.add(fixture.process(sequenced(group, sequence)));

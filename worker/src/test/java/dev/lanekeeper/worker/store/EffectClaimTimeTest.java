@@ -36,7 +36,7 @@ class EffectClaimTimeTest {
   }
 
   @Test
-  void timeThatTheTransactionWaitedIsNotTakenOffTheClaim() {
+  void timeSpentInTheTransactionDoesNotShortenTheClaim() {
     Message message = new MessageBuilder("A", new DedupKey("/test/A", "1"), "test.v1").build();
     database
         .jdbi()

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class EffectKeyTest {
 
-  /** Whoever is called keeps these, so not a byte may ever change. */
+  /** External services store these keys, so their derivation must never change. */
   @Test
   void idempotencyKeyStaysTheSame() {
     assertThat(new EffectKey("g", new DedupKey("s", "1")).idempotencyKey())
@@ -16,7 +16,7 @@ class EffectKeyTest {
   }
 
   @Test
-  void partsThatJoinToTheSameTextHaveOtherKeys() {
+  void partsWithTheSameConcatenationHaveDifferentKeys() {
     assertThat(
             List.of(
                 new EffectKey("g", new DedupKey("ab", "c")).idempotencyKey(),

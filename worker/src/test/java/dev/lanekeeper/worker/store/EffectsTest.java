@@ -50,7 +50,7 @@ class EffectsTest {
   }
 
   @Test
-  void effectThatIsDoneIsNotCalledAgainAndItsResultCounts() {
+  void completedEffectReturnsItsResultInsteadOfAClaim() {
     assertThat(begin("w1", LONG)).isEqualTo(ClaimResult.claimed(1));
     assertThat(done(1)).isTrue();
     assertThat(begin("w2", LONG)).isEqualTo(ClaimResult.done(RESULT));
@@ -58,9 +58,8 @@ class EffectsTest {
     assertThat(state()).isEqualTo("done 1 w1");
   }
 
-  /** The second delivery finds a live claim, and does not run. */
   @Test
-  void effectWithALiveClaimIsNotCalled() {
+  void effectWithAnActiveClaimCannotBeClaimedAgain() {
     begin("w1", LONG);
     ClaimResult second = begin("w2", LONG);
     assertThat(second.status()).isEqualTo(Status.BUSY);
@@ -69,9 +68,9 @@ class EffectsTest {
     assertThat(done(1)).isTrue();
   }
 
-  /** A claim ends in every case, also with nothing left of its time. */
+  /** A claim with exactly zero time left counts as expired. */
   @Test
-  void claimOfOneThatIsGoneEndsAndIsUnknownThen() {
+  void expiredClaimMakesTheEffectUnknown() {
     begin("w1", Duration.ZERO);
     assertThat(begin("w2", LONG)).isEqualTo(ClaimResult.expired(2));
     assertThat(begin("w3", LONG)).isEqualTo(ClaimResult.unknown(2));
@@ -79,7 +78,7 @@ class EffectsTest {
   }
 
   @Test
-  void claimIsTakenOverAfterItsEndAndNotBefore() {
+  void claimIsTakenOverOnlyAfterItExpires() {
     begin("w1", Duration.ofMillis(300));
     assertThat(begin("w2", LONG).status()).isEqualTo(Status.BUSY);
     await()
@@ -101,7 +100,7 @@ class EffectsTest {
   }
 
   @Test
-  void ownerWhoseClaimHasEndedIsBelievedAsLongAsNobodyLooked() {
+  void ownerCanCompleteAnExpiredClaimUntilItIsTakenOver() {
     begin("w1", Duration.ZERO);
     assertThat(done(1)).isTrue();
     assertThat(begin("w2", LONG)).isEqualTo(ClaimResult.done(RESULT));
@@ -150,7 +149,7 @@ class EffectsTest {
   }
 
   @Test
-  void twoThatBeginAtTheSameMomentDoNotBothCall() throws Exception {
+  void onlyOneOfTwoConcurrentClaimsSucceeds() throws Exception {
     CyclicBarrier barrier = new CyclicBarrier(2);
     ExecutorService threads = Executors.newFixedThreadPool(2);
     try {
@@ -170,7 +169,7 @@ class EffectsTest {
   }
 
   @Test
-  void idempotencyKeyIsTheEffectsOwnAndStaysTheSame() {
+  void idempotencyKeyIsStableAcrossClaims() {
     begin("w1", Duration.ZERO);
     String first = query("select idempotency_key from effect");
     begin("w2", LONG);
@@ -182,7 +181,7 @@ class EffectsTest {
   }
 
   @Test
-  void effectsOfMessagesAreApart() {
+  void effectsOfDifferentMessagesAreIndependent() {
     begin("w1", LONG);
     assertThat(begin(message("2"), "w1", LONG)).isEqualTo(ClaimResult.claimed(1));
   }

@@ -34,13 +34,13 @@ class MariaDbDialectTest {
     "1053, UNAVAILABLE",
     "1290, UNAVAILABLE"
   })
-  void failuresOfTheEnvironmentAreKnown(int code, EnvironmentFailure expected) {
+  void errorCodesMapToEnvironmentFailures(int code, EnvironmentFailure expected) {
     assertThat(new MariaDbDialect().environmentFailure(new SQLException("", "HY000", code)))
         .contains(expected);
   }
 
   @Test
-  void duplicateKeyIsNoFailureOfTheEnvironment() {
+  void duplicateKeyIsNotAnEnvironmentFailure() {
     assertThat(new MariaDbDialect().environmentFailure(new SQLException("", "23000", 1062)))
         .isEqualTo(Optional.empty());
   }

@@ -198,7 +198,7 @@ class MisbehavingHandlersTest {
     for (RawMessage message : batch) {
       String id = requireNonNull(message.properties().get("CE_id"));
       String where = " where message_group = '" + message.messageGroup() + "' and ";
-      String what =
+      String description =
           "seed %d, shared %b, message %s next to:%n%s"
               .formatted(SEED, shared, id, new String(batch.get(1).body(), UTF_8));
       List<String> parts =
@@ -209,19 +209,19 @@ class MisbehavingHandlersTest {
       List<String> reasons =
           worker.query("select why from held_message" + where + "event_id = '" + id + "'");
       if (reasons.isEmpty()) {
-        assertThat(parts).as(what).containsExactlyInAnyOrder("1", "2");
-        assertThat(fates).as(what).containsExactly("applied");
-        assertThat(blockedGroups).as(what).doesNotContain(message.messageGroup());
+        assertThat(parts).as(description).containsExactlyInAnyOrder("1", "2");
+        assertThat(fates).as(description).containsExactly("applied");
+        assertThat(blockedGroups).as(description).doesNotContain(message.messageGroup());
         continue;
       }
       blockedGroups.add(message.messageGroup());
-      assertThat(fates).as(what).isEmpty();
+      assertThat(fates).as(description).isEmpty();
       if (reasons.equals(List.of("partly applied"))) {
-        assertThat(parts).as(what).doesNotHaveDuplicates();
-        assertThat(shared || id.equals("bad")).as(what).isTrue();
+        assertThat(parts).as(description).doesNotHaveDuplicates();
+        assertThat(shared || id.equals("bad")).as(description).isTrue();
       } else {
-        assertThat(parts).as(what).isEmpty();
-        assertThat(id + " " + reasons).as(what).isIn("bad [attempts]", "after [behind]");
+        assertThat(parts).as(description).isEmpty();
+        assertThat(id + " " + reasons).as(description).isIn("bad [attempts]", "after [behind]");
       }
     }
   }

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 
-/** What verifying finds, the same on every database. */
+/** Tests the findings of {@code verify}, on every database. */
 @ParameterizedClass
 @EachDatabase
 class VerificationTest {
@@ -49,9 +49,9 @@ class VerificationTest {
     fixture.close();
   }
 
-  /** More than one batch, and the last of the first batch sent again. */
+  /** Spans more than one batch, with a resend at the end of the first batch. */
   @Test
-  void allThatWasAppliedOnceInOrderIsRight() {
+  void messagesAppliedOnceAndInOrderPass() {
     List<RawMessage> sent = new ArrayList<>();
     for (int i = 1; i <= 260; i++) {
       sent.add(sequenced("A", i));
@@ -78,13 +78,13 @@ class VerificationTest {
   }
 
   @Test
-  void nothingSentProvesNothing() {
+  void verificationWithoutReceiptsDoesNotPass() {
     assertThat(verify()).isEqualTo(new Tally(0, 0, 0, Map.of()));
     assertThat(verify().isRight()).isFalse();
   }
 
   @Test
-  void whatIsNotOnRecordIsMissing() {
+  void unrecordedMessageIsMissing() {
     fixture.process(sequenced("A", 1));
 
     Tally tally = verify(sequenced("A", 1), sequenced("A", 2), sequenced("B", 1));
@@ -99,7 +99,7 @@ class VerificationTest {
   }
 
   @Test
-  void messagesWithoutSequenceAreKnownByTheirIds() {
+  void messagesWithoutSequenceAreMatchedById() {
     fixture.process(unsequenced("A", "x"));
 
     Tally tally = verify(unsequenced("A", "x"), unsequenced("A", "y"));
@@ -111,7 +111,7 @@ class VerificationTest {
   }
 
   @Test
-  void whatRetentionRemovedIsMissingAndSaysSo() {
+  void purgedMessageIsReportedAsMissingWithAHint() {
     fixture.process(sequenced("A", 1));
     fixture.process(sequenced("A", 2));
     execute("delete from inbox where event_id = '1'");
@@ -145,9 +145,8 @@ class VerificationTest {
         .hasToString("A 2: out of order: applied before sequence 1 of its group");
   }
 
-  /** The order is that of the commits, also behind a hole in the sequences. */
   @Test
-  void discardedDeadLetterIsCountedAndIsNoDifference() {
+  void discardedDeadLetterIsCountedButPasses() {
     fixture.handlerFails();
     fixture.processToTheEnd(sequenced("A", 1));
     fixture.handlerSucceeds();
@@ -164,7 +163,7 @@ class VerificationTest {
   }
 
   @Test
-  void orderIsLookedAtBehindAHoleToo() {
+  void commitOrderIsCheckedAcrossASequenceGap() {
     fixture.process(sequenced("A", 1));
     fixture.process(sequenced("A", 2));
     execute("update inbox set sequence = 9, event_id = '9' where event_id = '1'");
@@ -175,7 +174,7 @@ class VerificationTest {
   }
 
   @Test
-  void anotherMessageUnderTheSameSequenceIsTwice() {
+  void twoMessagesUnderOneSequenceAreReportedAsAppliedTwice() {
     fixture.process(sequenced("A", 1));
     execute(
         """
@@ -192,7 +191,7 @@ class VerificationTest {
   }
 
   @Test
-  void otherContentIsFoundHoweverItCameAbout() {
+  void differentBodyOrGroupIsReportedAsOtherContent() {
     fixture.process(sequenced("A", 1));
     fixture.process(sequenced("A", 2));
     execute("update inbox set message_group = 'elsewhere' where event_id = '2'");
@@ -204,15 +203,14 @@ class VerificationTest {
     assertThat(findings.get(1).detail()).isEqualTo("applied as sequence 2 of group elsewhere");
   }
 
-  /** Another spelling of the same JSON is the same content. */
   @Test
-  void spellingIsNoContent() {
+  void equivalentJsonCountsAsTheSameContent() {
     fixture.process(sequenced("A", 1, "{\"n\":1.50,\"m\":2}"));
     assertThat(verify(sequenced("A", 1, "{ \"m\": 2, \"n\": 15e-1 }")).isRight()).isTrue();
   }
 
   @Test
-  void whatWaitsForItsTurnIsHeld() {
+  void waitingAndParkedMessagesAreReportedAsHeld() {
     fixture.process(sequenced("A", 2));
     fixture.handlerFails();
     fixture.processToTheEnd(sequenced("B", 1));
@@ -226,7 +224,7 @@ class VerificationTest {
   }
 
   @Test
-  void whatCameBehindTheEndIsADeadLetter() {
+  void messageAfterTheEndOfItsGroupIsReportedAsADeadLetter() {
     fixture.process(last("A", 1));
     fixture.process(sequenced("A", 2));
 
@@ -235,9 +233,9 @@ class VerificationTest {
     assertThat(findings.get(0).detail()).startsWith("rejected: ended");
   }
 
-  /** The one that was applied is right; the one that contradicts it is known by its content. */
+  /** The applied message passes. The conflicting one is detected by its fingerprint. */
   @Test
-  void contradictionIsOtherContent() {
+  void conflictingMessageIsReportedAsOtherContent() {
     fixture.process(sequenced("A", 1));
     RawMessage other = sequenced("A", 1, "{\"other\":true}");
     fixture.process(other);
@@ -247,7 +245,7 @@ class VerificationTest {
   }
 
   @Test
-  void correctedMessageIsRightWhicheverOfTheTwoWasSent() {
+  void correctedMessagePassesWithTheOriginalOrTheCorrectedReceipt() {
     fixture.handlerFails();
     fixture.processToTheEnd(sequenced("A", 1));
     fixture.handlerSucceeds();

@@ -47,19 +47,19 @@ class AddressPolicyTest {
   @ParameterizedTest
   @ValueSource(strings = {"http://127.0.0.1:1/", "http://localhost/", "http://[::1]/"})
   void addressThatIsNotPublicNeedsAFlag(String url) {
-    AddressPolicy.Resolver names = InetAddress::getAllByName;
-    assertRefusedAtStart(url, names);
-    new AddressPolicy(true, names).requireAllowed(URI.create(url));
+    AddressPolicy.Resolver resolver = InetAddress::getAllByName;
+    assertRefusedAtStart(url, resolver);
+    new AddressPolicy(true, resolver).requireAllowed(URI.create(url));
   }
 
   @Test
-  void nameThatLeadsToAPrivateAddressIsRefusedWhateverElseItLeadsTo() {
+  void hostThatResolvesToAnyPrivateAddressIsRefused() {
     assertRefusedAtStart("http://shop.example/", host -> addresses(PUBLIC, LOOPBACK));
     assertRefusedAtStart("http://shop.example/", host -> addresses("10.1.2.3"));
   }
 
-  private static void assertRefusedAtStart(String url, AddressPolicy.Resolver names) {
-    assertThatThrownBy(() -> handler(URI.create(url), names))
+  private static void assertRefusedAtStart(String url, AddressPolicy.Resolver resolver) {
+    assertThatThrownBy(() -> handler(URI.create(url), resolver))
         .isInstanceOfSatisfying(
             ProgramException.class,
             failure -> assertThat(failure.exitCode()).isEqualTo(ExitCode.CONFIGURATION))
@@ -68,39 +68,39 @@ class AddressPolicyTest {
   }
 
   @Test
-  void nameThatLeadsNowhereIsNoFaultOfTheMessage() {
-    work(
+  void unresolvableHostIsAnEnvironmentFailure() {
+    useResolver(
         host -> {
           throw new UnknownHostException(host);
         });
-    assertEnvironment("127.0.0.1 cannot be resolved");
+    assertEnvironmentFailure("127.0.0.1 cannot be resolved");
     assertThat(endpoint.requests()).isEmpty();
   }
 
-  /** The endpoint is on this machine, and only the name says otherwise. */
+  /** The endpoint is local; only the fake resolver reports a public address. */
   @Test
-  void nameThatLeadsToAPrivateAddressAfterTheStartIsNotCalled() {
-    work(oneAfterTheOther(PUBLIC, PUBLIC, LOOPBACK));
+  void hostThatResolvesToAPrivateAddressAfterStartupIsNotCalled() {
+    useResolver(resolvingInSequence(PUBLIC, PUBLIC, LOOPBACK));
     assertThat(fixture.process(sequenced("A", 1))).isInstanceOf(Outcome.Applied.class);
-    assertEnvironment("is not a public address", 2);
+    assertEnvironmentFailure("is not a public address", 2);
     assertThat(endpoint.requests()).hasSize(1);
     assertThat(fixture.query("select state from effect where event_id = '2'"))
         .containsExactly("failed");
   }
 
   @Test
-  void addressIsLookedAtAgainAfterARedirect() {
-    work(oneAfterTheOther(PUBLIC, PUBLIC, LOOPBACK));
+  void addressIsCheckedAgainAfterARedirect() {
+    useResolver(resolvingInSequence(PUBLIC, PUBLIC, LOOPBACK));
     endpoint.answers(Endpoint.status(307, "Location", "/moved"));
-    assertEnvironment("is not a public address");
+    assertEnvironmentFailure("is not a public address");
     assertThat(endpoint.requests()).hasSize(1);
   }
 
-  private void assertEnvironment(String message) {
-    assertEnvironment(message, 1);
+  private void assertEnvironmentFailure(String message) {
+    assertEnvironmentFailure(message, 1);
   }
 
-  private void assertEnvironment(String message, long sequence) {
+  private void assertEnvironmentFailure(String message, long sequence) {
     assertThat(fixture.process(sequenced("A", sequence)))
         .isInstanceOfSatisfying(
             Outcome.TryAgain.class,
@@ -108,20 +108,20 @@ class AddressPolicyTest {
     assertThat(fixture.failures()).containsExactly(FailureClassifier.Kind.ENVIRONMENT);
   }
 
-  private void work(AddressPolicy.Resolver names) {
-    fixture.callsOutside(handler(endpoint.url(), names), OnUnknownEffect.AUTO);
+  private void useResolver(AddressPolicy.Resolver resolver) {
+    fixture.callsOutside(handler(endpoint.url(), resolver), OnUnknownEffect.AUTO);
   }
 
-  private static HttpHandler handler(URI url, AddressPolicy.Resolver names) {
-    Duration enough = Duration.ofSeconds(20);
+  private static HttpHandler handler(URI url, AddressPolicy.Resolver resolver) {
+    Duration timeout = Duration.ofSeconds(20);
     return new HttpHandler(
-        new HttpSettings(url, enough, enough, 100, Optional.empty(), false),
-        new AddressPolicy(false, names),
+        new HttpSettings(url, timeout, timeout, 100, Optional.empty(), false),
+        new AddressPolicy(false, resolver),
         System::nanoTime,
         Instant::now);
   }
 
-  private static AddressPolicy.Resolver oneAfterTheOther(String... addresses) {
+  private static AddressPolicy.Resolver resolvingInSequence(String... addresses) {
     Queue<String> left = new ConcurrentLinkedQueue<>(List.of(addresses));
     return host -> addresses(left.remove());
   }
@@ -155,7 +155,7 @@ class AddressPolicyTest {
     "fe80::1, false",
     "::, false"
   })
-  void publicAddressesAreTold(String address, boolean isPublic) throws Exception {
+  void addressesAreClassifiedAsPublicOrNot(String address, boolean isPublic) throws Exception {
     assertThat(AddressPolicy.isPublic(InetAddress.getByName(address))).isEqualTo(isPublic);
   }
 }

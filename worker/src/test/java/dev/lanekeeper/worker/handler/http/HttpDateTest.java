@@ -31,7 +31,7 @@ class HttpDateTest {
   }
 
   @Test
-  void otherTextIsNoDate() {
+  void otherFormatsAreRejected() {
     assertThat(HttpDate.parse("tomorrow", NOW)).isEmpty();
     assertThat(HttpDate.parse("2026-01-01T00:00:00Z", NOW)).isEmpty();
   }

@@ -37,13 +37,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Against a real server, through the whole of processing. */
+/** Tests the HTTP handler against a real server, through the whole processing pipeline. */
 class HttpHandlerTest {
   private static final String SECRET = "a secret of more than 24 bytes";
-  private static final Duration LONG = Duration.ofSeconds(20);
+  private static final Duration LONG_TIMEOUT = Duration.ofSeconds(20);
 
-  /** Long enough for an answer that comes, on a busy machine too; waited for where none comes. */
-  private static final Duration SHORT = Duration.ofSeconds(3);
+  /** Long enough for a response on a busy machine. Tests of stalled endpoints wait this long. */
+  private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(3);
 
   private final ProcessingFixture fixture =
       new ProcessingFixture(Engine.H2, OnExhausted.PARK, FirstSequence.ONE);
@@ -51,7 +51,7 @@ class HttpHandlerTest {
 
   @BeforeEach
   void start() {
-    fixture.callsOutside(handler(endpoint.url(), LONG, 100), OnUnknownEffect.AUTO);
+    fixture.callsOutside(handler(endpoint.url(), LONG_TIMEOUT, 100), OnUnknownEffect.AUTO);
   }
 
   @AfterEach
@@ -141,7 +141,7 @@ class HttpHandlerTest {
   }
 
   @Test
-  void answerThatGotLostIsAskedForAgainWithTheSameKey() {
+  void lostResponseIsRetriedWithTheSameKey() {
     endpoint.answers(Endpoint.actAndDrop(), Endpoint.actAndDrop());
     assertThat(fixture.processToTheEnd(sequenced("A", 1))).isInstanceOf(Outcome.Applied.class);
     assertThat(endpoint.requests()).hasSize(3);
@@ -151,8 +151,8 @@ class HttpHandlerTest {
   }
 
   @Test
-  void endpointThatStallsIsGivenUpInTimeAndAskedAgainWithTheSameKey() {
-    fixture.callsOutside(handler(endpoint.url(), SHORT, 100), OnUnknownEffect.AUTO);
+  void stalledRequestTimesOutAndIsRetriedWithTheSameKey() {
+    fixture.callsOutside(handler(endpoint.url(), SHORT_TIMEOUT, 100), OnUnknownEffect.AUTO);
     endpoint.answers(Endpoint.actAndStall());
     assertThat(fixture.processToTheEnd(sequenced("A", 1))).isInstanceOf(Outcome.Applied.class);
     assertThat(endpoint.requests()).hasSize(2);
@@ -160,7 +160,7 @@ class HttpHandlerTest {
   }
 
   @Test
-  void endpointThatActsTwiceKnowsTheKey() {
+  void endpointDeduplicatesByIdempotencyKey() {
     endpoint.answers(Endpoint.actTwice());
     fixture.process(sequenced("A", 1));
     fixture.process(sequenced("A", 2));
@@ -169,8 +169,8 @@ class HttpHandlerTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void answerThatStopsInItsBodyHasSaidEnough(boolean drop) {
-    fixture.callsOutside(handler(endpoint.url(), SHORT, 100), OnUnknownEffect.AUTO);
+  void successWithATruncatedBodyIsAccepted(boolean drop) {
+    fixture.callsOutside(handler(endpoint.url(), SHORT_TIMEOUT, 100), OnUnknownEffect.AUTO);
     endpoint.answers(Endpoint.stopInTheBody(drop));
     assertThat(fixture.process(sequenced("A", 1))).isInstanceOf(Outcome.Applied.class);
     assertThat(endpoint.requests()).hasSize(1);
@@ -179,7 +179,7 @@ class HttpHandlerTest {
 
   @ParameterizedTest
   @ValueSource(ints = {429, 503})
-  void busyEndpointIsAskedAgainWhenItSaysAndNoAttemptIsCounted(int status) {
+  void busyEndpointIsRetriedAfterItsDelayWithoutCostingAnAttempt(int status) {
     endpoint.answers(Endpoint.status(status, "Retry-After", "3"));
     ProcessingState run = new ProcessingState(false);
     assertThat(fixture.process(sequenced("A", 1), run))
@@ -193,7 +193,7 @@ class HttpHandlerTest {
   }
 
   @Test
-  void equalRequestThatStillRunsIsWaitedForHoweverLongItTakes() {
+  void requestStillInProgressIsRetriedWithoutCostingAttempts() {
     endpoint.answers(Endpoint.actAndDrop());
     for (int i = 0; i < 2 * ProcessingFixture.MAX_ATTEMPTS; i++) {
       endpoint.answers(Endpoint.status(409, "Retry-After", "0"));
@@ -214,11 +214,11 @@ class HttpHandlerTest {
     assertOneEffectEach(1);
   }
 
-  /** It says itself that it did not handle the request, and when to come again. */
+  /** With Retry-After, these statuses mean that the endpoint did not handle the request. */
   @ParameterizedTest
   @ValueSource(ints = {429, 503})
-  void outageOfTheEndpointParksNothingAlsoWhereThePolicyIsToPark(int status) {
-    fixture.callsOutside(handler(endpoint.url(), LONG, 100), OnUnknownEffect.PARK);
+  void endpointOutageParksNothingEvenUnderPolicyPark(int status) {
+    fixture.callsOutside(handler(endpoint.url(), LONG_TIMEOUT, 100), OnUnknownEffect.PARK);
     for (int i = 0; i < 2 * ProcessingFixture.MAX_ATTEMPTS; i++) {
       endpoint.answers(Endpoint.status(status, "Retry-After", "0"));
     }
@@ -230,10 +230,10 @@ class HttpHandlerTest {
     assertOneEffectEach(1);
   }
 
-  /** Envoy says so of a request that it had passed on, when the endpoint breaks off. */
+  /** Envoy returns 503 if the endpoint resets the connection after the request was forwarded. */
   @Test
-  void gatewayThatSays503LeavesItInDoubtAndNoAttemptIsCounted() {
-    fixture.callsOutside(handler(endpoint.url(), LONG, 100), OnUnknownEffect.PARK);
+  void gateway503LeavesTheEffectUnknownAndCostsNoAttempt() {
+    fixture.callsOutside(handler(endpoint.url(), LONG_TIMEOUT, 100), OnUnknownEffect.PARK);
     endpoint.answers(Endpoint.status(503));
     assertThat(fixture.processToTheEnd(sequenced("A", 1)))
         .isEqualTo(new Outcome.Parked(Fate.HELD, Reason.UNKNOWN_EFFECT));
@@ -243,17 +243,17 @@ class HttpHandlerTest {
 
   @ParameterizedTest
   @ValueSource(ints = {500, 502, 504})
-  void answerThatLeavesItInDoubtParksTheGroupWhereThePolicyIsToPark(int status) {
-    fixture.callsOutside(handler(endpoint.url(), LONG, 100), OnUnknownEffect.PARK);
+  void serverErrorParksTheGroupUnderPolicyPark(int status) {
+    fixture.callsOutside(handler(endpoint.url(), LONG_TIMEOUT, 100), OnUnknownEffect.PARK);
     endpoint.answers(Endpoint.status(status));
     assertThat(fixture.processToTheEnd(sequenced("A", 1)))
         .isEqualTo(new Outcome.Parked(Fate.HELD, Reason.UNKNOWN_EFFECT));
     assertThat(endpoint.requests()).hasSize(1);
   }
 
-  /** The first call may have had its effect; that the endpoint is busy now says nothing of it. */
+  /** The first call may have taken effect even if the endpoint is busy during the retry. */
   @Test
-  void busyEndpointDoesNotMakeAnUnknownEffectUndone() {
+  void busyResponseToARetryLeavesTheEffectUnknown() {
     endpoint.answers(Endpoint.actAndDrop(), Endpoint.status(503, "Retry-After", "0"));
     ProcessingState run = new ProcessingState(false);
     fixture.process(sequenced("A", 1), run);
@@ -305,13 +305,13 @@ class HttpHandlerTest {
 
   @Test
   void bodyIsKeptUpToTheLimit() {
-    fixture.callsOutside(handler(endpoint.url(), LONG, 4), OnUnknownEffect.AUTO);
+    fixture.callsOutside(handler(endpoint.url(), LONG_TIMEOUT, 4), OnUnknownEffect.AUTO);
     fixture.process(sequenced("A", 1));
     assertThat(fixture.query("select result from inbox")).containsExactly("effe");
   }
 
   @Test
-  void redirectIsFollowedOnTheSameHostAlone() throws Exception {
+  void redirectIsFollowedOnlyOnTheSameHost() throws Exception {
     endpoint.answers(Endpoint.status(307, "Location", "/moved"));
     assertThat(fixture.process(sequenced("A", 1))).isInstanceOf(Outcome.Applied.class);
     assertThat(endpoint.requests().get(1).uri()).hasToString("/moved");
@@ -327,7 +327,7 @@ class HttpHandlerTest {
   }
 
   @Test
-  void redirectToNowhereIsNotFollowed() {
+  void redirectWithoutALocationIsNotFollowed() {
     endpoint.answers(Endpoint.status(307));
     assertThat(fixture.process(sequenced("A", 1)))
         .isInstanceOfSatisfying(
@@ -339,7 +339,7 @@ class HttpHandlerTest {
   }
 
   @Test
-  void redirectsComeToAnEnd() {
+  void numberOfRedirectsIsLimited() {
     Endpoint.Behaviour moved = Endpoint.status(307, "Location", "/moved");
     endpoint.answers(moved, moved, moved, moved);
     assertThat(fixture.process(sequenced("A", 1)))
@@ -368,7 +368,7 @@ class HttpHandlerTest {
   }
 
   @Test
-  void endpointThatIsAwayIsAnEnvironmentFailure() {
+  void unreachableEndpointIsAnEnvironmentFailure() {
     endpoint.close();
     assertThat(fixture.process(sequenced("A", 1))).isInstanceOf(Outcome.TryAgain.class);
     assertThat(fixture.failures()).containsExactly(FailureClassifier.Kind.ENVIRONMENT);
@@ -376,8 +376,8 @@ class HttpHandlerTest {
   }
 
   @Test
-  void policyParkDoesNotAskAgain() {
-    fixture.callsOutside(handler(endpoint.url(), LONG, 100), OnUnknownEffect.PARK);
+  void policyParkDoesNotRetryALostResponse() {
+    fixture.callsOutside(handler(endpoint.url(), LONG_TIMEOUT, 100), OnUnknownEffect.PARK);
     endpoint.answers(Endpoint.actAndDrop());
     assertThat(fixture.processToTheEnd(sequenced("A", 1)))
         .isEqualTo(new Outcome.Parked(Fate.HELD, Reason.UNKNOWN_EFFECT));
@@ -385,7 +385,7 @@ class HttpHandlerTest {
   }
 
   @Test
-  void messageThatComesAgainIsNotPostedAgain() {
+  void redeliveredMessageIsNotPostedAgain() {
     fixture.process(sequenced("A", 1));
     fixture.processToTheEnd(again(sequenced("A", 1), 2));
     assertThat(endpoint.requests()).hasSize(1);

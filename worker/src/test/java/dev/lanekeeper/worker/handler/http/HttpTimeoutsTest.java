@@ -39,12 +39,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Every exchange ends, whatever the server does. */
 @Timeout(30)
 class HttpTimeoutsTest {
-  private static final Duration SHORT = Duration.ofMillis(500);
+  private static final Duration SHORT_TIMEOUT = Duration.ofMillis(500);
 
-  /** Long enough for the head of an answer, on a busy machine too. */
-  private static final Duration ENOUGH = Duration.ofSeconds(3);
+  /** Long enough to receive the response headers on a busy machine. */
+  private static final Duration HEADER_TIMEOUT = Duration.ofSeconds(3);
 
-  private static final Duration LONG = Duration.ofMinutes(5);
+  private static final Duration LONG_TIMEOUT = Duration.ofMinutes(5);
 
   private final ProcessingFixture fixture =
       new ProcessingFixture(Engine.H2, OnExhausted.PARK, FirstSequence.ONE);
@@ -54,36 +54,36 @@ class HttpTimeoutsTest {
     fixture.close();
   }
 
-  /** Whichever of the two time-outs is shorter: nobody was there to have an effect. */
+  /** Without a connection there can be no effect, whichever timeout expires first. */
   @ParameterizedTest
   @CsvSource({"PT0.5S, PT5M", "PT5M, PT0.5S"})
-  void connectionThatIsNotAcceptedIsGivenUp(Duration connectTimeout, Duration responseTimeout)
+  void connectionThatIsNotAcceptedTimesOut(Duration connectTimeout, Duration responseTimeout)
       throws Exception {
     try (FullBacklog server = new FullBacklog()) {
-      work(server.url(), connectTimeout, responseTimeout, System::nanoTime);
+      useHandler(server.url(), connectTimeout, responseTimeout, System::nanoTime);
       assertThat(fixture.process(sequenced("A", 1))).isInstanceOf(Outcome.TryAgain.class);
     }
     assertThat(fixture.failures()).containsExactly(FailureClassifier.Kind.ENVIRONMENT);
     assertThat(fixture.query("select state from effect")).containsExactly("failed");
   }
 
-  /** The request is sent behind it, so it has had no effect. */
+  /** The request is sent only after the handshake, so it had no effect. */
   @Test
-  void handshakeThatStallsIsNoConnection() throws Exception {
+  void stalledTlsHandshakeIsAConnectionFailure() throws Exception {
     try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
       URI url = URI.create("https://127.0.0.1:" + silent.getLocalPort() + "/");
-      work(url, SHORT, LONG, System::nanoTime);
+      useHandler(url, SHORT_TIMEOUT, LONG_TIMEOUT, System::nanoTime);
       assertThat(fixture.process(sequenced("A", 1))).isInstanceOf(Outcome.TryAgain.class);
     }
     assertThat(fixture.failures()).containsExactly(FailureClassifier.Kind.ENVIRONMENT);
     assertThat(fixture.query("select state from effect")).containsExactly("failed");
   }
 
-  /** No pause is longer than a time-out, and there is no end to it. */
+  /** The body never ends, but each byte arrives before a read timeout could expire. */
   @Test
-  void bodyThatDripsIsKeptAsFarAsItCame() throws Exception {
+  void slowBodyIsTruncatedAtTheTimeout() throws Exception {
     try (Drip server = new Drip("HTTP/1.1 200 OK\r\nContent-Length: 1000000\r\n\r\n")) {
-      work(server.url(), LONG, ENOUGH, System::nanoTime);
+      useHandler(server.url(), LONG_TIMEOUT, HEADER_TIMEOUT, System::nanoTime);
       assertThat(fixture.process(sequenced("A", 1))).isInstanceOf(Outcome.Applied.class);
       await().until(() -> !server.isInUse());
     }
@@ -92,12 +92,13 @@ class HttpTimeoutsTest {
         .hasSizeLessThan(1_000);
   }
 
-  /** A hundred at a time, so that some are answered while they are still being sent. */
+  /** Uses 100 concurrent requests, so that some get a response while they are still being sent. */
   @Test
   void noConnectionOutlivesItsExchange() throws Exception {
     ExecutorService callers = Executors.newFixedThreadPool(100);
     try (Drip server = new Drip("HTTP/1.1 200 OK\r\nContent-Length: 1000000\r\n\r\n");
-        HttpHandler handler = handler(server.url(), LONG, ENOUGH, System::nanoTime)) {
+        HttpHandler handler =
+            handler(server.url(), LONG_TIMEOUT, HEADER_TIMEOUT, System::nanoTime)) {
       Message message = new MessageBuilder("A", new DedupKey("/test/A", "1"), "test.v1").build();
       callers.invokeAll(
           Collections.nCopies(100, () -> handler.call(message, new IdempotencyKey("1"))));
@@ -109,9 +110,9 @@ class HttpTimeoutsTest {
   }
 
   @Test
-  void answerWhoseHeadDripsIsNone() throws Exception {
+  void slowHeadersTimeOutAndLeaveTheEffectUnknown() throws Exception {
     try (Drip server = new Drip("HTTP/1.1 200 OK\r\nX-Drip: ")) {
-      work(server.url(), LONG, SHORT, System::nanoTime);
+      useHandler(server.url(), LONG_TIMEOUT, SHORT_TIMEOUT, System::nanoTime);
       assertThat(fixture.process(sequenced("A", 1)))
           .isInstanceOfSatisfying(
               Outcome.TryAgain.class,
@@ -121,12 +122,12 @@ class HttpTimeoutsTest {
     assertThat(fixture.query("select state from effect")).containsExactly("unknown");
   }
 
-  /** Its body drips for as long as the exchange may take, so there is no time to follow it. */
+  /** Reading the redirect's body uses up the timeout, which leaves no time to follow it. */
   @Test
-  void redirectThatDripsIsNotFollowed() throws Exception {
+  void slowRedirectIsNotFollowed() throws Exception {
     try (Drip server =
         new Drip("HTTP/1.1 307 Moved\r\nLocation: /a\r\nContent-Length: 1000000\r\n\r\n")) {
-      work(server.url(), LONG, ENOUGH, System::nanoTime);
+      useHandler(server.url(), LONG_TIMEOUT, HEADER_TIMEOUT, System::nanoTime);
       assertThat(fixture.process(sequenced("A", 1)))
           .isInstanceOfSatisfying(
               Outcome.TryAgain.class,
@@ -136,15 +137,15 @@ class HttpTimeoutsTest {
     assertThat(fixture.query("select state from effect")).containsExactly("failed");
   }
 
-  /** Looking names up has no time-out of its own. */
+  /** DNS lookups have no timeout of their own. */
   @Test
-  void nothingIsSentWhenTheNameWasLookedUpForTooLong() {
+  void nothingIsSentAfterASlowDnsLookup() {
     AtomicLong now = new AtomicLong();
     try (Endpoint endpoint = new Endpoint()) {
-      HttpSettings settings = settings(endpoint.url(), LONG, LONG);
+      HttpSettings settings = settings(endpoint.url(), LONG_TIMEOUT, LONG_TIMEOUT);
       AddressPolicy.Resolver slow =
           host -> {
-            now.addAndGet(LONG.toNanos());
+            now.addAndGet(LONG_TIMEOUT.toNanos());
             return InetAddress.getAllByName(host);
           };
       fixture.callsOutside(
@@ -157,12 +158,13 @@ class HttpTimeoutsTest {
     assertThat(fixture.query("select state from effect")).containsExactly("failed");
   }
 
-  /** Nothing is in doubt, so a policy that parks what is has nothing to do. */
+  /** No outcome is unknown, so the PARK policy parks nothing. */
   @Test
   void endpointThatClosesIdleConnectionsGetsEachMessageOnce() throws Exception {
     try (IdleCloser server = new IdleCloser()) {
       fixture.callsOutside(
-          handler(server.url(), LONG, LONG, System::nanoTime), OnUnknownEffect.PARK);
+          handler(server.url(), LONG_TIMEOUT, LONG_TIMEOUT, System::nanoTime),
+          OnUnknownEffect.PARK);
       for (int sequence = 1; sequence <= 3; sequence++) {
         assertThat(fixture.process(sequenced("A", sequence))).isInstanceOf(Outcome.Applied.class);
       }
@@ -171,15 +173,16 @@ class HttpTimeoutsTest {
     assertThat(fixture.failures()).isEmpty();
   }
 
-  /** What the claim on the effect outlives. */
+  /** The claim on the effect lasts longer than {@code longestCall}. */
   @Test
   void noExchangeTakesLongerThanItsClaim() {
-    HttpHandler handler = handler(URI.create("http://127.0.0.1/"), LONG, SHORT, System::nanoTime);
+    HttpHandler handler =
+        handler(URI.create("http://127.0.0.1/"), LONG_TIMEOUT, SHORT_TIMEOUT, System::nanoTime);
     Message message = new MessageBuilder("A", new DedupKey("/test/A", "1"), "test.v1").build();
-    assertThat(handler.longestCall(message)).isEqualTo(SHORT.multipliedBy(2));
+    assertThat(handler.longestCall(message)).isEqualTo(SHORT_TIMEOUT.multipliedBy(2));
   }
 
-  private void work(
+  private void useHandler(
       URI url, Duration connectTimeout, Duration responseTimeout, LongSupplier nanoTime) {
     fixture.callsOutside(
         handler(url, connectTimeout, responseTimeout, nanoTime), OnUnknownEffect.AUTO);

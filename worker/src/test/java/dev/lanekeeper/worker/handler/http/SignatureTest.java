@@ -17,9 +17,9 @@ import org.junit.jupiter.api.Test;
 class SignatureTest {
   private static final String SECRET = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw";
 
-  /** The example by which the libraries for Standard Webhooks are tested. */
+  /** Uses the test vector of the Standard Webhooks libraries. */
   @Test
-  void librariesForStandardWebhooksAcceptIt() {
+  void signatureMatchesTheStandardWebhooksTestVector() {
     HttpRequest request = new BasicHttpRequest(Method.POST, URI.create("http://host/"));
     Signature.of(SECRET)
         .sign(
@@ -36,7 +36,7 @@ class SignatureTest {
   }
 
   @Test
-  void secretThatIsNoBase64IsNotTold() {
+  void invalidBase64SecretIsNotIncludedInTheError() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> Signature.of("whsec_~~~MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw"))
         .withMessage("the text after whsec_ is not base64")
@@ -44,7 +44,7 @@ class SignatureTest {
   }
 
   @Test
-  void bytesBehindThePrefixAreCounted() {
+  void minimumLengthAppliesToTheDecodedSecret() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> Signature.of("whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLa=="))
         .withMessage("it has 22 bytes; at least 24 are needed");

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 
-/** What operations do to an order, and which are refused. */
+/** Tests how operations change an order, and which operations are rejected. */
 @ParameterizedClass
 @EachDatabase
 class LedgerHandlerTest {
@@ -44,14 +44,14 @@ class LedgerHandlerTest {
     assertThat(order()).isEqualTo("open 99999999999999999999999999999.300000001, 3 operations");
     apply("modify", "t3", "-1e2", "EUR");
     assertThat(order()).isEqualTo("open -99.7, 4 operations");
-    apply("modify", "t3", "7", "EUR"); // Replaces the amount that it has now.
+    apply("modify", "t3", "7", "EUR"); // Replaces the current amount.
     assertThat(order()).isEqualTo("open 7.3, 5 operations");
     apply("delete", "", "0", "");
     assertThat(order()).isEqualTo("deleted 0, 6 operations");
   }
 
   @Test
-  void refusalsSayWhatIsWrong() {
+  void invalidOperationsAreRejectedWithAReason() {
     assertRejected("add", "t1", "EUR", "order A does not exist");
     assertRejected("modify", "t1", "EUR", "order A does not exist");
     assertRejected("delete", "", "", "order A does not exist");

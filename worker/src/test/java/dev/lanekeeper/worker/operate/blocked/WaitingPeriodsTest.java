@@ -18,7 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 
-/** An error is searched in one part of the groups after the other, on every database. */
+/** The error search pages through blocked groups by time period, on every database. */
 @ParameterizedClass
 @EachDatabase
 class WaitingPeriodsTest {

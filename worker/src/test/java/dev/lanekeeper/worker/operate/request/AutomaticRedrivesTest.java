@@ -35,7 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Redrives without an operator: the same on every database. */
+/** Tests the automatic redrives of {@code --redrive-after}, on every database. */
 @ParameterizedClass
 @EachDatabase
 class AutomaticRedrivesTest {
@@ -77,7 +77,7 @@ class AutomaticRedrivesTest {
   }
 
   @Test
-  void parkedGroupIsRedrivenOnceAfterEachTimeAndThenLeftToAnOperator() throws Exception {
+  void parkedGroupIsRedrivenOnceAfterEachDelayAndThenLeftToAnOperator() throws Exception {
     park("A");
     int runs = fixture.runs();
     redrives.run();
@@ -126,7 +126,7 @@ class AutomaticRedrivesTest {
   }
 
   @Test
-  void causesThatDoNotPassAreLeftToAnOperator() throws Exception {
+  void permanentFailuresAreLeftToAnOperator() throws Exception {
     fixture.process(sequenced("conflict", 1));
     fixture.process(sequenced("conflict", 1, "{\"other\":true}"));
     fixture.handlerDoes(

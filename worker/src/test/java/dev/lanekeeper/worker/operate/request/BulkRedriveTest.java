@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 
-/** Many groups are redriven carefully: the same on every database. */
+/** Tests redriving many groups with one request, on every database. */
 @ParameterizedClass
 @EachDatabase
 class BulkRedriveTest {
@@ -69,7 +69,7 @@ class BulkRedriveTest {
   }
 
   @Test
-  void eachFailureIsNamedAndStopsNoOthers() throws InterruptedException {
+  void failedGroupIsReportedAndDoesNotStopOthers() throws InterruptedException {
 
     handlerRejects("B");
 
@@ -85,7 +85,7 @@ class BulkRedriveTest {
   }
 
   @Test
-  void othersAreNotBegunAfterACanaryFailed() throws InterruptedException {
+  void remainingGroupsAreNotStartedAfterACanaryFails() throws InterruptedException {
 
     handlerRejects("A");
 
@@ -94,7 +94,7 @@ class BulkRedriveTest {
   }
 
   @Test
-  void onlyGroupsThatAreAsTheyWereSelectedAreRedriven() throws InterruptedException {
+  void onlyGroupsUnchangedSinceTheirSelectionAreRedriven() throws InterruptedException {
 
     handlerRejects("A", "later");
     fixture.process(sequenced("later", 1));

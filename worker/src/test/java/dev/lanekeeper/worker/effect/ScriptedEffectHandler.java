@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
-/** A handler whose calls outside the database do what a test says. Not thread-safe. */
-final class Caller implements EffectHandler {
-  /** As SIGKILL would have it: nothing is written after it. */
+/** An effect handler whose behaviour is scripted by the test. Not thread-safe. */
+final class ScriptedEffectHandler implements EffectHandler {
+  /** Simulates SIGKILL: the worker writes nothing after this error. */
   static final class Killed extends VirtualMachineError {
     private static final long serialVersionUID = 1L;
   }
@@ -30,8 +30,8 @@ final class Caller implements EffectHandler {
   boolean mayCallAgain;
   boolean isInterrupted;
   boolean brokenClass;
-  int brokenSettlements;
-  int asked;
+  int settleFailures;
+  int reconcileCalls;
 
   static void die() {
     throw new Killed();
@@ -53,15 +53,15 @@ final class Caller implements EffectHandler {
 
   @Override
   public Reconciliation reconcile(Message message, IdempotencyKey key) {
-    asked++;
+    reconcileCalls++;
     duringReconcile.run();
     return reconciliation;
   }
 
   @Override
   public Optional<String> settle(Message message, Optional<String> called, Handle handle) {
-    if (brokenSettlements > 0) {
-      brokenSettlements--;
+    if (settleFailures > 0) {
+      settleFailures--;
       throw new IllegalStateException("cannot settle");
     }
     return called.filter(text -> !text.startsWith("(")).map(text -> "settled: " + text);
