@@ -51,9 +51,9 @@ class BoundsTest {
   void drainTimeoutShorterThanAReceiveIsRefused(
       String mode, String timeout, int minSeconds, int receive) {
 
-    ConsumerSettings life = shutdownSettings(mode, "--drain-timeout=" + timeout);
+    ConsumerSettings tooShort = shutdownSettings(mode, "--drain-timeout=" + timeout);
     assertRefused(
-        () -> life.drainTime(REQUEST_TIMEOUT),
+        () -> tooShort.drainTime(REQUEST_TIMEOUT),
         "--drain-timeout has to be at least %ds in this mode: a receive can take %ds"
             .formatted(minSeconds, receive));
     ConsumerSettings enough = shutdownSettings(mode, "--drain-timeout=" + minSeconds + "s");
