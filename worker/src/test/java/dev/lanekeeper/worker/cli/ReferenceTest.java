@@ -7,7 +7,7 @@ import dev.lanekeeper.program.reference.ExitCodeTable;
 import dev.lanekeeper.program.reference.MarkdownTable;
 import dev.lanekeeper.program.reference.OptionTable;
 import dev.lanekeeper.program.reference.ReferencePage;
-import dev.lanekeeper.program.settings.SettingsTable;
+import dev.lanekeeper.program.reference.SettingsTable;
 import dev.lanekeeper.worker.observe.LogEvent;
 import dev.lanekeeper.worker.observe.Metric;
 import java.nio.file.Path;

@@ -1,8 +1,7 @@
-package dev.lanekeeper.program.settings;
+package dev.lanekeeper.program.reference;
 
 import dev.lanekeeper.program.help.OptionText;
 import dev.lanekeeper.program.help.Section;
-import dev.lanekeeper.program.reference.MarkdownTable;
 import java.util.List;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Model.CommandSpec;
