@@ -3,24 +3,17 @@ package dev.lanekeeper.benchmark;
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.benchmark.environment.Operation;
 import dev.lanekeeper.program.Listeners;
-import dev.lanekeeper.program.jdbc.Engine;
-import dev.lanekeeper.worker.effect.OnUnknownEffect;
-import dev.lanekeeper.worker.failure.RetryPolicy;
+import dev.lanekeeper.program.jdbc.SqlDatabase;
 import dev.lanekeeper.worker.lane.Delivered;
 import dev.lanekeeper.worker.lane.LaneScheduler;
 import dev.lanekeeper.worker.lane.LaneSettings;
-import dev.lanekeeper.worker.message.Decoder;
-import dev.lanekeeper.worker.message.KeyRules;
 import dev.lanekeeper.worker.message.RawMessage;
 import dev.lanekeeper.worker.process.CrashDetection;
-import dev.lanekeeper.worker.process.OnExhausted;
-import dev.lanekeeper.worker.process.OnReordered;
 import dev.lanekeeper.worker.process.Outcome;
 import dev.lanekeeper.worker.process.Processing;
-import dev.lanekeeper.worker.store.Dialect;
-import dev.lanekeeper.worker.store.InboxBody;
-import dev.lanekeeper.worker.store.SequencePolicy;
-import java.time.Duration;
+import dev.lanekeeper.worker.runtime.EngineBuilder;
+import dev.lanekeeper.worker.runtime.Host;
+import dev.lanekeeper.worker.settings.ConsumerSettings;
 import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.Executors;
@@ -31,7 +24,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
-import org.jdbi.v3.core.Jdbi;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The worker's lanes and message processing, without a broker. Thread-safe. */
@@ -46,29 +39,20 @@ final class InMemoryWorker implements AutoCloseable {
   /**
    * @param concurrency how many handlers run at once
    */
-  InMemoryWorker(Jdbi jdbi, Engine engine, MessageHandler handler, int concurrency) {
+  InMemoryWorker(SqlDatabase database, MessageHandler handler, int concurrency) {
     this.threads =
         new ThreadPoolExecutor(
             concurrency, concurrency, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>());
     Processing processing =
-        Processing.of(
-            jdbi,
-            Dialect.of(engine),
-            new Decoder(CONSUMER_GROUP, KeyRules.DEFAULT),
-            handler,
-            new Processing.Rules(
+        new EngineBuilder(new BenchmarkHost(database))
+            .consumer(
+                TOPIC,
                 CONSUMER_GROUP,
-                SequencePolicy.DEFAULT,
-                OnExhausted.PARK,
-                OnReordered.APPLY,
-                OnUnknownEffect.AUTO,
-                new RetryPolicy(
-                    5, Duration.ofMillis(1), Duration.ofMillis(10), Duration.ofSeconds(60)),
-                10,
-                1,
-                Duration.ofMinutes(10),
-                InboxBody.KEEP),
-            Listeners.of());
+                consumer -> consumer.handler(handler).set("messages-per-transaction", 1))
+            .build()
+            .consumer(CONSUMER_GROUP)
+            .pipeline(UnaryOperator.identity(), Listeners.of())
+            .processing();
     this.scheduler =
         new LaneScheduler(
             CONSUMER_GROUP,
@@ -132,5 +116,28 @@ final class InMemoryWorker implements AutoCloseable {
   public void close() {
     threads.shutdownNow();
     timer.shutdownNow();
+  }
+
+  /** Gives the engine a pool of its own, as {@code worker.jar} does. */
+  private record BenchmarkHost(SqlDatabase pool) implements Host {
+    @Override
+    public SqlDatabase database(ConsumerSettings settings) {
+      return pool;
+    }
+
+    @Override
+    public String databaseFlags() {
+      return "";
+    }
+
+    @Override
+    public boolean isDedicated() {
+      return true;
+    }
+
+    @Override
+    public boolean stopsWhenIdle() {
+      return false;
+    }
   }
 }

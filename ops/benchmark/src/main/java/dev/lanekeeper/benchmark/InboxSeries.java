@@ -63,8 +63,7 @@ record InboxSeries(BenchmarkEnvironment environment, Workload workload, List<Lon
     double indexes = gib(admin, "pg_indexes_size");
     try (Database database = LedgerDatabase.open(url, workload.concurrency);
         InMemoryWorker worker =
-            new InMemoryWorker(
-                database.jdbi(), Engine.POSTGRESQL, new LedgerHandler(), workload.concurrency)) {
+            new InMemoryWorker(database, new LedgerHandler(), workload.concurrency)) {
       worker.apply(operations("warm", GROUPS), workload.messages);
       WriteResult fewGroups = write(worker, name, operations("few", GROUPS));
       WriteResult groupPerMessage = write(worker, name, operations("each", workload.messages));

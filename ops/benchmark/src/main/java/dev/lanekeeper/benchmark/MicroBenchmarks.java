@@ -7,9 +7,11 @@ import static java.util.Objects.requireNonNull;
 import dev.lanekeeper.api.Fingerprint;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.MessageAttributes;
+import dev.lanekeeper.benchmark.environment.LedgerDatabase;
 import dev.lanekeeper.benchmark.environment.Operation;
 import dev.lanekeeper.producer.read.LedgerFile;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.database.Database;
+import dev.lanekeeper.worker.database.Schema;
 import dev.lanekeeper.worker.lane.Delivered;
 import dev.lanekeeper.worker.message.Decoder;
 import dev.lanekeeper.worker.message.KeyRules;
@@ -24,7 +26,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import org.jdbi.v3.core.Jdbi;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;
@@ -62,12 +63,9 @@ public class MicroBenchmarks {
 
   private final Decoder decoder = new Decoder(InMemoryWorker.CONSUMER_GROUP, KeyRules.DEFAULT);
   private final RawMessage raw = message("order-1");
+  private final Database database = emptyDatabase();
   private final InMemoryWorker worker =
-      new InMemoryWorker(
-          Jdbi.create("jdbc:h2:mem:never-opened"),
-          Engine.H2,
-          (message, handle) -> Optional.empty(),
-          16);
+      new InMemoryWorker(database, (message, handle) -> Optional.empty(), 16);
 
   /** Deliveries with a lost lease, which pass through a lane without being processed. */
   private final List<Delivered> lost =
@@ -76,6 +74,12 @@ public class MicroBenchmarks {
           .toList();
 
   private Path csv = Path.of("");
+
+  private static Database emptyDatabase() {
+    Database database = LedgerDatabase.open("jdbc:h2:mem:steps", 1);
+    new Schema(database).migrate();
+    return database;
+  }
 
   private static RawMessage message(String order) {
     Operation operation = new Operation(order, 42);
@@ -148,6 +152,7 @@ public class MicroBenchmarks {
   @TearDown
   public void close() throws IOException {
     worker.close();
+    database.close();
     Files.delete(csv);
   }
 }
