@@ -2,6 +2,8 @@ package dev.lanekeeper.program;
 
 import java.util.List;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Listeners that are notified of each event in order. Immutable.
@@ -10,12 +12,24 @@ import java.util.function.Consumer;
  */
 public record Listeners<L>(List<L> all) {
 
+  private static final Logger log = LoggerFactory.getLogger(Listeners.class);
+
   @SafeVarargs
   public static <L> Listeners<L> of(L... all) {
     return new Listeners<>(List.of(all));
   }
 
+  /**
+   * Notifies each listener. Their exceptions are logged, and affect neither the caller nor the
+   * others.
+   */
   public void notifyListeners(Consumer<L> event) {
-    all.forEach(event);
+    for (L listener : all) {
+      try {
+        event.accept(listener);
+      } catch (RuntimeException failure) {
+        log.warn("the listener {} failed", listener.getClass().getSimpleName(), failure);
+      }
+    }
   }
 }

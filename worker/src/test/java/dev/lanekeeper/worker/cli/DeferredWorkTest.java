@@ -34,7 +34,7 @@ class DeferredWorkTest {
         .contains("deferred: 3 messages in 2 groups; most in hot (2), slow (1)")
         .doesNotContain("parked");
     assertThat(run("groups", "explain", "hot"))
-        .contains("It is not blocked", "2 deferred messages");
+        .contains("It is not parked", "a handler hangs", "2 deferred messages");
     assertThat(run("groups", "list")).doesNotContain("hot");
     assertThat(run("find", "/test/hot#1", "--output=json"))
         .contains("\"state\":\"deferred\"", "\"attempts\":1", "\"body\"", "\"last_error\"");

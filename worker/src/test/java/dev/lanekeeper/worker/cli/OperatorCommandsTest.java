@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.jdbi.v3.core.Handle;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -318,7 +319,8 @@ class OperatorCommandsTest {
     WorkerRules.adopt(
         fixture.database().jdbi(),
         ProcessingFixture.CONSUMER_GROUP,
-        ConsumerRules.DEFAULT.with(Rule.DEDUP_KEY, "key"));
+        ConsumerRules.DEFAULT.with(Rule.DEDUP_KEY, "key"),
+        UnaryOperator.identity());
     CommandRun redriven = CommandRun.pasted(handler, redrive);
 
     assertThat(redriven.exitCode()).as(redriven.out() + redriven.err()).isZero();
@@ -411,6 +413,17 @@ class OperatorCommandsTest {
     assertThat(redrive("A"))
         .isEqualTo(new CommandRun(65, "", "error: group A of topic test is not parked\n"));
     assertThat(redrive("A", "--all-parked").exitCode()).isEqualTo(64);
+  }
+
+  @Test
+  void revertedHeadIsRedrivenWithItsOriginalBody() throws Exception {
+    Path body = Files.writeString(folder.resolve("corrected.json"), "{\"corrected\":true}");
+    run("groups", "replace-head", "A", "--body", body.toString(), "--reason", "typo");
+
+    assertThat(run("groups", "revert-head", "A", "--reason", "wrong file").exitCode()).isZero();
+    assertThat(run("groups", "revert-head", "A", "--reason", "again").exitCode()).isEqualTo(65);
+    redrive("A");
+    assertThat(handler.bodies).first().isEqualTo("{\"group\":\"A\",\"n\":1}");
   }
 
   @Test

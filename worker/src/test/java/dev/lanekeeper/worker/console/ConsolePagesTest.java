@@ -74,7 +74,7 @@ class ConsolePagesTest {
     assertThat(get("find?q=key-order-7")).contains("applied", "test.v1", "12.50");
     assertThat(get("message?source=/test/order-101&id=2")).contains("held", "test.v1");
     assertThat(get("")).containsSubsequence("Deferred messages", "normal work", ">busy<");
-    assertThat(get("group?topic=test&name=busy")).contains("It is not blocked");
+    assertThat(get("group?topic=test&name=busy")).contains("It is not parked");
     assertThat(get("groups")).doesNotContain(">busy<");
     assertThat(get("livez")).isEqualTo("ok\n");
     assertThat(get("effects")).contains("The result of every call is known.");

@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -50,10 +51,7 @@ class LogEventTest {
   private final EventJsonEncoder encoder =
       new EventJsonEncoder(Map.of("topic", "ledger", "consumer_group", "worker"));
   private final OutageLog outageLog = new OutageLog();
-  private final EventLog log =
-      new EventLog(
-          new CircuitBreaker(
-              CircuitBreaker.Side.SETTLING, Duration.ofSeconds(10), System::nanoTime, outageLog));
+  private final EventLog log = new EventLog(UnaryOperator.identity());
 
   @BeforeEach
   void listen() {
@@ -93,6 +91,19 @@ class LogEventTest {
     assertThat(line.path("trace_id").asString()).isEqualTo(trace);
     assertThat(line.path("formattedMessage").asString())
         .startsWith("held (attempts): no such article: topic=test");
+  }
+
+  @Test
+  void settingsAreNamedAsTheUserSpellsThem() {
+    EventLog embedded = new EventLog(text -> text.replace("--", "lanekeeper."));
+    embedded.groupFull(new GroupKey("tests", "test", "A"));
+    embedded.givenUp(sequenced("A", 1), Fate.HELD, Reason.REJECTED, 1, "set --dedup-key");
+
+    assertThat(written.list)
+        .extracting(ILoggingEvent::getFormattedMessage)
+        .satisfiesExactly(
+            full -> assertThat(full).contains("lanekeeper.max-held"),
+            givenUp -> assertThat(givenUp).contains("set lanekeeper.dedup-key"));
   }
 
   @Test

@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
@@ -64,7 +65,7 @@ class MetricsTest {
     BacklogMetrics.show(registry, queues, () -> OptionalLong.of(0), () -> false, "group", "topic");
     new BrokerMonitor(registry, "topic");
     new GroupMetrics(registry);
-    new LaneMonitor(registry).show(fixture.processing());
+    new LaneMonitor(registry, UnaryOperator.identity()).show(fixture.processing());
     new PurgeMetrics(registry);
     OrderMonitor order = new OrderMonitor(registry, System::nanoTime);
     order.show(new QueueOrder(database, "group", "topic", order));

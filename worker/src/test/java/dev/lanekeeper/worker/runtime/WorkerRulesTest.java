@@ -22,6 +22,7 @@ import dev.lanekeeper.worker.store.FirstSequence;
 import dev.lanekeeper.worker.testing.EachDatabase;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -113,6 +114,7 @@ class WorkerRulesTest {
   }
 
   private ConsumerRules start(String options) {
-    return WorkerRules.adopt(fixture.database().jdbi(), CONSUMER_GROUP, rules(options));
+    return WorkerRules.adopt(
+        fixture.database().jdbi(), CONSUMER_GROUP, rules(options), UnaryOperator.identity());
   }
 }

@@ -3,13 +3,11 @@ package dev.lanekeeper.worker.observe;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.program.settings.Passwords;
 import dev.lanekeeper.worker.effect.EffectOutcome;
-import dev.lanekeeper.worker.failure.FailureClassifier;
 import dev.lanekeeper.worker.message.ErrorText;
 import dev.lanekeeper.worker.message.QueueGroup;
 import dev.lanekeeper.worker.message.RawMessage;
 import dev.lanekeeper.worker.process.Outcome;
 import dev.lanekeeper.worker.process.ProcessListener;
-import dev.lanekeeper.worker.receive.CircuitBreaker;
 import dev.lanekeeper.worker.store.Fate;
 import dev.lanekeeper.worker.store.GroupKey;
 import dev.lanekeeper.worker.store.GroupState;
@@ -21,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.UnaryOperator;
 import org.slf4j.event.Level;
 import org.slf4j.spi.LoggingEventBuilder;
 
@@ -31,8 +30,7 @@ import org.slf4j.spi.LoggingEventBuilder;
 public final class EventLog implements ProcessListener {
   private static final Outcome.Settled EARLY = new Outcome.Held(Reason.EARLY);
 
-  private final FailureClassifier classifier = new FailureClassifier();
-  private final CircuitBreaker circuitBreaker;
+  private final UnaryOperator<String> spelling;
   private final StackTraceLog stackTraces = new StackTraceLog();
   private final AtomicBoolean loggedEarly = new AtomicBoolean();
   private final AtomicBoolean loggedUngrouped = new AtomicBoolean();
@@ -43,14 +41,18 @@ public final class EventLog implements ProcessListener {
   private final RateLimiter connectionLostLimiter = atMostOnceAMinute();
   private final Set<GroupKey> loggedFullGroups = ConcurrentHashMap.newKeySet();
 
-  /** Creates a log that also reports successes and environment failures to a circuit breaker. */
-  public EventLog(CircuitBreaker circuitBreaker) {
-    this.circuitBreaker = circuitBreaker;
+  /**
+   * Creates the log.
+   *
+   * @param spelling rewrites the names of options as the user spells them
+   */
+  public EventLog(UnaryOperator<String> spelling) {
+    this.spelling = spelling;
   }
 
   @Override
   public void settled(RawMessage raw, int attempt, Outcome.Settled outcome) {
-    circuitBreaker.worked();
+
     if (outcome.equals(EARLY) && loggedEarly.compareAndSet(false, true)) {
       MessageFields.add(LogEvent.EARLY.line(), raw)
           .log(
@@ -78,14 +80,15 @@ public final class EventLog implements ProcessListener {
           .log(
               "no message group: topic={}: such messages keep the order of their queue. {}",
               raw.topic(),
-              QueueGroup.ADVICE);
+              spelling.apply(QueueGroup.ADVICE));
     }
     if (raw.isUngrouped() && loggedUngrouped.compareAndSet(false, true)) {
       MessageFields.add(LogEvent.UNGROUPED.line(), raw)
           .log(
-              "no message group: topic={} message_id={}: such messages are processed without an"
-                  + " order. Use --group-key queue to keep the order of each queue, or name the"
-                  + " field that contains the group",
+              spelling.apply(
+                  "no message group: topic={} message_id={}: such messages are processed without an"
+                      + " order. Use --group-key queue to keep the order of each queue, or name the"
+                      + " field that contains the group"),
               raw.topic(),
               raw.messageId());
     }
@@ -111,7 +114,7 @@ public final class EventLog implements ProcessListener {
             "{}{}: {}: topic={} message_group={} message_id={}",
             fate.label(),
             fate.label().equals(reason.label()) ? "" : " (" + reason.label() + ")",
-            Passwords.masked(ErrorText.brief(error)),
+            spelling.apply(Passwords.masked(ErrorText.brief(error))),
             raw.topic(),
             raw.messageGroup(),
             raw.messageId());
@@ -152,18 +155,12 @@ public final class EventLog implements ProcessListener {
     if (loggedFullGroups.add(key)) {
       group(LogEvent.GROUP_FULL.line(), key)
           .log(
-              "group full: topic={} message_group={}: it holds as many messages as --max-held"
-                  + " allows. Further messages stay in the broker and block their queue until the"
-                  + " group is redriven",
+              spelling.apply(
+                  "group full: topic={} message_group={}: it holds as many messages as --max-held"
+                      + " allows. Further messages stay in the broker and block their queue until the"
+                      + " group is redriven"),
               key.topic(),
               key.name());
-    }
-  }
-
-  @Override
-  public void failed(FailureClassifier.Kind kind, Throwable cause) {
-    if (classifier.isOutage(cause)) {
-      circuitBreaker.failed(cause);
     }
   }
 
@@ -243,9 +240,10 @@ public final class EventLog implements ProcessListener {
     if (outcome == EffectOutcome.TAKEN_OVER) {
       message(LogEvent.EFFECT_TAKEN_OVER.line(), message)
           .log(
-              "effect taken over: topic={} message_group={} message_id={}: its claim ended"
-                  + " without a result. The process that made the call died, or the call takes"
-                  + " longer than its handler declared. --on-unknown-effect decides what happens",
+              spelling.apply(
+                  "effect taken over: topic={} message_group={} message_id={}: its claim ended"
+                      + " without a result. The process that made the call died, or the call takes"
+                      + " longer than its handler declared. --on-unknown-effect decides what happens"),
               message.topic(),
               message.messageGroup(),
               message.messageId());

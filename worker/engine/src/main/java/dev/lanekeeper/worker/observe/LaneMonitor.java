@@ -10,16 +10,19 @@ import io.github.resilience4j.ratelimiter.RateLimiter;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /** Logs and counts deferred messages and hanging handlers. Thread-safe. */
 public final class LaneMonitor implements ProcessListener {
 
   private final MeterRegistry registry;
+  private final UnaryOperator<String> spelling;
   private final Counter deferrals;
   private final Counter refusals;
   private final RateLimiter refusalLog = EventLog.atMostOnceAMinute();
 
-  public LaneMonitor(MeterRegistry registry) {
+  public LaneMonitor(MeterRegistry registry, UnaryOperator<String> spelling) {
+    this.spelling = spelling;
     this.registry = registry;
     this.deferrals = Metric.DEFERRALS.counter(registry);
     this.refusals = Metric.DEFERRALS_REFUSED.counter(registry);
@@ -52,7 +55,7 @@ public final class LaneMonitor implements ProcessListener {
               "cannot defer: topic={} message_group={}: {}. Other groups of its queue wait",
               key.topic(),
               key.name(),
-              Passwords.masked(reason));
+              spelling.apply(Passwords.masked(reason)));
     }
   }
 
@@ -61,7 +64,8 @@ public final class LaneMonitor implements ProcessListener {
     MessageFields.add(LogEvent.HANDLER_HANGS.line(), raw)
         .setCause(stack)
         .log(
-            "handler hangs: topic={} message_group={} message_id={}: {}. The attempt fails after --handler-timeout",
+            spelling.apply(
+                "handler hangs: topic={} message_group={} message_id={}: {}. The attempt fails after --handler-timeout"),
             raw.topic(),
             raw.messageGroup(),
             raw.messageId(),

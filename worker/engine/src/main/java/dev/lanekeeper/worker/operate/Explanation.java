@@ -75,9 +75,11 @@ public final class Explanation {
 
   private Advice busy() {
     return new Advice(
-            "It is not blocked: the workers are processing its "
+            "It is not parked: the workers are processing its "
                 + CountText.of(detail.deferred(), "deferred message")
                 + " in order. Messages wait in the database while their group is slow, retries, or receives more than it can process.")
+        .option(
+            "If the number does not fall, 'status' shows whether a handler hangs or no worker runs.")
         .option("To see their attempts and errors:", commands.group("find", key));
   }
 

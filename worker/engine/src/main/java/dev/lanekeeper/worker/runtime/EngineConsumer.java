@@ -156,7 +156,7 @@ public final class EngineConsumer implements LaneConsumer {
       UnaryOperator<MessageHandler> decorator, Listeners<ProcessListener> listeners) {
     return Pipeline.create(
         context,
-        consumerGroup(),
+        definition,
         decorator.apply(definition.handler()),
         definition.settings(),
         database(),

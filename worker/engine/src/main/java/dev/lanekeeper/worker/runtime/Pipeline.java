@@ -32,12 +32,13 @@ public record Pipeline(
   /** Records the consumer's rules in the database, and creates the components. */
   static Pipeline create(
       EngineContext context,
-      String consumerGroup,
+      ConsumerDefinition consumer,
       MessageHandler handler,
       ConsumerSettings settings,
       SqlDatabase database,
       Listeners<ProcessListener> listeners,
       FaultPoints faults) {
+    String consumerGroup = consumer.consumerGroup();
     Jdbi jdbi = database.jdbi();
     Jdbi handlerJdbi =
         context
@@ -48,7 +49,8 @@ public record Pipeline(
         WorkerRules.adopt(
             jdbi,
             consumerGroup,
-            settings.keyRules().with(Rule.TAGS, String.join(",", settings.tags())));
+            settings.keyRules().with(Rule.TAGS, String.join(",", settings.tags())),
+            consumer.spelling());
     Decoder decoder = new Decoder(consumerGroup, keyRules.keys());
     Processing.Rules rules = settings.processing(consumerGroup, handler, keyRules.sequences());
     MessageTraces traces = new MessageTraces(context.spans(), consumerGroup);

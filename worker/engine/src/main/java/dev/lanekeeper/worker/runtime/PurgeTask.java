@@ -64,7 +64,7 @@ final class PurgeTask implements Runnable {
     metrics.count(purged);
     if (purged.moreMayFollow()) {
       if (inboxRows + groups + effects == 0) {
-        log.info("removing records that are older than --inbox-retention and --group-retention");
+        log.info("removing records that are older than their retention");
       }
       inboxRows += purged.inboxRows();
       groups += purged.groups();

@@ -22,6 +22,7 @@ import dev.lanekeeper.worker.observe.HealthReport;
 import dev.lanekeeper.worker.observe.LaneMonitor;
 import dev.lanekeeper.worker.observe.OutageLog;
 import dev.lanekeeper.worker.observe.PauseLog;
+import dev.lanekeeper.worker.observe.ProcessingOutage;
 import dev.lanekeeper.worker.observe.PurgeMetrics;
 import dev.lanekeeper.worker.observe.ReceiveLog;
 import dev.lanekeeper.worker.observe.ReceiveOutage;
@@ -139,15 +140,19 @@ final class WorkerParts {
                         System::nanoTime,
                         settling,
                         onFatal));
-    LaneMonitor laneMonitor = new LaneMonitor(registry);
+    LaneMonitor laneMonitor = new LaneMonitor(registry, consumer.spelling());
     Pipeline pipeline =
         Pipeline.create(
             context,
-            group,
+            consumer,
             consumer.handler(),
             settings,
             database,
-            Listeners.of(new EventLog(settling), metrics, laneMonitor),
+            Listeners.of(
+                new ProcessingOutage(settling),
+                new EventLog(consumer.spelling()),
+                metrics,
+                laneMonitor),
             faults);
     this.processing = pipeline.processing();
     laneMonitor.show(processing);

@@ -4,6 +4,7 @@ import dev.lanekeeper.worker.consumer.ConsumerRules;
 import dev.lanekeeper.worker.consumer.RecordedRules;
 import dev.lanekeeper.worker.consumer.Rule;
 import dev.lanekeeper.worker.observe.LogEvent;
+import java.util.function.UnaryOperator;
 import org.jdbi.v3.core.Jdbi;
 
 /**
@@ -16,7 +17,8 @@ public final class WorkerRules {
   /**
    * Returns the rules that the worker has to use. Call it before the worker writes any other row.
    */
-  public static ConsumerRules adopt(Jdbi jdbi, String consumerGroup, ConsumerRules configured) {
+  public static ConsumerRules adopt(
+      Jdbi jdbi, String consumerGroup, ConsumerRules configured, UnaryOperator<String> spelling) {
     RecordedRules table = new RecordedRules();
     ConsumerRules recorded = jdbi.withHandle(handle -> table.read(handle, consumerGroup));
     ConsumerRules rules = configured.orElse(recorded.inherited());
@@ -29,7 +31,7 @@ public final class WorkerRules {
           .log(
               "{} of consumer group {} was \"{}\" and is \"{}\" now. {}. Held messages keep their"
                   + " keys, unless they had none. Give all workers the same rules",
-              rule.option(),
+              spelling.apply(rule.option()),
               consumerGroup,
               recorded.get(rule),
               rules.get(rule),
@@ -39,18 +41,20 @@ public final class WorkerRules {
       LogEvent.RULE_KEPT
           .line()
           .log(
-              "consumer group {} keeps --group-key message, so messages without a group have no"
-                  + " order. Set --group-key queue to keep the order of each queue, or --group-key"
-                  + " message to turn off this warning",
+              spelling.apply(
+                  "consumer group {} keeps --group-key message, so messages without a group have no"
+                      + " order. Set --group-key queue to keep the order of each queue, or --group-key"
+                      + " message to turn off this warning"),
               consumerGroup);
     }
     if (!rules.get(Rule.TAGS).isEmpty() && rules.sequences().isConsecutive()) {
       LogEvent.TAGS_FILTERED
           .line()
           .log(
-              "--tags filters at the broker. If messages have consecutive sequence numbers, the"
-                  + " other tags leave gaps that park their groups: use --ignore-types instead. If"
-                  + " they have none, --sequence-rule none turns off this warning");
+              spelling.apply(
+                  "--tags filters at the broker. If messages have consecutive sequence numbers, the"
+                      + " other tags leave gaps that park their groups: use --ignore-types instead. If"
+                      + " they have none, --sequence-rule none turns off this warning"));
     }
     return rules;
   }

@@ -18,6 +18,7 @@ import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,6 +32,7 @@ public final class WorkerRuntime {
   private static final Duration LIVENESS_INTERVAL = Duration.ofMillis(100);
 
   private final EngineContext context;
+  private final UnaryOperator<String> spelling;
   private final Threads threads;
   private final MeterRegistry registry;
   private final WorkerParts parts;
@@ -48,6 +50,7 @@ public final class WorkerRuntime {
       SqlDatabase database) {
     boolean isDedicated = context.host().isDedicated();
     this.context = context;
+    this.spelling = consumer.spelling();
     this.drainTime = settings.drainTime(context.requireBroker().requestTimeout());
     this.threads = new Threads(isDedicated ? "" : "lanekeeper-" + consumer.consumerGroup() + "-");
     this.registry =
@@ -147,8 +150,9 @@ public final class WorkerRuntime {
       LogEvent.CUT_OFF
           .line()
           .log(
-              "some messages were not finished within --drain-timeout ({}): they are rolled back,"
-                  + " and delivered again",
+              spelling.apply(
+                  "some messages were not finished within --drain-timeout ({}): they are rolled back,"
+                      + " and delivered again"),
               DurationText.of(drainTime.total()));
     }
     return drained;

@@ -15,6 +15,7 @@ import dev.lanekeeper.worker.handler.Handlers;
 import dev.lanekeeper.worker.message.Decoder;
 import dev.lanekeeper.worker.observe.EventLog;
 import dev.lanekeeper.worker.observe.OutageLog;
+import dev.lanekeeper.worker.observe.ProcessingOutage;
 import dev.lanekeeper.worker.operate.WorkerSettings;
 import dev.lanekeeper.worker.operate.request.RequestActions;
 import dev.lanekeeper.worker.operate.request.RequestClient;
@@ -28,6 +29,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -96,12 +98,13 @@ public final class LocalHandler implements AutoCloseable {
             handler,
             settings.processing(consumerGroup, handler, consumerRules.sequences()),
             Listeners.of(
-                new EventLog(
+                new ProcessingOutage(
                     new CircuitBreaker(
                         CircuitBreaker.Side.SETTLING,
                         OUTAGE_THRESHOLD,
                         System::nanoTime,
-                        new OutageLog()))),
+                        new OutageLog())),
+                new EventLog(UnaryOperator.identity())),
             MessageTraces.OFF,
             FaultPoints.ofThisProcess());
     return new RequestActions(database.jdbi(), processing, decoder, handler);

@@ -1,0 +1,29 @@
+package dev.lanekeeper.worker.observe;
+
+import dev.lanekeeper.worker.failure.FailureClassifier;
+import dev.lanekeeper.worker.message.RawMessage;
+import dev.lanekeeper.worker.process.Outcome;
+import dev.lanekeeper.worker.process.ProcessListener;
+import dev.lanekeeper.worker.receive.CircuitBreaker;
+
+/** Reports the result of each attempt to the circuit breaker. Thread-safe. */
+public final class ProcessingOutage implements ProcessListener {
+  private final FailureClassifier classifier = new FailureClassifier();
+  private final CircuitBreaker settling;
+
+  public ProcessingOutage(CircuitBreaker settling) {
+    this.settling = settling;
+  }
+
+  @Override
+  public void settled(RawMessage raw, int attempt, Outcome.Settled outcome) {
+    settling.worked();
+  }
+
+  @Override
+  public void failed(FailureClassifier.Kind kind, Throwable cause) {
+    if (classifier.isOutage(cause)) {
+      settling.failed(cause);
+    }
+  }
+}
