@@ -14,8 +14,8 @@ import java.util.Date;
 import java.util.Map;
 
 /**
- * A clock that jumps changes nothing: what is waited for is measured on the monotonic clock, which
- * the commands hand down, so that a test can set it.
+ * Waits use the monotonic clock, so wall-clock jumps have no effect. The commands inject that
+ * clock, so that tests can control it.
  */
 @AnalyzeClasses(
     packages = {

@@ -133,7 +133,7 @@ class EdgeCaseProblemsTest {
   }
 
   @Test
-  void whatIsNotOneObjectALineIsRefused() {
+  void lineThatIsNotExactlyOneObjectIsRefused() {
     assertThat(problems("json/truncated.jsonl"))
         .singleElement()
         .asString()

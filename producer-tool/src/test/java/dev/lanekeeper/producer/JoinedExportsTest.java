@@ -51,7 +51,7 @@ class JoinedExportsTest {
         .contains("line 4: the header again, skipped");
   }
 
-  /** Versions before sent the header of other data as a record, and their checkpoints count it. */
+  /** Earlier versions sent a header in generic data as a record, and their checkpoints count it. */
   @Test
   void headerAmongRecordsKeepsItsNumberInCheckpoints() {
     CheckResult check = LedgerFiles.check(LedgerFiles.ofCase("exports/joined-ledger.csv"));

@@ -71,7 +71,7 @@ class OtherSpellingsTest {
           %PDF-1.7                              | a PDF
           <!DOCTYPE html><html>                 | an HTML page
           """)
-  void whatIsNoTextIsNamed(String head, String name) throws IOException {
+  void binaryFileIsReported(String head, String name) throws IOException {
     Path file = Files.write(folder.resolve("l.csv"), head.getBytes(ISO_8859_1));
 
     assertThat(LedgerFiles.problems(file))
@@ -105,7 +105,7 @@ class OtherSpellingsTest {
   }
 
   @Test
-  void spacesOfIdsAreTheirsUnlessOtherValuesHaveSomeToo() throws IOException {
+  void spacesInIdsAreKeptUnlessOtherValuesArePaddedToo() throws IOException {
     Path ids = write("ids.csv", HEADER + "create, A,t1,1,1,EUR\n");
     Path all = write("all.csv", HEADER + "create, A, t1, 1, 1, EUR\n");
 
@@ -155,7 +155,7 @@ class OtherSpellingsTest {
   }
 
   @Test
-  void columnsOfOtherDataAreFoundInOtherLetters() throws IOException {
+  void columnsOfGenericDataAreMatchedIgnoringCase() throws IOException {
     Path file = write("l.csv", "Stock report;\n\nWarehouse ;MOVE;n;kg\nA;=\"01\";1;5\n");
     List<String> names = List.of("--group-field=warehouse", "--id-field=move", "--type=stock");
 

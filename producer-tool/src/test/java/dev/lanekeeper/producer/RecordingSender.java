@@ -16,20 +16,20 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import org.apache.rocketmq.client.java.exception.InternalErrorException;
 
-/** Confirms each message at once, but for the failures that a test asks for. Not thread-safe. */
+/** Confirms each message immediately, unless the test has queued a failure. Not thread-safe. */
 public final class RecordingSender implements MessageSender {
   private final List<EventMessage> sent = new ArrayList<>();
   private final Queue<Optional<Throwable>> answers = new ArrayDeque<>();
   private final Map<Integer, Runnable> actions = new HashMap<>();
   private Runnable beforeEach = () -> {};
 
-  /** The next messages are confirmed, before those that fail by a later call. */
+  /** Confirms the next messages, ahead of any failures that are queued afterwards. */
   public RecordingSender confirms(int times) {
     answers.addAll(Collections.nCopies(times, Optional.empty()));
     return this;
   }
 
-  /** The next messages fail, as when the broker is away. */
+  /** Fails the next messages as if the broker were unavailable. */
   public RecordingSender fails(int times) {
     return fails(times, new InternalErrorException(50001, "r", "away"));
   }

@@ -68,7 +68,7 @@ class SavedFormsTest {
           total-row.csv     | line 7: looks like a total, not like a record; delete it
           units-row.csv     | line 2: looks like a row of units or types below the header, not like a record; delete it
           """)
-  void formThatIsUnclearIsRefusedWithTheWayOut(String name, String problem) {
+  void ambiguousFormIsRefusedWithAFix(String name, String problem) {
     assertThat(LedgerFiles.problems(LedgerFiles.ofCase("saved/" + name)))
         .first()
         .isEqualTo(problem);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The packaged benchmark with as few messages as it takes, which measures nothing. */
+/** Runs the packaged benchmark with a minimal number of messages, as a smoke test. */
 @EnabledOnOs(OS.LINUX)
 @Timeout(300)
 class BenchmarkIT {

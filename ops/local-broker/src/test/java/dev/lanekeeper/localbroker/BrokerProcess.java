@@ -105,7 +105,7 @@ final class BrokerProcess implements AutoCloseable {
     return process.isAlive();
   }
 
-  /** Waits for the end of the process and of what it wrote. */
+  /** Waits until the process has exited and its output has been read. */
   int exitStatus() throws InterruptedException {
     if (!process.waitFor(STOP.toMillis(), TimeUnit.MILLISECONDS)) {
       throw new AssertionError("still alive after %s; standard error: %s".formatted(STOP, errors));
@@ -116,7 +116,7 @@ final class BrokerProcess implements AutoCloseable {
     return process.exitValue();
   }
 
-  /** What was written to standard output and not yet taken as an answer. */
+  /** Returns the standard output that has not yet been consumed as a response. */
   List<String> output() {
     return List.copyOf(output);
   }

@@ -17,10 +17,10 @@ import org.apache.rocketmq.client.apis.producer.Producer;
 
 /** Sends and receives through the proxy with the client that the worker uses. */
 final class Client {
-  /** The least that the proxy takes. */
+  /** The minimum that the proxy accepts. */
   private static final Duration LONG_POLL = Duration.ofSeconds(5);
 
-  /** For a machine that does much else. */
+  /** Long enough for a busy machine. */
   private static final Duration ANSWER = Duration.ofSeconds(30);
 
   private static final Duration INVISIBLE = Duration.ofSeconds(30);

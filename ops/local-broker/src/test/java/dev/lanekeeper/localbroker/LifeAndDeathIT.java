@@ -9,7 +9,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How a broker ends, and what the next one on the same folder finds. */
+/** Tests how a broker stops, and what survives a restart in the same folder. */
 class LifeAndDeathIT {
   private static final Duration PERSISTED = Duration.ofSeconds(30);
 
@@ -70,7 +70,7 @@ class LifeAndDeathIT {
     }
   }
 
-  /** The broker writes offsets down once a second, from its tenth second on. */
+  /** The broker persists offsets once a second, beginning ten seconds after it starts. */
   private void awaitOffsetOnDisk() {
     Path offsets = data.resolve("store/config/consumerOffset.json");
     await()

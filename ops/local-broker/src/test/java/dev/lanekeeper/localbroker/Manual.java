@@ -9,9 +9,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * The first page and the runbooks, and the commands of RocketMQ that they tell operators to run.
- */
+/** Extracts the RocketMQ commands that the README and the runbooks tell operators to run. */
 final class Manual {
   private static final Path PROJECT = Path.of("..", "..");
 
@@ -44,7 +42,7 @@ final class Manual {
     }
   }
 
-  /** Those of a page or a message. */
+  /** Returns the commands in a page or an error message. */
   static Stream<String> adminCommands(String text) {
     return COMMAND.matcher(text).results().map(MatchResult::group).map(String::strip);
   }

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The line by which a broker says that it can be used, as a program would read it. */
+/** The parsed line that a broker prints when it is ready. */
 record ReadyLine(int port, int namesrvPort, int brokerPort, String proxyMode, Path data, long pid) {
   private static final Pattern FORM =
       Pattern.compile(

@@ -9,12 +9,12 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the user got wrong is said in one plain line, with what to do, and by the exit status. */
+/** A user error is reported by the exit status and by one line that includes the fix. */
 class RefusalIT {
   @TempDir Path folder;
 
   @Test
-  void aFolderThatAnotherBrokerHasIsRefused() throws Exception {
+  void folderInUseByAnotherBrokerIsRefused() throws Exception {
     try (BrokerProcess first = BrokerProcess.launch("--data", folder.toString(), "--port", "0")) {
       ReadyLine ready = first.ready();
       try (BrokerProcess second =
@@ -49,7 +49,7 @@ class RefusalIT {
   }
 
   @Test
-  void flagsThatMakeNoSenseAreRefused() throws Exception {
+  void invalidFlagsAreRefused() throws Exception {
     assertThat(usageComplaint("--topic", "ledger:none"))
         .contains("queues \"none\": write a whole number");
     assertThat(usageComplaint("--topic", "two words")).contains("topic \"two words\"");
@@ -61,7 +61,7 @@ class RefusalIT {
   }
 
   @Test
-  void aCredentialsFileThatMakesNoSenseIsRefusedWithoutShowingIt() throws Exception {
+  void invalidCredentialsFileIsRefusedWithoutShowingIt() throws Exception {
     Path file = folder.resolve("credentials");
     assertThat(complaint(74, "--credentials-file", file.toString())).contains(file.toString());
 

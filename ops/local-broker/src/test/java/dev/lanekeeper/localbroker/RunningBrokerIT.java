@@ -17,10 +17,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * What a broker does once it has said that it is ready; one broker for all tests, each with its own
- * names.
- */
+/** Tests a running broker. All tests share it, and each uses its own topic and group names. */
 class RunningBrokerIT {
   private static BrokerProcess broker;
   private static ReadyLine ready;
@@ -92,7 +89,7 @@ class RunningBrokerIT {
   }
 
   @Test
-  void aTopicThatWasAskedForInVainIsServedOnceItIsCreated() throws Exception {
+  void previouslyMissingTopicIsServedOnceItIsCreated() throws Exception {
     assertThatThrownBy(() -> client.producer("late"))
         .hasRootCauseInstanceOf(NotFoundException.class);
 
@@ -107,14 +104,14 @@ class RunningBrokerIT {
   }
 
   @Test
-  void aTopicHasEightQueuesUnlessSaidOtherwise() throws Exception {
+  void topicHasEightQueuesByDefault() throws Exception {
     assertThat(broker.ask("topic eight")).isEqualTo("created topic eight queues=8 type=FIFO");
     assertThat(broker.ask("topic four:4:normal"))
         .isEqualTo("created topic four queues=4 type=NORMAL");
   }
 
   @Test
-  void aTopicThatIsThereIsNotCreatedDifferently() throws Exception {
+  void existingTopicCannotBeCreatedWithOtherSettings() throws Exception {
     broker.ask("topic settled:2");
 
     assertThat(broker.ask("topic settled:2")).isEqualTo("created topic settled queues=2 type=FIFO");
@@ -123,7 +120,7 @@ class RunningBrokerIT {
   }
 
   @Test
-  void aGroupIsOrderlyUnlessSaidOtherwise() throws Exception {
+  void groupIsOrderlyByDefault() throws Exception {
     assertThat(broker.ask("group one")).isEqualTo("created group one orderly=true");
     assertThat(broker.ask("group two:concurrent")).isEqualTo("created group two orderly=false");
   }
@@ -191,7 +188,7 @@ class RunningBrokerIT {
   }
 
   @Test
-  void whatCannotBeDoneIsAnsweredInOnePlainLine() throws Exception {
+  void invalidCommandGetsAOneLineError() throws Exception {
     assertThat(broker.ask("lag nobody ledger")).startsWith("error group nobody does not exist");
     assertThat(broker.ask("lag ledger-worker nowhere"))
         .startsWith("error topic nowhere does not exist");

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class SpecTest {
   @Test
-  void aTopicIsFifoWithEightQueuesUnlessSaidOtherwise() {
+  void topicIsFifoWithEightQueuesByDefault() {
     assertThat(TopicSpec.parse("ledger")).isEqualTo(new TopicSpec("ledger", 8, TopicType.FIFO));
     assertThat(TopicSpec.parse("ledger:3")).isEqualTo(new TopicSpec("ledger", 3, TopicType.FIFO));
     assertThat(TopicSpec.parse("ledger:3:normal"))
@@ -17,7 +17,7 @@ class SpecTest {
   }
 
   @Test
-  void aGroupIsOrderlyUnlessSaidOtherwise() {
+  void groupIsOrderlyByDefault() {
     assertThat(GroupSpec.parse("worker")).isEqualTo(new GroupSpec("worker", true, 10_000));
     assertThat(GroupSpec.parse("worker:orderly")).isEqualTo(new GroupSpec("worker", true, 10_000));
     assertThat(GroupSpec.parse("worker:concurrent"))
@@ -28,13 +28,13 @@ class SpecTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"", ":8", "a b", "a:0", "a:1025", "a:x", "a:8:delay", "a:8:fifo:more", "%RETRY%a"})
-  void whatIsNoTopicIsRefused(String text) {
+  void invalidTopicSpecIsRefused(String text) {
     assertThatIllegalArgumentException().isThrownBy(() -> TopicSpec.parse(text));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "a b", "a:sorted", "a:orderly:more"})
-  void whatIsNoGroupIsRefused(String text) {
+  void invalidGroupSpecIsRefused(String text) {
     assertThatIllegalArgumentException().isThrownBy(() -> GroupSpec.parse(text));
   }
 }

@@ -74,7 +74,7 @@ class BalancesTest {
 
   /** Computes the balances independently, from the last amount of each transaction. */
   @Test
-  void generatedLedgerComesToWhatAnIndependentSumSays() throws IOException {
+  void balancesOfAGeneratedLedgerMatchAnIndependentSum() throws IOException {
     List<LedgerRecord> records = new ArrayList<>();
     LedgerGenerator.generate(40, 2000, 11, records::add);
     Balances balances = new Balances();

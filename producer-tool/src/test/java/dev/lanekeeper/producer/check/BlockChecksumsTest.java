@@ -19,7 +19,7 @@ class BlockChecksumsTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1, BLOCK - 1, BLOCK, BLOCK + 1, 40 * BLOCK + 7})
-  void whatWasReadIsReadAgainAndNoMore(int length) throws IOException {
+  void secondReadReturnsExactlyTheCheckedBytes(int length) throws IOException {
     byte[] bytes = bytes(length);
     BlockChecksums sums = sums(bytes);
 
@@ -30,7 +30,7 @@ class BlockChecksumsTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, BLOCK, 2 * BLOCK + 1})
-  void whatIsNotThereAnyMoreOrOtherwiseIsAnError(int length) throws IOException {
+  void truncatedOrChangedInputIsAnError(int length) throws IOException {
     byte[] bytes = bytes(length);
     BlockChecksums sums = sums(bytes);
     byte[] other = bytes.clone();
@@ -43,7 +43,7 @@ class BlockChecksumsTest {
 
   @ParameterizedTest
   @ValueSource(ints = {BLOCK, BLOCK + 1, 2 * BLOCK})
-  void nothingOfAChangedBlockIsGiven(int at) throws IOException {
+  void noByteOfAChangedBlockIsReturned(int at) throws IOException {
     byte[] bytes = bytes(3 * BLOCK);
     BlockChecksums sums = sums(bytes);
     bytes[at] ^= 1;

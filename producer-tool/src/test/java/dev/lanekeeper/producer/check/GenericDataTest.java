@@ -53,7 +53,7 @@ class GenericDataTest {
   }
 
   @Test
-  void jsonIsSentAsItStandsWhateverItHolds() throws IOException {
+  void jsonIsSentUnchanged() throws IOException {
     String line =
         "{ \"move\":42,\"warehouse\":\"W\", \"n\":3,\"kg\":1e999999999,\"parts\":[{\"a\":1.10}]}";
     List<EventMessage> messages = messages(STOCK, write("l.jsonl", line + " \n\n"));
@@ -65,7 +65,7 @@ class GenericDataTest {
 
   /** Long enough that records lie across the buffers of the parser. */
   @Test
-  void arrayIsReadAsItsObjectsAreOnLinesOfTheirOwn() throws IOException {
+  void jsonArrayGivesTheSameMessagesAsJsonLines() throws IOException {
     List<String> objects = new ArrayList<>();
     for (int i = 1; i <= 500; i++) {
       objects.add(
@@ -83,7 +83,7 @@ class GenericDataTest {
   }
 
   @Test
-  void withoutASequenceFileOrderTells() throws IOException {
+  void fileOrderAppliesWithoutASequence() throws IOException {
     FieldMapping names = FieldMapping.of("warehouse", "move", Optional.empty(), "t");
     Path first = write("1.csv", "warehouse,move\nA,1\nB,2\n");
     Path second = write("2.jsonl", "{\"warehouse\":\"A\",\"move\":\"3\"}\n");

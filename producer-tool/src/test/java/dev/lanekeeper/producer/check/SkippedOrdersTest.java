@@ -63,7 +63,7 @@ class SkippedOrdersTest {
 
   @DisplayName("What another reading finds wrong cuts at its place too")
   @Test
-  void whatIsFoundWrongLaterCutsAtItsPositionToo() throws IOException {
+  void errorFoundLaterAlsoTruncatesTheOrderAtItsPosition() throws IOException {
     String rows =
         "create,A,t1,1,1,EUR,,,\nadd,A,t2,2,1,EUR,,,\nadd,A,t1,5,1,EUR,,,\n"
             + "add,A,t3,3,1,EUR,,,\nadd,A,t4,4,1,EUR,,,\n";
@@ -115,7 +115,7 @@ class SkippedOrdersTest {
       int size = 1 + random.nextInt(8);
       for (int sequence = 1; sequence <= size; sequence++) {
         own.add(row(random, "O" + order, sequence, numbered));
-        if (numbered && random.nextInt(6) == 0) { // Stands twice.
+        if (numbered && random.nextInt(6) == 0) { // A duplicate.
           own.add(own.get(random.nextInt(own.size())));
         }
       }

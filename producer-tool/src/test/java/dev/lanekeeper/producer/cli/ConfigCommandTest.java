@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class ConfigCommandTest {
 
   @Test
-  void showTellsWhereEachSettingComesFrom() {
+  void showReportsTheOriginOfEachSetting() {
     ToolRun run =
         ToolRun.runWith(
             Map.of("LANEKEEPER_IN_FLIGHT", "64", "LANEKEEPER_SECRET_KEY", "open-sesame"),
@@ -29,7 +29,7 @@ class ConfigCommandTest {
   }
 
   @Test
-  void checkTellsAllThatIsWrongAtOnce() {
+  void checkReportsAllErrorsAtOnce() {
     ToolRun run =
         ToolRun.runWith(
             Map.of("LANEKEEPER_IN_FLIGTH", "64", "LANEKEEPER_SECRET_KEY", "alone"),

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code relay} prints no password that stands in {@code --db}. */
+/** {@code relay} never prints a password contained in {@code --db}. */
 class DatabasePasswordTest {
   @ParameterizedTest
   @ValueSource(

@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code replay} writes nothing over what it reads, and no file twice. */
+/** {@code replay} never overwrites its input, and never uses one file for two outputs. */
 class DistinctFilesTest {
   private static final String CONTENT = LedgerFiles.HEADER + "create,A,t1,1,1,EUR,,,\n";
 

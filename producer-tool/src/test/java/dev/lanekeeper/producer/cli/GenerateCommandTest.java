@@ -59,7 +59,7 @@ class GenerateCommandTest {
   }
 
   @Test
-  void ledgerGoesToStandardOutputAndSoCannotItsBalances() {
+  void ledgerAndBalancesCannotBothGoToStandardOutput() {
     assertThat(ToolRun.run("generate", "--orders", "1", "--operations", "2", "--seed", "1").out())
         .startsWith(LedgerFiles.HEADER + "create,ORD-000001,t1,1,");
     ToolRun both =
@@ -91,7 +91,7 @@ class GenerateCommandTest {
   }
 
   @Test
-  void whatWasDisturbedIsReported() {
+  void injectedFaultsAreReported() {
     Path file = folder.resolve("l.csv");
     ToolRun run =
         ToolRun.run(

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A ledger's records take no memory, however many they are: the jar with a small heap. */
+/** Runs the jar with a small heap to show that memory does not grow with the number of records. */
 class LedgerMemoryIT {
   private static final long GIGABYTE = 1_000_000_000;
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What only the packaged tool shows, in a process of its own. */
+/** Tests behaviour that is visible only when the packaged jar runs in its own process. */
 @Timeout(60)
 class ProducerToolJarIT {
   @TempDir private Path folder = Path.of("");
@@ -116,13 +116,13 @@ class ProducerToolJarIT {
 
   /** The spool file is unlinked, so it disappears even if the process is killed. */
   @Test
-  void standardInputIsNotLeftAfterByAKilledProcess() throws Exception {
+  void killedProcessLeavesNoCopyOfStandardInput() throws Exception {
     byte[] records = "add,A,t1,,1,EUR,,,\n".repeat(20_000).getBytes(UTF_8);
     Process process =
         new JarProcess(folder).builder(List.of(), "validate", "--input-format", "csv", "-").start();
     try (OutputStream input = process.getOutputStream()) {
       input.write(records);
-      input.flush(); // More than a pipe holds: it has begun to keep what it reads.
+      input.flush(); // Exceeds the pipe buffer, so the tool has started spooling.
       process.destroyForcibly();
       assertThat(process.waitFor(50, TimeUnit.SECONDS)).isTrue();
     } catch (IOException closed) {

@@ -105,7 +105,7 @@ class ProducerToolTest {
   }
 
   @Test
-  void otherDataIsReportedInOneLineHowItIsSent() throws IOException {
+  void genericDataGetsAOneLineHintOnHowToSendIt() throws IOException {
     Path file = LedgerFiles.write(folder, "stock.csv", "warehouse,article,kind,move\nA,7,in,1\n");
 
     ToolRun refused = run("replay", file);
@@ -134,7 +134,7 @@ class ProducerToolTest {
   }
 
   @Test
-  void lifeOfWholeOrdersIsCheckedOnDemand() {
+  void orderLifecycleIsCheckedOnDemand() {
     Path file = LedgerFiles.ofCase("values/sequences.jsonl");
 
     assertThat(run("validate", file).out().lines()).hasSize(2);

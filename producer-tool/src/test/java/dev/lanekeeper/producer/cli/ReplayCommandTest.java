@@ -42,7 +42,7 @@ class ReplayCommandTest {
   }
 
   @Test
-  void rateThatNoMessageWouldHaveIsRefused() {
+  void invalidRateIsRefused() {
     for (String rate : List.of("0", "-5", "NaN", "Infinity")) {
       ToolRun run = run("replay", "--rate=" + rate, LedgerFiles.ofCase("ids/equal-content.csv"));
 
@@ -110,7 +110,7 @@ class ReplayCommandTest {
   }
 
   @Test
-  void wrongRecordOfNobodyStopsAllTheSame() throws IOException {
+  void invalidRecordWithoutAnOrderStillStopsTheRun() throws IOException {
     Path file =
         LedgerFiles.write(folder, "l.csv", LedgerFiles.HEADER + "create,A,t1,1,1,EUR,,,\nadd,A\n");
 
@@ -130,7 +130,7 @@ class ReplayCommandTest {
   }
 
   @Test
-  void proxyThatIsNotThereIsReportedPlainly() {
+  void unreachableProxyIsReported() {
     ToolRun run =
         run(
             "replay",

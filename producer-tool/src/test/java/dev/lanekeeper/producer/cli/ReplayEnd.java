@@ -39,7 +39,7 @@ record ReplayEnd(int code, String error, String summary) {
     summary.print(new PrintWriter(out, true), OutputFormat.JSON);
     Optional<ProgramException> problem =
         run.problem(summary, ClientStart.ofProducer(new BrokerOptions(), "topic"));
-    if (receipts.isEmpty()) { // A disk that is full cannot be closed in order.
+    if (receipts.isEmpty()) { // Closing fails if the disk is full.
       journal.close();
     }
     return new ReplayEnd(

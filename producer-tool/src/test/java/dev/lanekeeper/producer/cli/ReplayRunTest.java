@@ -47,7 +47,7 @@ class ReplayRunTest {
   }
 
   @Test
-  void signalEndsItAfterWhatIsInFlightWithASummary() {
+  void signalStopsTheRunAfterInFlightMessagesWithASummary() {
     ReplayEnd end = run(after(4, stop::stop));
 
     assertThat(end.code()).isEqualTo(75);
@@ -76,7 +76,7 @@ class ReplayRunTest {
 
   /** Linux has a file that is always full. */
   @Test
-  void fullDiskEndsItWithASummary() {
+  void fullDiskStopsTheRunWithASummary() {
     Path full = Path.of("/dev/full");
     assumeTrue(Files.exists(full));
 
@@ -89,7 +89,7 @@ class ReplayRunTest {
   }
 
   @Test
-  void fileThatIsFoundChangedEndsItWithASummary() {
+  void changedFileStopsTheRunWithASummary() {
     CheckResult check = LedgerFiles.check(ledger);
     grow();
 
@@ -103,7 +103,7 @@ class ReplayRunTest {
 
   /** A record appended after the check is not sent, even though it is valid. */
   @Test
-  void fileThatGrowsWhileItIsSentEndsItAfterWhatWasChecked() throws IOException {
+  void growingFileStopsTheRunAfterTheCheckedRecords() throws IOException {
     long length = Files.size(ledger);
 
     ReplayEnd end = run(after(1, this::grow));
@@ -153,7 +153,7 @@ class ReplayRunTest {
 
   @DisplayName("Where every order is left out nothing is sent, and that is bad input")
   @Test
-  void nothingThatIsLeftIsBadInput() throws IOException {
+  void skippingAllRecordsIsBadInput() throws IOException {
     ledger = LedgerFiles.write(folder, "s.csv", LedgerFiles.HEADER + "add,A,t1,1,,EUR,,,\n");
 
     ReplayEnd end = run(rest(), Optional.empty(), new RecordingSender());

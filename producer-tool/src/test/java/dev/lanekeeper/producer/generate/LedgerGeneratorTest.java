@@ -65,7 +65,7 @@ class LedgerGeneratorTest {
   }
 
   @Test
-  void operationsOfOrdersStandInterleaved() throws IOException {
+  void operationsOfOrdersAreInterleaved() throws IOException {
     List<LedgerRecord> records = records(10, 200, 4);
     long changes = 0;
     for (int i = 1; i < records.size(); i++) {
@@ -121,7 +121,7 @@ class LedgerGeneratorTest {
   }
 
   @Test
-  void duplicatesStandThereAsOftenAsAskedAndAreNoProblem() throws IOException {
+  void duplicatesOccurAtTheRequestedRateAndAreValid() throws IOException {
     Path file =
         LedgerFiles.write(
             folder, "l.csv", faultInjector(500, 10_000, 0, new FaultRates(0.05, 0, 0), 8));
@@ -132,7 +132,7 @@ class LedgerGeneratorTest {
   }
 
   @Test
-  void reorderedRecordsStandAfterTheirSuccessors() throws IOException {
+  void reorderedRecordsFollowTheirSuccessors() throws IOException {
     Path file =
         LedgerFiles.write(
             folder, "l.csv", faultInjector(100, 10_000, 0, new FaultRates(0, 0.05, 0), 9));

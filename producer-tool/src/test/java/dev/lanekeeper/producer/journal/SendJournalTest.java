@@ -94,7 +94,7 @@ class SendJournalTest {
   }
 
   @Test
-  void receiptSaysWhoTheMessageIsWhatItHoldsAndWhereItIs() throws IOException {
+  void receiptHasTheMessagesIdentityFingerprintAndPosition() throws IOException {
     try (SendJournal journal = fixture.open()) {
       fixture.confirm(journal, 2);
     }
@@ -144,7 +144,7 @@ class SendJournalTest {
   }
 
   @Test
-  void somethingElseInItsPositionIsRefusedAndKept() throws IOException {
+  void unrelatedFileAtTheCheckpointPathIsRefusedAndKept() throws IOException {
     Files.writeString(checkpoint, "mine\n");
 
     assertThatThrownBy(fixture::open).hasMessageContaining(": not a checkpoint; delete it");
@@ -152,7 +152,7 @@ class SendJournalTest {
   }
 
   @Test
-  void checkpointContinuesceAllIsConfirmedOrWhenNothingIs() {
+  void checkpointIsDeletedWhenAllOrNoRecordsAreConfirmed() {
     try (SendJournal journal = fixture.open()) {
       fixture.confirm(journal, 0);
       journal.complete();

@@ -120,7 +120,7 @@ class InputTest {
   }
 
   @Test
-  void cloudEventStandsAloneInABatchOrOnALine() throws IOException {
+  void cloudEventsAreReadSinglyInABatchOrPerLine() throws IOException {
     write("a.json", EVENT.getBytes(UTF_8));
     String second = EVENT.replace("\"B\"", "\"C\"");
     String third = EVENT.replace("\"B\"", "\"D\"");

@@ -25,7 +25,7 @@ class RecordReaderTest {
   @TempDir private Path folder = Path.of("");
 
   @Test
-  void columnsMayStandInAnyOrder() throws IOException {
+  void columnsMayAppearInAnyOrder() throws IOException {
     LedgerRecord record =
         record("l.csv", "currency,amount,txn_id,order_id,op\nEUR,1,t1,SO-1,create\n");
 

@@ -69,7 +69,7 @@ class ReleasedReplayTest {
   }
 
   @Test
-  void recordsBecomeTheMessagesThatTheyWere() throws IOException {
+  void recordsProduceTheSameMessagesAsInTheRelease() throws IOException {
     Path receipts = folder.resolve("today.jsonl");
 
     run(0, "replay", unzip("g.csv"), copy("odd.jsonl"), "--dry-run", "--receipts", receipts);

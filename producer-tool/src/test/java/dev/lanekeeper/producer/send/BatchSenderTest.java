@@ -20,7 +20,7 @@ class BatchSenderTest {
   private final RecordingSender sender = new RecordingSender();
 
   @Test
-  void ledgerMessagesAreAsLongAsTheBrokerTakesThem() throws Exception {
+  void ledgerMessagesAreFilledUpToTheBrokersLimit() throws Exception {
     CheckResult check = check(THREE);
     int longest = check.largestBody().orElseThrow().bytes();
 

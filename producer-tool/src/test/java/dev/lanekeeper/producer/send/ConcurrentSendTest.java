@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Messages of many orders under way at once. */
+/** Tests sending the messages of many orders concurrently. */
 @Timeout(60)
 class ConcurrentSendTest {
   @TempDir private Path folder = Path.of("");
@@ -35,7 +35,7 @@ class ConcurrentSendTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 8, 64})
-  void ofEachOrderOneIsInFlightAndOfAllNoMoreThanAllowed(int inFlight) throws IOException {
+  void inFlightMessagesAreLimitedToOnePerOrderAndInTotal(int inFlight) throws IOException {
     LateSender sender = new LateSender(new Random(inFlight), 0.1);
 
     SendResult result = send(ledger(30, 20), sender, inFlight);

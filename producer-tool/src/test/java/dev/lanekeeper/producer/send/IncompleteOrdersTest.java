@@ -30,7 +30,7 @@ class IncompleteOrdersTest {
     "5 4 6, 1, 0",
     "5 4 6, 2, 5"
   })
-  void lastConfirmedIsThatUpToWhichAllAre(String sequences, int confirmed, long last)
+  void lastConfirmedIsTheEndOfTheConfirmedPrefix(String sequences, int confirmed, long last)
       throws IOException {
     StringBuilder rows = new StringBuilder(LedgerFiles.HEADER);
     for (String sequence : sequences.split(" ")) {

@@ -38,7 +38,7 @@ class LedgerSenderTest {
   }
 
   @Test
-  void failureThatPassesIsTriedAgainWithTheSameIdentity() throws IOException {
+  void transientFailureIsRetriedWithTheSameIdentity() throws IOException {
     sender.fails(2, passing);
 
     assertThat(send(Confirmations.NONE).sent()).isEqualTo(3);
@@ -62,7 +62,7 @@ class LedgerSenderTest {
   }
 
   @Test
-  void failureThatLastsIsNotTriedAgain() throws IOException {
+  void permanentFailureIsNotRetried() throws IOException {
     sender.fails(1, lasting);
 
     SendResult result = send(Confirmations.NONE);

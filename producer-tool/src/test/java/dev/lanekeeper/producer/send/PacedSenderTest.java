@@ -40,14 +40,14 @@ class PacedSenderTest {
           nanos -> now += nanos);
 
   @Test
-  void messagesHaveEqualDistances() {
+  void messagesAreEvenlySpaced() {
     send(4);
 
     assertThat(sentAt).containsExactly(0L, 100L, 200L, 300L);
   }
 
   @Test
-  void pauseIsNotMadeUpFor() {
+  void pauseIsNotFollowedByABurst() {
     send(2);
     now += MILLISECONDS.toNanos(950);
     send(3);

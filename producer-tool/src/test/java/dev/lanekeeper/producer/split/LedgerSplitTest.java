@@ -135,7 +135,7 @@ class LedgerSplitTest {
   }
 
   @Test
-  void wishedEndComesBetweenTwoOperations() throws Exception {
+  void stopRequestTakesEffectBetweenOperations() throws Exception {
     sender.beforeEach(fixture.stop()::stop);
 
     assertThat(fixture.split(json(THREE))).isEqualTo(new SplitOutcome.Stopped(1));
@@ -143,7 +143,7 @@ class LedgerSplitTest {
   }
 
   @Test
-  void wishedEndAlsoEndsTheWaitForABrokerThatIsDown() throws Exception {
+  void stopRequestEndsTheWaitForAnUnavailableBroker() throws Exception {
     sender.beforeEach(fixture.stop()::stop);
     sender.fails(1);
 
@@ -151,7 +151,7 @@ class LedgerSplitTest {
   }
 
   @Test
-  void ledgerMessageOfBatchIsSplitIntoWhatItWasMadeOf() throws Exception {
+  void batchedLedgerMessageIsSplitIntoItsOriginalRecords() throws Exception {
     Path file =
         LedgerFiles.write(
             folder, "l.csv", LedgerFiles.HEADER + "create,A,t1,,1,EUR,,,\nadd,A,t2,,1,EUR,,,\n");

@@ -64,7 +64,7 @@ class RefusedLedgerMessageTest {
   }
 
   @Test
-  void whatCannotBeReadIsRefusedAndKept() throws Exception {
+  void unreadableBodyIsRefusedAndKept() throws Exception {
     assertRefused(batch("application/xml", "<a/>"), "content type 'application/xml'");
     assertRefused(json("[" + CREATE), "the JSON has no end");
     assertRefused(json("[]"), "no records");
@@ -86,7 +86,7 @@ class RefusedLedgerMessageTest {
   }
 
   @Test
-  void bodyThatIsKeptHasTheMessagesNameAndIsForItsOwnerAlone() throws Exception {
+  void savedBodyIsNamedAfterTheMessageAndReadableOnlyByItsOwner() throws Exception {
     Path kept = fixture.refused(json("[]"));
 
     assertThat(kept).isEqualTo(fixture.bodies().resolve("ledger-message-01AB.json"));

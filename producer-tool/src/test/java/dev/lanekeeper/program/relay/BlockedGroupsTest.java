@@ -11,7 +11,7 @@ class BlockedGroupsTest {
   private final BlockedGroups groups = new BlockedGroups(() -> now);
 
   @Test
-  void groupStandsForAWhileAndIsThenLookedAtAgain() {
+  void blockedGroupIsCheckedAgainAfterADelay() {
     groups.block(row(2), "its tag");
 
     assertThat(groups.excluded()).containsExactly("A");

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The rows of the outbox, from their writing to their end: the same on every database. */
+/** Tests the lifecycle of outbox rows, on every database. */
 @ParameterizedClass
 @EnumSource(Engine.class)
 @Timeout(120)

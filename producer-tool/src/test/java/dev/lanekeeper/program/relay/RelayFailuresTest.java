@@ -57,7 +57,7 @@ class RelayFailuresTest {
   }
 
   @Test
-  void relayWhoseLeaseIsLookedAtHasNotLostIt() throws Exception {
+  void relayKeepsItsLeaseWhileAnotherInspectsIt() throws Exception {
     fixture.write("A", 4);
     Relay relay = fixture.relay("r", 2);
     CountDownLatch locked = new CountDownLatch(1);
@@ -156,7 +156,7 @@ class RelayFailuresTest {
   }
 
   @Test
-  void rowThatStandsStillIsNoWorkThatKeepsARelayFromItsEnd() throws Exception {
+  void blockedRowDoesNotPreventTheIdleExit() throws Exception {
     fixture.write("A", 2);
     outbox.execute("update outbox set tag = 'a|b' where message_group = 'A' and sequence = 2");
     Relay relay = fixture.relay("r", 10, new BlockedGroups(() -> System.nanoTime() * 1000));
@@ -167,7 +167,7 @@ class RelayFailuresTest {
   }
 
   @Test
-  void rowThatStoodStillAndIsGoneIsNotCounted() throws Exception {
+  void deletedBlockedRowIsNotCounted() throws Exception {
     fixture.write("A", 1);
     fixture.write("B", 2);
     outbox.execute("update outbox set tag = 'a|b' where message_group = 'A'");

@@ -44,7 +44,7 @@ class RelayLeaseTest {
   }
 
   @Test
-  void whoWaitsOnlyLooksSoThatTheActiveOneFindsItsLeaseFree() {
+  void standbyRelayDoesNotLockTheActiveRelaysLease() {
     take(first);
     try (Handle looking = outbox.elsewhere().open()) {
       looking.begin();
@@ -70,7 +70,7 @@ class RelayLeaseTest {
   }
 
   @Test
-  void leaseIsLostWhenTheOneWhoTakesOverHasCommitted() {
+  void leaseIsLostOnceTheTakeoverCommits() {
     take(first);
     outbox.execute("update outbox_relay set held_until = current_timestamp");
     try (Handle taking = outbox.elsewhere().open()) {
@@ -84,7 +84,7 @@ class RelayLeaseTest {
   }
 
   @Test
-  void ofManyThatTakeOverAtOnceOneSucceeds() throws Exception {
+  void onlyOneOfManyConcurrentTakeoversSucceeds() throws Exception {
     List<Callable<RelayLease.Result>> takers =
         IntStream.range(0, 8)
             .<Callable<RelayLease.Result>>mapToObj(number -> () -> take(lease("holder-" + number)))

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What is sent of the outbox, and in what order: the same on every database. */
+/** Tests which outbox rows are sent and in what order, on every database. */
 @ParameterizedClass
 @EnumSource(Engine.class)
 @Timeout(120)

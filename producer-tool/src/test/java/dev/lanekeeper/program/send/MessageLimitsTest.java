@@ -6,7 +6,7 @@ import io.cloudevents.core.builder.CloudEventBuilder;
 import java.net.URI;
 import org.junit.jupiter.api.Test;
 
-/** What RocketMQ 5.5.0 and its client 5.2.0 take, and what not. */
+/** Tests the message limits of RocketMQ 5.5.0 and its client 5.2.0. */
 class MessageLimitsTest {
 
   @Test
@@ -48,7 +48,7 @@ class MessageLimitsTest {
   }
 
   @Test
-  void bodyHasAByteAndNoMoreThanTheBrokerSays() {
+  void bodyIsNonEmptyAndWithinTheBrokersLimit() {
     assertThat(problem("g", "t", "k", "s", 0)).startsWith("body: empty");
     assertThat(problem("g", "t", "k", "s", 1000)).isEmpty();
     assertThat(problem("g", "t", "k", "s", 1001))

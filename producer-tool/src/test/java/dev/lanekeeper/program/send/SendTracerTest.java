@@ -63,7 +63,7 @@ class SendTracerTest {
   }
 
   @Test
-  void contextIsNoPartOfWhatIdentifiesTheMessage() throws IOException {
+  void traceContextIsNotPartOfTheMessagesIdentity() throws IOException {
     send(message());
     send(message());
     assertThat(sent.get(0).properties()).isNotEqualTo(sent.get(1).properties());

@@ -46,7 +46,7 @@ class FingerprintTest {
   }
 
   @Test
-  void bodyThatIsNoJsonIsItsBytes() {
+  void nonJsonBodyIsHashedAsBytes() {
     assertThat(Fingerprint.of("text/plain", "{\"a\":1}".getBytes(UTF_8)))
         .isNotEqualTo(Fingerprint.of("text/plain", "{\"a\": 1}".getBytes(UTF_8)));
     assertThat(json("{\"a\":1")).isNotEqualTo(json("{ \"a\":1"));

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ProgramTest {
 
   @Test
-  void commandThatEndsWellExitsWithNought() {
+  void successfulCommandExitsWithZero() {
     assertThat(run("show")).isEqualTo(new RunOfProgram(0, "3 PT1S [] false false\n", ""));
   }
 
@@ -59,7 +59,7 @@ class ProgramTest {
           show --zzz=secret        | unknown option '--zzz'
           show --max-attempts many | Invalid value for option '--max-attempts': 'many' is not an int
           """)
-  void wrongCommandLineIsToldWithASuggestion(String line, String error) {
+  void invalidCommandLineIsReportedWithASuggestion(String line, String error) {
     RunOfProgram run = run(line.split(" "));
 
     assertThat(run.exitCode()).isEqualTo(64);

@@ -51,7 +51,7 @@ class SettingsTest {
   }
 
   @Test
-  void valueStandsAsItIsWritten() throws IOException {
+  void valueIsTakenLiterally() throws IOException {
     assertThat(show(Map.of("LANEKEEPER_TAG", "${sys:user.home}"))).contains("[${sys:user.home}]");
     assertThat(show(Map.of(), "--config", file("tag=$a${b}"))).contains("[$a${b}]");
   }
@@ -62,7 +62,7 @@ class SettingsTest {
   }
 
   @Test
-  void everyUnknownKeyInTheFileIsTold() throws IOException {
+  void everyUnknownKeyInTheFileIsReported() throws IOException {
     String file = file("max-atempts=5\nzebra=1\nwait=2s\n");
 
     RunOfProgram run = RunOfProgram.of(new Sample(), Map.of(), "show", "--config", file);
@@ -78,7 +78,7 @@ class SettingsTest {
   }
 
   @Test
-  void valueThatDoesNotFitIsToldWithItsOrigin() throws IOException {
+  void invalidValueIsReportedWithItsOrigin() throws IOException {
     RunOfProgram environment =
         RunOfProgram.of(new Sample(), Map.of("LANEKEEPER_MAX_ATTEMPTS", "many"), "show");
     assertThat(environment.exitCode()).isEqualTo(78);
@@ -96,7 +96,7 @@ class SettingsTest {
   }
 
   @Test
-  void fileThatCannotBeReadIsToldPlainly() throws IOException {
+  void unreadableFileIsReported() throws IOException {
     assertThat(errorOf(folder.resolve("missing").toString())).contains("there is no such file");
     assertThat(errorOf(file("tag=a\ntag=b"))).contains("'tag' is set twice");
     Path latin = folder.resolve("latin.properties");

@@ -10,13 +10,13 @@ class SubcommandsTest {
       new Subcommands().add("send", Send::new).add("receive", Receive::new);
 
   @Test
-  void commandThatIsAskedForIsTheOnlyOne() {
+  void onlyTheRequestedCommandIsLoaded() {
     assertThat(commands.of(new Mail(), "send", "receive").getSubcommands())
         .containsOnlyKeys("send");
   }
 
   @Test
-  void allAreThereForHelpAndForMistakes() {
+  void allCommandsAreLoadedForHelpAndErrors() {
     assertThat(commands.of(new Mail()).getSubcommands()).containsOnlyKeys("send", "receive");
     assertThat(commands.of(new Mail(), "--help").getSubcommands()).hasSize(2);
     assertThat(commands.of(new Mail(), "sned").getSubcommands()).hasSize(2);

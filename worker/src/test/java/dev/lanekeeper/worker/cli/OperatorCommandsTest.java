@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The operator's commands as they are typed, with what they print and how they end. */
+/** Tests the output and exit codes of the operator commands. */
 class OperatorCommandsTest {
   @TempDir Path folder = Path.of("");
 
@@ -65,7 +65,7 @@ class OperatorCommandsTest {
   }
 
   @Test
-  void listShowsWhatDoesNotMove() {
+  void listShowsBlockedGroups() {
     CommandRun table = run("groups", "list");
     assertThat(table.out().lines().findFirst().orElse(""))
         .contains("group", "topic", "state", "reason", "last_sequence", "held", "since", "by");
@@ -76,10 +76,12 @@ class OperatorCommandsTest {
     assertThat(run("groups", "list", "--state", "paused").out().lines()).hasSize(1);
   }
 
-  /** The ledger handler would apply what the workers send to an endpoint. */
+  /**
+   * Otherwise the ledger handler would apply messages that the workers send to an HTTP endpoint.
+   */
   @Test
-  void messagesAreNotProcessedWithAnotherHandlerThanTheWorkersHave() {
-    workersHave("http");
+  void redriveWithADifferentHandlerThanTheWorkersIsRefused() {
+    registerWorkerWithHandlers("http");
 
     CommandRun forgotten = run("groups", "redrive", "A");
     assertThat(forgotten.exitCode()).isEqualTo(78);
@@ -87,11 +89,11 @@ class OperatorCommandsTest {
     assertThat(run("groups", "redrive", "A", "--handler", "ledger").exitCode()).isEqualTo(78);
     assertThat(run("groups", "redrive", "A", "--handler", "ledger", "--force").exitCode()).isZero();
 
-    workersHave("ledger", "http");
+    registerWorkerWithHandlers("ledger", "http");
     assertThat(run("groups", "redrive", "B").exitCode()).isZero();
   }
 
-  private void workersHave(String... handlers) {
+  private void registerWorkerWithHandlers(String... handlers) {
     WorkerRow.Identity worker =
         new WorkerRow.Identity(
             ProcessingFixture.CONSUMER_GROUP, "test", "host", 1, "1", "simple", List.of(handlers));
@@ -103,7 +105,7 @@ class OperatorCommandsTest {
   }
 
   @Test
-  void earlierContentOfAConflictIsShownOrSaidToBeMissing() {
+  void earlierContentOfAConflictIsShownOrReportedAsMissing() {
     fixture.handlerSucceeds();
     fixture.process(sequenced("kept", 1, "{\"first\":1}"));
     fixture.process(sequenced("kept", 1, "{\"other\":1}"));
@@ -122,7 +124,7 @@ class OperatorCommandsTest {
   }
 
   @Test
-  void historyIsReadableForPeopleAndPrograms() {
+  void historySupportsTextAndJsonOutput() {
     assertThat(run("history", "A").out())
         .contains("time (UTC)")
         .containsPattern(
@@ -135,7 +137,7 @@ class OperatorCommandsTest {
   }
 
   @Test
-  void historySaysWhatIsWrongWithARequest() {
+  void historyReportsInvalidArguments() {
     assertThat(run("history").err()).contains("name a message group, or use --repeats");
     assertThat(run("history", "A", "--repeats").exitCode()).isEqualTo(64);
     assertThat(run("history", "A", "--limit", "0").err()).contains("--limit has to be 1 or more");
@@ -145,7 +147,7 @@ class OperatorCommandsTest {
   }
 
   @Test
-  void showIsReadableForPeopleAndPrograms() {
+  void showSupportsTextAndJsonOutput() {
     assertThat(run("groups", "show", "A").out())
         .contains("state          parked", "held           2", "The handler failed", "broken");
     JsonNode json =
@@ -184,7 +186,7 @@ class OperatorCommandsTest {
 
   /** With --help a command is parsed and not run. */
   @Test
-  void everyShownCommandIsOneOfTheProgram() throws IOException {
+  void everySuggestedCommandParses() throws IOException {
     fixture.handlerDoes(
         (message, handle) -> {
           throw new RejectedMessageException("the amount is negative");
@@ -246,7 +248,7 @@ class OperatorCommandsTest {
   }
 
   @Test
-  void consumerGroupWithoutRowsIsRemarkedBesideTheData() throws IOException {
+  void emptyConsumerGroupCausesAHintOnStderr() throws IOException {
     CommandRun list =
         CommandRun.pasted(
             handler, "java -jar worker.jar groups list --output json --db " + fixture.url());
@@ -292,7 +294,7 @@ class OperatorCommandsTest {
   }
 
   @Test
-  void correctedPayloadThatIsNoJsonAnyMoreIsReported() throws IOException {
+  void correctedPayloadThatIsInvalidJsonCausesAWarning() throws IOException {
     Path body = Files.writeString(folder.resolve("corrected.json"), "{\"amount\": 5");
     CommandRun broken =
         run("groups", "replace-head", "A", "--body", body.toString(), "--reason", "typo");
@@ -362,7 +364,7 @@ class OperatorCommandsTest {
   }
 
   @Test
-  void groupsWithOneErrorAreOneLineAndAreChangedTogether() {
+  void groupsWithTheSameErrorAreListedAndChangedTogether() {
     CommandRun causes = run("groups", "list", "--by-error", "--output", "json");
     JsonNode cause = JsonMapper.shared().readTree(causes.out()).get(0);
     assertThat(cause.path("groups").asInt()).isEqualTo(3);
@@ -385,7 +387,7 @@ class OperatorCommandsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"skip-head", "pause", "redrive"})
-  void groupAndAnErrorAreNotGivenTogether(String command) {
+  void groupAndErrorFilterAreMutuallyExclusive(String command) {
     CommandRun both = run("groups", command, "A", "--error-like", "x", "--reason", "test");
     assertThat(both.exitCode()).isEqualTo(64);
     assertThat(both.err()).contains("--error-like").contains("GROUP");
@@ -520,7 +522,7 @@ class OperatorCommandsTest {
     return CommandRun.of(fixture, handler, arguments);
   }
 
-  /** Writes down what it applies; fails for one message as long as it is told to. */
+  /** Records the messages it applies, and fails for the message named in {@code broken}. */
   private static final class RepairedHandler implements MessageHandler {
     private final List<String> applied = new ArrayList<>();
     private final List<String> bodies = new ArrayList<>();

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** The worker's reference page is what the code says. */
+/** The worker's reference page matches the code. */
 class ReferenceTest {
   private static final String INTRODUCTION =
       """

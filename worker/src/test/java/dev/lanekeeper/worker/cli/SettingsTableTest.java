@@ -31,7 +31,7 @@ class SettingsTableTest {
         .containsExactlyInAnyOrder("--verbose", "--config", "--help", "--version", "--output");
   }
 
-  /** Otherwise a program would take another's variable for a misspelled one of its own. */
+  /** Otherwise a program would report another program's variable as a misspelling. */
   @Test
   void namesAreKnownToAllPrograms() {
     assertThat(SettingNames.ofAllPrograms()).containsAll(names(worker.getCommandSpec()));

@@ -81,7 +81,7 @@ class ClientFailureTest {
   }
 
   @Test
-  void failureThatCausesItselfIsLookedAtOnce() {
+  void cyclicCauseChainIsVisitedOnce() {
     Exception outer = new Exception("outer");
     Exception inner = new Exception("inner", outer);
     outer.initCause(inner);
@@ -90,7 +90,7 @@ class ClientFailureTest {
   }
 
   @Test
-  void onlyWhatMayMendItselfIsPassing() {
+  void onlyRecoverableFailuresAreTransient() {
     assertThat(Stream.of(ClientFailure.values()).filter(ClientFailure::isPassing))
         .containsExactlyInAnyOrder(
             TOPIC_NOT_FOUND,

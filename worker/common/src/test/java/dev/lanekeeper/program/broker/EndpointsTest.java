@@ -20,7 +20,7 @@ class EndpointsTest {
     "127.example:8081, false",
     "10.0.0.1:80, false",
   })
-  void endpointsAreReadAndKnowWhetherTheyAreHere(String text, boolean loopback) {
+  void endpointsAreParsedAndClassifiedAsLocalOrRemote(String text, boolean loopback) {
     assertThat(Endpoints.parse(text)).hasToString(text);
     assertThat(Endpoints.parse(text).areLoopback()).isEqualTo(loopback);
   }
@@ -39,7 +39,7 @@ class EndpointsTest {
           a:1;b:2               | several endpoints must be IP addresses
           127.0.0.1:8081;       | '' is not host:port
           """)
-  void anythingElseIsRefusedWithWhatToWrite(String text, String message) {
+  void invalidEndpointIsRefusedWithTheExpectedFormat(String text, String message) {
     assertThatThrownBy(() -> Endpoints.parse(text))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining(message);

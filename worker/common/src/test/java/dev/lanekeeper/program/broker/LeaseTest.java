@@ -47,7 +47,7 @@ class LeaseTest {
   }
 
   @Test
-  void eachExtensionThatIsAcceptedMakesItLastAnew() {
+  void eachAcceptedExtensionRenewsTheLease() {
     for (int i = 0; i < 30; i++) {
       pass(LENGTH.dividedBy(3));
       lease.extend();
@@ -62,9 +62,9 @@ class LeaseTest {
     assertThat(lease.isOurs()).isFalse();
   }
 
-  /** It counts from the question, since nobody knows when the broker took it. */
+  /** The lease counts from the request, because it is unknown when the broker processed it. */
   @Test
-  void answerThatTakesLongDoesNotMakeItLonger() {
+  void slowResponseDoesNotLengthenTheLease() {
     lease.extend();
     pass(LENGTH.dividedBy(2));
     underWay.removeFirst().complete(null);
@@ -87,7 +87,7 @@ class LeaseTest {
     assertThat(asked).hasSize(1);
   }
 
-  /** The client leaves none when a change fails (rocketmq#9515). */
+  /** The client clears the receipt handle when an extension fails (rocketmq#9515). */
   @Test
   void handleIsKeptOverAFailedExtension() {
     lease.extend();
@@ -97,9 +97,9 @@ class LeaseTest {
     assertThat(view.getReceiptHandle()).isEqualTo("handle");
   }
 
-  /** One of a client that is closed meanwhile may come to no end. */
+  /** An extension may never complete if its client is closed meanwhile. */
   @Test
-  void extensionThatIsNeverAnsweredDoesNotKeepTheNextFromBeingAskedFor() {
+  void unansweredExtensionDoesNotBlockTheNextOne() {
     lease.extend();
     pass(LENGTH.dividedBy(3));
     lease.extend();
@@ -135,7 +135,7 @@ class LeaseTest {
   }
 
   @Test
-  void releaseWaitsForTheExtensionThatIsUnderWayAndIsTheLastOfIt() {
+  void releaseWaitsForThePendingExtensionAndStopsFurtherOnes() {
     lease.extend();
     CompletableFuture<?> released = lease.release();
     assertThat(released).isNotDone();

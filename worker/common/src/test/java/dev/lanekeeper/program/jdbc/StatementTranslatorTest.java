@@ -24,7 +24,7 @@ class StatementTranslatorTest {
             + " | insert into t (a, b) values (:a, :b) on duplicate key update t.a = t.a",
         "where not exists (select 1 | where not exists (select /*+ no_semijoin() */ 1",
       })
-  void wordsOfPostgresqlAreSpelledInAnotherWay(String written, String spelled) {
+  void postgresqlSyntaxIsTranslated(String written, String spelled) {
     assertThat(MariaDbTranslator.translate(written)).isEqualTo(spelled);
   }
 

@@ -25,7 +25,7 @@ class SuggestionTest {
 
   @ParameterizedTest
   @CsvSource({"price", "x", "identifier"})
-  void nothingIsBetterThanAGuess(String word) {
+  void nothingIsSuggestedWithoutACloseMatch(String word) {
     assertThat(Suggestion.didYouMean(word, COLUMNS)).isEmpty();
   }
 }

@@ -28,7 +28,7 @@ class BrokerOptionsTest {
   }
 
   @Test
-  void tlsIsOnWhereTheLineLeavesTheMachine() {
+  void tlsIsEnabledForRemoteEndpoints() {
     assertThat(parse("--endpoints", "proxy.example:8081").tls()).isTrue();
     assertThat(parse("--endpoints", "proxy.example:8081", "--no-tls").tls()).isFalse();
     assertThat(parse("--tls").tls()).isTrue();

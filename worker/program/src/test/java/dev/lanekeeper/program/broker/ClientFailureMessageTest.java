@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a person is told about a client that failed. */
+/** Tests the error messages for client failures. */
 class ClientFailureMessageTest {
 
   @BeforeAll

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Where the client's own log goes, and that it never decides over a start. */
+/** Tests where the client's log is written, and that it never prevents a start. */
 class ClientLogTest {
   private static final String CONFIGURATION = "rocketmq.logback.configurationFile";
   private static final List<String> PROPERTIES =
@@ -48,7 +48,7 @@ class ClientLogTest {
     assertThat(named).isDirectory();
   }
 
-  /** A file in the way stops root, too, whom no permission stops. */
+  /** Blocks the path with a file, because permissions would not stop root. */
   @Test
   void folderThatCannotBeWrittenMeansNoLogAndNoFailure() throws IOException {
     Path file = Files.createFile(folder.resolve("file"));

@@ -51,7 +51,7 @@ class ClientStartTest {
   }
 
   @Test
-  void listenerThatSaysNothingIsGivenUp() throws IOException {
+  void silentListenerTimesOut() throws IOException {
     try (ServerSocket silent = listen()) {
       ProgramException failure = startFailure(silent.getLocalPort(), false, Duration.ofSeconds(2));
 
@@ -79,7 +79,7 @@ class ClientStartTest {
 
   /** After a restart of the broker, a proxy knows no group for a while. */
   @Test
-  void groupThatIsMissingIsAskedForAgain() throws IOException {
+  void missingGroupIsRetried() throws IOException {
     AtomicInteger starts = new AtomicInteger();
     try (ServerSocket proxy = listen()) {
       ClientStart start =
@@ -104,7 +104,7 @@ class ClientStartTest {
   }
 
   @Test
-  void clearAnswerIsNotAskedForAgain() throws IOException {
+  void definiteFailureIsNotRetried() throws IOException {
     AtomicInteger starts = new AtomicInteger();
     try (ServerSocket clear = listen()) {
       ClientStart start = start(clear.getLocalPort(), false, Duration.ofSeconds(20));
@@ -157,7 +157,7 @@ class ClientStartTest {
     assertThat(failure.exitCode()).isEqualTo(ExitCode.UNAVAILABLE);
   }
 
-  /** A consumer would go on receiving, and nobody would know of it. */
+  /** Otherwise an orphaned consumer would keep receiving messages. */
   @Test
   void clientThatStartsAfterTheDeadlineIsClosed() throws InterruptedException {
     CountDownLatch goOn = new CountDownLatch(1);

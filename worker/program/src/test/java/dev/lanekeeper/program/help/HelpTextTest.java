@@ -34,7 +34,7 @@ class HelpTextTest {
   }
 
   @Test
-  void optionsStandUnderTheirHeadings() {
+  void optionsAppearUnderTheirHeadings() {
     assertThat(HelpText.of(command, 80))
         .containsSubsequence(
             "Options:", "--from", "--all", "Rarely needed:", "--rarely", "General:", "--help");

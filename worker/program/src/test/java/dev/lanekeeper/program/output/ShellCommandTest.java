@@ -13,7 +13,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** What is printed comes through a real shell and the parser of options as it was meant. */
+/** Printed commands pass through a real shell and the option parser unchanged. */
 class ShellCommandTest {
   /** Takes what the programs' commands take. */
   private static final class Target {
@@ -53,7 +53,7 @@ class ShellCommandTest {
   }
 
   @Test
-  void plainWordsStandAsTheyAre() {
+  void plainWordsAreNotQuoted() {
     assertThat(
             ShellCommand.of("groups skip-head")
                 .flags("--db URL")
@@ -63,7 +63,7 @@ class ShellCommandTest {
         .hasToString("groups skip-head --db URL --reason TEXT A-1001");
   }
 
-  /** Over its standard input, since arguments depend on the locale. */
+  /** Uses the shell's standard input, because the encoding of arguments depends on the locale. */
   private static String[] words(String line) throws IOException {
     Process shell = new ProcessBuilder("sh").start();
     try (OutputStream input = shell.getOutputStream()) {

@@ -15,7 +15,7 @@ class TableTest {
           .row("b", 1234567L, new BigDecimal("0.10"), false);
 
   @Test
-  void numbersStandToTheRightAndTextsToTheLeft() {
+  void numbersAreRightAlignedAndTextIsLeftAligned() {
     assertThat(print(OutputFormat.TABLE))
         .isEqualTo(
             """

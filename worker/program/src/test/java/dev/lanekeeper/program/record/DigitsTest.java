@@ -12,7 +12,7 @@ class DigitsTest {
 
   @Test
   @DisplayName("numbers are told from all other texts of up to six characters as patterns do it")
-  void numbersAreReportedAsPatternsDoIt() {
+  void digitChecksAgreeWithRegularExpressions() {
     assertLikePatterns("", 6);
   }
 

@@ -69,7 +69,7 @@ class LedgerRecordParserTest {
   }
 
   @Test
-  void recordWithoutOperationAndOrderIsReportedBoth() {
+  void missingOperationAndOrderAreBothReported() {
     values.remove(Field.OP);
     values.remove(Field.ORDER_ID);
 

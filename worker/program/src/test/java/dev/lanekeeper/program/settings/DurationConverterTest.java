@@ -29,7 +29,7 @@ class DurationConverterTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "5", "5 s", "-5s", "PT-5S", "1.5h", "soon", "999999999999999999d"})
-  void anythingElseIsRefusedWithWhatToWrite(String text) {
+  void invalidDurationIsRefusedWithTheExpectedFormat(String text) {
     assertThatThrownBy(() -> new DurationConverter().convert(text))
         .isInstanceOf(TypeConversionException.class)
         .hasMessage("'" + text + "' is not a duration; write 500ms, 5s, 2m, 1h, 7d or PT1M30S");

@@ -25,7 +25,7 @@ class SecretTest {
   }
 
   @Test
-  void contradictionIsToldWithoutTheSecret() {
+  void conflictingSourcesAreReportedWithoutTheSecret() {
     assertThatThrownBy(() -> Secret.read(Map.of("KEY", "s3cret", "KEY_FILE", "/f"), "KEY"))
         .isInstanceOf(ProgramException.class)
         .hasMessage("both KEY and KEY_FILE are set; unset one");

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class SortedRowsTest {
 
-  /** Nothing, less than memory holds, exactly that, and many times it. */
+  /** Covers no rows, fewer than fit in memory, exactly that many, and many more. */
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 699, 700, 701, 1400, 9999})
   void rowsComeSortedAndNoneIsLost(int number) {
@@ -51,7 +51,7 @@ class SortedRowsTest {
   }
 
   @Test
-  void textsAreToldApartAlsoByWhereOneEnds() {
+  void textsWithTheSameConcatenationAreDistinguished() {
     TextDigest digest = new TextDigest();
     assertThat(digest.of("ab", "c")).isEqualTo(digest.of("ab", "c")).hasSize(2);
     assertThat(digest.of("ab", "c")).isNotEqualTo(digest.of("a", "bc"));

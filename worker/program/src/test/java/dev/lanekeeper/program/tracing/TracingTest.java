@@ -39,7 +39,7 @@ class TracingTest {
   }
 
   @Test
-  void spansThatAreOffAreNoneAndAddNothingToAMessage() {
+  void disabledTracingCreatesNoSpansAndAddsNothingToAMessage() {
     SendSpan span = SendSpan.begin(MessageSpans.OFF, MESSAGE);
     span.end("id", null);
     assertThat(MessageSpans.OFF.isEnabled()).isFalse();
@@ -74,7 +74,7 @@ class TracingTest {
   }
 
   @Test
-  void nameOfTheServiceIsTheVariablesWhereThereIsOne() {
+  void serviceNameComesFromTheVariableIfSet() {
     assertThat(Tracing.properties("tests", Map.of())).containsEntry("otel.service.name", "tests");
     assertThat(Tracing.properties("tests", Map.of("OTEL_SERVICE_NAME", "mine")))
         .containsEntry("otel.service.name", "mine");
@@ -83,7 +83,7 @@ class TracingTest {
   }
 
   @Test
-  void exporterThatIsNotHereIsToldInAPlainLine() {
+  void unavailableExporterIsReportedInOneLine() {
     assertThatThrownBy(() -> Tracing.open("tests", SOON, Map.of("OTEL_TRACES_EXPORTER", "zipkin")))
         .isInstanceOfSatisfying(
             ProgramException.class,
@@ -127,7 +127,7 @@ class TracingTest {
   }
 
   @Test
-  void failureThatCannotTellItselfFailsNoSpan() {
+  void exceptionThatCannotBePrintedDoesNotBreakTheSpan() {
     Throwable silent =
         new IllegalStateException() {
           private static final long serialVersionUID = 1L;

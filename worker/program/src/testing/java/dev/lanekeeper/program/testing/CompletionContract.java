@@ -26,7 +26,7 @@ public abstract class CompletionContract {
 
   private final Supplier<CommandLine> program;
 
-  /** Takes what makes the program's command line. */
+  /** Takes a factory for the program's command line. */
   protected CompletionContract(Supplier<CommandLine> program) {
     this.program = program;
   }
@@ -56,7 +56,7 @@ public abstract class CompletionContract {
     return Files.writeString(folder.resolve("completion"), out.toString());
   }
 
-  /** What bash offers for the last of these words; compopt works only where a person types. */
+  /** Returns bash's completions for the last word. Note that compopt works only interactively. */
   protected String offered(String... words) throws Exception {
     assumeTrue(Files.isExecutable(Path.of("/bin/bash")), "bash is not here");
     String line =

@@ -56,7 +56,7 @@ public abstract class ReleasedCommandsContract {
         .isSubsetOf(released);
   }
 
-  /** One for a command, and one for each name of its options, with the default. */
+  /** Returns one line per command, and one per option name with its default. */
   private static Stream<String> lines(CommandSpec command) {
     String name = command.qualifiedName();
     return Stream.of(
