@@ -15,7 +15,7 @@
       <td data-label="Error"><a class="open" href="${Links.cause(cause.state().label(), cause.reason(), cause.error())}">${cause.error().isEmpty() ? Text.reason(cause.reason()) : cause.error()}</a>
         @if(!cause.error().isEmpty())<small>${Text.reason(cause.reason())}</small>@endif</td>
       <td data-label="State">@template.state(label = cause.state().label())</td>
-      <td data-label="Waiting for"><time datetime="${Text.machine(cause.oldest())}" title="${Text.time(cause.oldest())} UTC">${frame.age(cause.oldest())}</time></td>
+      <td data-label="Waiting for"><time datetime="${Text.isoTime(cause.oldest())}" title="${Text.time(cause.oldest())} UTC">${frame.age(cause.oldest())}</time></td>
       @if(frame.visitor().mayChange())
         <td class="right act">
           @if(cause.state() == GroupState.PARKED && cause.isSingleError())

@@ -20,7 +20,7 @@
           <td data-label="Name"><a class="open name" href="${Links.deadLetter(letter.group(), letter.position())}">${letter.name()}</a> <small>${letter.group().topic()}</small></td>
           <td data-label="Why">${Text.reason(letter.reason())}</td>
           <td data-label="Attempts" class="right">${letter.attempts()}</td>
-          <td data-label="Held for"><time datetime="${Text.machine(letter.heldAt())}" title="${Text.time(letter.heldAt())} UTC">${frame.age(letter.heldAt())}</time></td>
+          <td data-label="Held for"><time datetime="${Text.isoTime(letter.heldAt())}" title="${Text.time(letter.heldAt())} UTC">${frame.age(letter.heldAt())}</time></td>
           <td data-label="Error" class="error">${frame.brief(letter.lastError())}</td>
         </tr>
       @endfor

@@ -20,7 +20,7 @@
           <td data-label="Message"><a class="open name" href="${Links.effect(effect)}">${Text.id(effect.key().dedupKey())}</a></td>
           <td data-label="Group"><a class="name" href="${Links.group(effect.group())}">${effect.group().name()}</a></td>
           <td data-label="State">@template.state(label = Text.word(effect.state().label()))</td>
-          <td data-label="Since"><time datetime="${Text.machine(effect.changedAt())}" title="${Text.time(effect.changedAt())} UTC">${frame.age(effect.changedAt())}</time></td>
+          <td data-label="Since"><time datetime="${Text.isoTime(effect.changedAt())}" title="${Text.time(effect.changedAt())} UTC">${frame.age(effect.changedAt())}</time></td>
           <td data-label="Called by">${effect.owner()}</td>
         </tr>
       @endfor

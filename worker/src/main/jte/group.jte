@@ -85,7 +85,7 @@
     <p><a href="${Links.find(detail.group().key().name())}">Show its messages</a></p>
     <ol class="history" reversed>
       @for(Timeline.Entry entry : Text.newestFirst(history.entries()))
-        <li><time datetime="${Text.machine(entry.firstAt())}">${Text.time(entry.firstAt())}</time>
+        <li><time datetime="${Text.isoTime(entry.firstAt())}">${Text.time(entry.firstAt())}</time>
           <div><strong>${Text.word(entry.event())}</strong>@if(entry.times() > 1) ${entry.times()} times@endif
           @if(entry.sequence().isPresent()) sequence ${entry.sequence().getAsLong()}@endif
           @if(entry.id().isPresent()) <a class="name" href="${Links.message(entry.id().get())}">${Text.id(entry.id().get())}</a>@endif

@@ -65,7 +65,7 @@
           @endif
           <td data-label="Group"><a class="open name" href="${Links.group(group.key())}">${group.key().name()}</a> <small>${group.key().topic()}</small></td>
           <td data-label="State">@template.state(label = group.state().label())</td>
-          <td data-label="Since"><time datetime="${Text.machine(group.changedAt())}" title="${Text.time(group.changedAt())} UTC">${frame.age(group.changedAt())}</time></td>
+          <td data-label="Since"><time datetime="${Text.isoTime(group.changedAt())}" title="${Text.time(group.changedAt())} UTC">${frame.age(group.changedAt())}</time></td>
           <td data-label="Held" class="right">${Text.number(group.heldCount())}</td>
           <td data-label="Error" class="error">${group.isCorrected() ? "corrected, and not processed since" : frame.brief(group.error())}
             @if(group.reason().isPresent())<small>${Text.reason(group.reason().get())}</small>@endif</td>

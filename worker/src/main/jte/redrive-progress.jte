@@ -15,7 +15,7 @@
   </form>
 `, content = @`
   <p class="path"><a href="groups">Groups</a> / Redrive</p>
-  <h1 class="headline ${redrive.isGood() ? "good" : redrive.isRunning() ? "" : "bad"}">${redrive.headline()}</h1>
+  <h1 class="headline ${redrive.isSuccessful() ? "good" : redrive.isRunning() ? "" : "bad"}">${redrive.headline()}</h1>
   <section class="card">
     <progress max="${redrive.progress().items()}" value="${redrive.progress().finished()}" aria-label="Groups that were tried"></progress>
     <dl class="facts">

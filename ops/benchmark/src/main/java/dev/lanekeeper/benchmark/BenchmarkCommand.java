@@ -4,7 +4,7 @@ import dev.lanekeeper.benchmark.consumer.Disturbance;
 import dev.lanekeeper.benchmark.consumer.Subject;
 import dev.lanekeeper.benchmark.environment.BenchmarkEnvironment;
 import dev.lanekeeper.benchmark.environment.Distribution;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -42,7 +42,7 @@ public final class BenchmarkCommand implements Callable<Integer> {
       split = ",",
       defaultValue = "h2,postgresql",
       description = "Some of h2, postgresql, mariadb.")
-  private List<Engine> databases = List.of();
+  private List<DatabaseProduct> databases = List.of();
 
   @Option(
       names = "--pauses",
@@ -215,24 +215,27 @@ public final class BenchmarkCommand implements Callable<Integer> {
   private List<Scenario> scenarios() {
     return databases.stream()
         .flatMap(
-            engine ->
+            product ->
                 pauses.stream()
                     .flatMap(
                         pause ->
                             distributions.stream()
-                                .map(distribution -> new Scenario(engine, pause, distribution))))
+                                .map(distribution -> new Scenario(product, pause, distribution))))
         .distinct()
         .toList();
   }
 
   private List<Deployment> deployments() {
     List<Deployment> deployments = new ArrayList<>();
-    for (Engine engine :
-        selection("--databases", databases, List.of(Engine.POSTGRESQL, Engine.MARIADB))) {
+    for (DatabaseProduct product :
+        selection(
+            "--databases",
+            databases,
+            List.of(DatabaseProduct.POSTGRESQL, DatabaseProduct.MARIADB))) {
       for (Subject subject :
           selection("--variants", subjects, List.of(Subject.B, Subject.E, Subject.D))) {
         for (int workers : subject.isLanekeeper() ? workerCounts : List.of(1)) {
-          deployments.add(new Deployment(engine, subject, workers));
+          deployments.add(new Deployment(product, subject, workers));
         }
       }
     }

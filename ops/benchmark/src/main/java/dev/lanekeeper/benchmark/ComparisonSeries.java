@@ -7,7 +7,7 @@ import dev.lanekeeper.benchmark.consumer.Subject;
 import dev.lanekeeper.benchmark.environment.BenchmarkEnvironment;
 import dev.lanekeeper.benchmark.environment.DatabaseServer;
 import dev.lanekeeper.benchmark.environment.Distribution;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,8 +43,8 @@ record ComparisonSeries(
       throws IOException, ClientException, InterruptedException {
     Map<Scenario, Map<Subject, List<Measurement>>> runs = new LinkedHashMap<>();
     scenarios.forEach(scenario -> runs.put(scenario, new TreeMap<>()));
-    Map<Engine, List<Scenario>> byEngine =
-        scenarios.stream().collect(groupingBy(Scenario::engine, LinkedHashMap::new, toList()));
+    Map<DatabaseProduct, List<Scenario>> byEngine =
+        scenarios.stream().collect(groupingBy(Scenario::product, LinkedHashMap::new, toList()));
     for (int repetition = 1; repetition <= workload.repetitions; repetition++) {
       for (List<Scenario> sameEngine : byEngine.values()) {
         repeat(sameEngine, repetition, runs);
@@ -95,7 +95,7 @@ record ComparisonSeries(
             environment,
             workload,
             subject,
-            scenarios.get(0).engine(),
+            scenarios.get(0).product(),
             workload.queues,
             workload.groups);
     int perRound =

@@ -1,14 +1,14 @@
 package dev.lanekeeper.benchmark;
 
 import dev.lanekeeper.benchmark.consumer.Subject;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.program.output.CountText;
 
 /** A kind of consumer, with its database and its number of processes. Immutable. */
-record Deployment(Engine engine, Subject subject, int workers) {
+record Deployment(DatabaseProduct product, Subject subject, int workers) {
   /** Returns the deployment that Lanekeeper is compared with. */
-  static Deployment listener(Engine engine) {
-    return new Deployment(engine, Subject.B, 1);
+  static Deployment listener(DatabaseProduct product) {
+    return new Deployment(product, Subject.B, 1);
   }
 
   /** Returns the name without the database. */
@@ -20,6 +20,6 @@ record Deployment(Engine engine, Subject subject, int workers) {
 
   @Override
   public String toString() {
-    return Scenario.displayName(engine) + ", " + label();
+    return Scenario.displayName(product) + ", " + label();
   }
 }

@@ -5,7 +5,7 @@ import static dev.lanekeeper.benchmark.Table.format;
 import dev.lanekeeper.benchmark.consumer.CommitLog;
 import dev.lanekeeper.benchmark.consumer.Subject;
 import dev.lanekeeper.benchmark.environment.BenchmarkEnvironment;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import java.io.IOException;
 import java.util.List;
 
@@ -36,7 +36,12 @@ record GrowthSeries(BenchmarkEnvironment environment, Workload workload, List<In
   private Object[] measure(int number, int messages) throws IOException, InterruptedException {
     try (WorkerSet workers =
         new WorkerSet(
-            environment, workload, Subject.D, Engine.POSTGRESQL, workload.queues, number)) {
+            environment,
+            workload,
+            Subject.D,
+            DatabaseProduct.POSTGRESQL,
+            workload.queues,
+            number)) {
       workers.sendRoundRobin(messages);
       environment.report("%,d messages of %,d groups are sent", messages, number);
       workers.start(1, messages);

@@ -53,7 +53,7 @@ record HttpSeries(BenchmarkEnvironment environment, Workload workload) {
                 environment,
                 workerSettings(endpoint),
                 deployment.subject(),
-                deployment.engine(),
+                deployment.product(),
                 QUEUES,
                 workload.groups)) {
       // A call takes more than a second, so this backlog outlasts the measurement.

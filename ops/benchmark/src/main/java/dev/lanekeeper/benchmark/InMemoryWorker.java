@@ -4,7 +4,7 @@ import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.benchmark.environment.Operation;
 import dev.lanekeeper.program.Listeners;
 import dev.lanekeeper.program.jdbc.SqlDatabase;
-import dev.lanekeeper.worker.lane.Delivered;
+import dev.lanekeeper.worker.lane.DeliveredMessage;
 import dev.lanekeeper.worker.lane.LaneScheduler;
 import dev.lanekeeper.worker.lane.LaneSettings;
 import dev.lanekeeper.worker.message.RawMessage;
@@ -96,7 +96,7 @@ final class InMemoryWorker implements AutoCloseable {
       Operation operation = operations.get();
       scheduler
           .submit(
-              new Delivered(
+              new DeliveredMessage(
                   message(operation, operation.properties(), operation.body()), () -> true))
           .thenAccept(
               outcome -> {

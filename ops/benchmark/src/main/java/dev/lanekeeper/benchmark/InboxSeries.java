@@ -7,7 +7,7 @@ import dev.lanekeeper.benchmark.environment.BenchmarkEnvironment;
 import dev.lanekeeper.benchmark.environment.LedgerDatabase;
 import dev.lanekeeper.benchmark.environment.Operation;
 import dev.lanekeeper.program.database.Database;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.handler.ledger.LedgerHandler;
 import dev.lanekeeper.worker.retention.Purge;
 import dev.lanekeeper.worker.retention.Retention;
@@ -54,7 +54,7 @@ record InboxSeries(BenchmarkEnvironment environment, Workload workload, List<Lon
 
   private Object[] measure(long rows) throws InterruptedException {
     String name = "inbox_" + rows;
-    String url = environment.createDatabase(Engine.POSTGRESQL, name);
+    String url = environment.createDatabase(DatabaseProduct.POSTGRESQL, name);
     Jdbi admin = environment.postgres().connect(name);
     if (rows > 0) {
       new InboxGenerator(admin, InMemoryWorker.CONSUMER_GROUP, InMemoryWorker.TOPIC).fill(rows);

@@ -4,7 +4,7 @@ import static dev.lanekeeper.benchmark.Table.format;
 
 import dev.lanekeeper.benchmark.consumer.Disturbance;
 import dev.lanekeeper.benchmark.consumer.Subject;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -58,7 +58,7 @@ final class IsolationChart {
         "How long healthy groups wait when other groups misbehave",
         format(
             "p99 latency. %s, %d queues, %d messages a second. Shorter is better.",
-            Scenario.displayName(shown.get(0).engine()),
+            Scenario.displayName(shown.get(0).product()),
             IsolationSeries.QUEUES,
             IsolationSeries.MESSAGES_PER_SECOND),
         y,
@@ -67,15 +67,15 @@ final class IsolationChart {
 
   /** Selects the listener and the Lanekeeper closest to the defaults, on the first database. */
   private static List<Deployment> shownDeployments(List<Deployment> all) {
-    Engine engine = all.get(0).engine();
+    DatabaseProduct product = all.get(0).product();
     Optional<Deployment> lanekeeper =
         all.stream()
-            .filter(each -> each.engine() == engine && each.subject().isLanekeeper())
+            .filter(each -> each.product() == product && each.subject().isLanekeeper())
             .min(
                 Comparator.comparing(Deployment::workers)
                     .thenComparing(each -> each.subject() != Subject.E));
     return Stream.concat(
-            lanekeeper.stream(), all.stream().filter(Deployment.listener(engine)::equals))
+            lanekeeper.stream(), all.stream().filter(Deployment.listener(product)::equals))
         .toList();
   }
 

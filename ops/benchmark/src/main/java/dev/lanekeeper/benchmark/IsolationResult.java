@@ -65,7 +65,7 @@ final class IsolationResult {
     return format(
         "%s (%s; %s)",
         p99Text(deployment, scenario),
-        ratio("%.3f", p99, p99(Deployment.listener(deployment.engine()), scenario)),
+        ratio("%.3f", p99, p99(Deployment.listener(deployment.product()), scenario)),
         ratio("%.1f", p99, p99(deployment, Disturbance.HEALTHY)));
   }
 

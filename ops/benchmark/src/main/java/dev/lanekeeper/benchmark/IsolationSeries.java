@@ -38,7 +38,7 @@ record IsolationSeries(
                   environment,
                   workload,
                   deployment.subject(),
-                  deployment.engine(),
+                  deployment.product(),
                   QUEUES,
                   workload.groups);
           Handle database = Jdbi.open(workers.databaseUrl())) {

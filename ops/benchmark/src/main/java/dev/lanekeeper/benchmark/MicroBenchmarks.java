@@ -12,7 +12,7 @@ import dev.lanekeeper.benchmark.environment.Operation;
 import dev.lanekeeper.producer.read.LedgerFile;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.worker.database.Schema;
-import dev.lanekeeper.worker.lane.Delivered;
+import dev.lanekeeper.worker.lane.DeliveredMessage;
 import dev.lanekeeper.worker.message.Decoder;
 import dev.lanekeeper.worker.message.KeyRules;
 import dev.lanekeeper.worker.message.RawMessage;
@@ -68,9 +68,9 @@ public class MicroBenchmarks {
       new InMemoryWorker(database, (message, handle) -> Optional.empty(), 16);
 
   /** Deliveries with a lost lease, which pass through a lane without being processed. */
-  private final List<Delivered> lost =
+  private final List<DeliveredMessage> lost =
       IntStream.range(0, MESSAGES)
-          .mapToObj(i -> new Delivered(message("order-" + i), () -> false))
+          .mapToObj(i -> new DeliveredMessage(message("order-" + i), () -> false))
           .toList();
 
   private Path csv = Path.of("");

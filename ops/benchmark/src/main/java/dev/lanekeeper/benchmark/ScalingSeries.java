@@ -6,7 +6,7 @@ import static dev.lanekeeper.benchmark.Table.spread;
 import dev.lanekeeper.benchmark.consumer.Subject;
 import dev.lanekeeper.benchmark.environment.BenchmarkEnvironment;
 import dev.lanekeeper.benchmark.environment.Distribution;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.program.output.CountText;
 import java.io.IOException;
 import java.time.Duration;
@@ -55,7 +55,8 @@ record ScalingSeries(BenchmarkEnvironment environment, Workload workload) {
   private Configuration start(Subject subject, int queues, int workers)
       throws IOException, InterruptedException {
     WorkerSet set =
-        new WorkerSet(environment, workload, subject, Engine.POSTGRESQL, queues, workload.groups);
+        new WorkerSet(
+            environment, workload, subject, DatabaseProduct.POSTGRESQL, queues, workload.groups);
     set.startWarm(workers, workload.rounds * workload.messages);
     environment.report("warm: %s, %d queues, %d workers", subject.label(), queues, workers);
     return new Configuration(subject, queues, workers, set, new ArrayList<>());

@@ -1,23 +1,23 @@
 package dev.lanekeeper.benchmark;
 
 import dev.lanekeeper.benchmark.environment.Distribution;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import java.time.Duration;
 
 /**
  * The conditions under which the subjects are compared. Immutable.
  *
- * @param engine the kind of database
+ * @param product the kind of database
  * @param pauseMillis how long the handler sleeps in addition to its statements
  * @param distribution how the messages are spread over their groups
  */
-record Scenario(Engine engine, int pauseMillis, Distribution distribution) {
+record Scenario(DatabaseProduct product, int pauseMillis, Distribution distribution) {
   Duration pause() {
     return Duration.ofMillis(pauseMillis);
   }
 
-  static String displayName(Engine engine) {
-    return switch (engine) {
+  static String displayName(DatabaseProduct product) {
+    return switch (product) {
       case H2 -> "H2";
       case POSTGRESQL -> "PostgreSQL";
       case MARIADB -> "MariaDB";
@@ -27,6 +27,6 @@ record Scenario(Engine engine, int pauseMillis, Distribution distribution) {
   @Override
   public String toString() {
     String spread = distribution == Distribution.ZIPF ? "Zipf" : "uniform";
-    return displayName(engine) + ", " + pauseMillis + " ms, " + spread;
+    return displayName(product) + ", " + pauseMillis + " ms, " + spread;
   }
 }

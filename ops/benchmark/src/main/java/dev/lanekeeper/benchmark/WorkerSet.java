@@ -9,7 +9,7 @@ import dev.lanekeeper.benchmark.environment.DatabaseServer;
 import dev.lanekeeper.benchmark.environment.Distribution;
 import dev.lanekeeper.benchmark.environment.JavaProcess;
 import dev.lanekeeper.benchmark.environment.Operations;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;
@@ -32,7 +32,7 @@ final class WorkerSet implements AutoCloseable {
   private final BenchmarkEnvironment environment;
   private final Workload workload;
   private final Subject subject;
-  private final Engine engine;
+  private final DatabaseProduct product;
   private final String name;
   private final String databaseUrl;
   private final Operations operations;
@@ -44,16 +44,16 @@ final class WorkerSet implements AutoCloseable {
       BenchmarkEnvironment environment,
       Workload workload,
       Subject subject,
-      Engine engine,
+      DatabaseProduct product,
       int queues,
       int groups)
       throws IOException {
     this.environment = environment;
     this.workload = workload;
     this.subject = subject;
-    this.engine = engine;
+    this.product = product;
     this.name = environment.createTopic(queues);
-    this.databaseUrl = subject.usesDatabase() ? environment.createDatabase(engine, name) : "";
+    this.databaseUrl = subject.usesDatabase() ? environment.createDatabase(product, name) : "";
     this.operations = new Operations(groups);
   }
 
@@ -232,7 +232,7 @@ final class WorkerSet implements AutoCloseable {
 
   /** Returns the database server, or empty if these consumers use none. */
   Optional<DatabaseServer> server() {
-    return subject.usesDatabase() ? environment.server(engine) : Optional.empty();
+    return subject.usesDatabase() ? environment.server(product) : Optional.empty();
   }
 
   /** Returns the name shared by the topic, the consumer group and the database. */

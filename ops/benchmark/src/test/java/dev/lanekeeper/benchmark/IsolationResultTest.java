@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.benchmark.consumer.Disturbance;
 import dev.lanekeeper.benchmark.consumer.Subject;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -26,8 +26,8 @@ class IsolationResultTest {
   }
 
   private static IsolationResult result() {
-    Deployment listener = Deployment.listener(Engine.MARIADB);
-    Deployment simple = new Deployment(Engine.MARIADB, Subject.E, 2);
+    Deployment listener = Deployment.listener(DatabaseProduct.MARIADB);
+    Deployment simple = new Deployment(DatabaseProduct.MARIADB, Subject.E, 2);
     IsolationResult result =
         new IsolationResult(
             List.of(listener, simple),

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lanekeeper.benchmark.consumer.Subject;
 import dev.lanekeeper.benchmark.environment.Conditions;
 import dev.lanekeeper.benchmark.environment.Distribution;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,8 +19,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ResultFilesTest {
-  private static final Scenario ONE = new Scenario(Engine.POSTGRESQL, 0, Distribution.UNIFORM);
-  private static final Scenario OTHER = new Scenario(Engine.H2, 5, Distribution.ZIPF);
+  private static final Scenario ONE =
+      new Scenario(DatabaseProduct.POSTGRESQL, 0, Distribution.UNIFORM);
+  private static final Scenario OTHER = new Scenario(DatabaseProduct.H2, 5, Distribution.ZIPF);
 
   @TempDir private Path folder = Path.of("");
 

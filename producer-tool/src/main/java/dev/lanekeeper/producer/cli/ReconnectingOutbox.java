@@ -30,7 +30,7 @@ public final class ReconnectingOutbox implements OutboxDatabase, AutoCloseable {
    * @throws ProgramException if there is no outbox
    */
   public void requireOutbox() {
-    if (Database.isYetToBeMade(settings.url())) {
+    if (Database.isMissingEmbeddedFile(settings.url())) {
       throw noOutbox(null);
     }
     try {

@@ -17,8 +17,8 @@ import dev.lanekeeper.program.output.OutputFormat;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.send.MessageSender;
 import dev.lanekeeper.program.send.SendPolicy;
-import dev.lanekeeper.program.settings.Checked;
 import dev.lanekeeper.program.settings.Problems;
+import dev.lanekeeper.program.settings.ValidatingCommand;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Map;
@@ -53,7 +53,7 @@ import picocli.CommandLine.Spec;
       "  java -jar producer-tool.jar replay --group-field warehouse,article \\",
       "      --id-field move --type-field kind moves.csv"
     })
-final class ReplayCommand implements Callable<Integer>, Checked {
+final class ReplayCommand implements Callable<Integer>, ValidatingCommand {
   @SuppressWarnings("UnusedVariable") // Read by Program through picocli.
   @Mixin
   private CommonOptions common = new CommonOptions();

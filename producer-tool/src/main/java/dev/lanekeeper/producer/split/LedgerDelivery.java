@@ -62,7 +62,7 @@ public final class LedgerDelivery {
   /** Acknowledges the message, and returns whether the broker accepted that. */
   public boolean acknowledge() throws InterruptedException {
     release();
-    for (int attempt = 1; attempt <= MAX_ACKNOWLEDGE_ATTEMPTS && lease.isOurs(); attempt++) {
+    for (int attempt = 1; attempt <= MAX_ACKNOWLEDGE_ATTEMPTS && lease.isValid(); attempt++) {
       try {
         ClientCalls.await(consumer.ackAsync(view), callTimeout);
         return true;
@@ -77,7 +77,7 @@ public final class LedgerDelivery {
   /** Returns the message to the broker for immediate redelivery. */
   public void returnToBroker() throws InterruptedException {
     release();
-    if (lease.isOurs()) {
+    if (lease.isValid()) {
       try {
         ClientCalls.await(
             consumer.changeInvisibleDurationAsync(view, REDELIVERY_DELAY), callTimeout);

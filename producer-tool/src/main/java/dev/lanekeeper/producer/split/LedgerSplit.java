@@ -105,7 +105,7 @@ public final class LedgerSplit {
         return new SplitOutcome.Stopped(sent.count());
       }
       Throwable cause = result.failure().orElseThrow().cause();
-      if (!ClientFailure.of(cause).isPassing()) {
+      if (!ClientFailure.of(cause).isTransient()) {
         return new SplitOutcome.Failed(result);
       }
       backoff.awaitRetry(cause);

@@ -19,7 +19,7 @@ public record SplitCounts(
     return new SplitCounts(ledgerMessages, operations, leftOutMessages + 1, unorderedMessages);
   }
 
-  SplitCounts andOneUnordered() {
+  SplitCounts plusUnordered() {
     return new SplitCounts(ledgerMessages, operations, leftOutMessages, unorderedMessages + 1);
   }
 }

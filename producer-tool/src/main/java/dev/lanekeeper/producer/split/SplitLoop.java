@@ -104,7 +104,7 @@ public final class SplitLoop {
     LedgerBatch batch = delivery.batch();
     Optional<ReceiptHandle> unorderedHandle = delivery.handle().filter(handle -> !handle.ordered());
     if (unorderedHandle.isPresent()) {
-      counts = counts.andOneUnordered();
+      counts = counts.plusUnordered();
       log.warn(
           "{} was delivered unordered; make the consumer group ordered on every broker", batch);
     }

@@ -10,7 +10,7 @@ import dev.lanekeeper.api.OutboxMessage;
 import dev.lanekeeper.api.Receipt;
 import dev.lanekeeper.program.broker.ClientStart;
 import dev.lanekeeper.program.broker.Endpoints;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.program.send.EventMessage;
 import dev.lanekeeper.program.send.MessageSender;
 import dev.lanekeeper.program.send.SendPolicy;
@@ -37,15 +37,15 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** An application that sends through the outbox and runs the relay itself. */
 @ParameterizedClass
-@EnumSource(Engine.class)
+@EnumSource(DatabaseProduct.class)
 class EmbeddedOutboxTest {
   private static final Duration NEVER = Duration.ofDays(1);
 
   private final TestOutbox tables;
   private final BlockingQueue<EventMessage> sent = new LinkedBlockingQueue<>();
 
-  EmbeddedOutboxTest(Engine engine) {
-    tables = new TestOutbox(engine);
+  EmbeddedOutboxTest(DatabaseProduct product) {
+    tables = new TestOutbox(product);
   }
 
   @AfterEach

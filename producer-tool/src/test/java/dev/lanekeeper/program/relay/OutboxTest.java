@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.lanekeeper.producer.RecordingSender;
 import dev.lanekeeper.producer.cli.ReconnectingOutbox;
 import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -19,15 +19,15 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests the lifecycle of outbox rows, on every database. */
 @ParameterizedClass
-@EnumSource(Engine.class)
+@EnumSource(DatabaseProduct.class)
 @Timeout(120)
 class OutboxTest {
   @AutoClose private final RelayFixture fixture;
   private final TestOutbox outbox;
   private final RecordingSender sender;
 
-  OutboxTest(Engine engine) {
-    fixture = new RelayFixture(engine);
+  OutboxTest(DatabaseProduct product) {
+    fixture = new RelayFixture(product);
     outbox = fixture.outbox();
     sender = fixture.sender();
   }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lanekeeper.producer.RecordingSender;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,15 +22,15 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The relay during outages, takeovers and invalid rows, on every database. */
 @ParameterizedClass
-@EnumSource(Engine.class)
+@EnumSource(DatabaseProduct.class)
 @Timeout(120)
 class RelayFailuresTest {
   @AutoClose private final RelayFixture fixture;
   private final TestOutbox outbox;
   private final RecordingSender sender;
 
-  RelayFailuresTest(Engine engine) {
-    fixture = new RelayFixture(engine);
+  RelayFailuresTest(DatabaseProduct product) {
+    fixture = new RelayFixture(product);
     outbox = fixture.outbox();
     sender = fixture.sender();
   }

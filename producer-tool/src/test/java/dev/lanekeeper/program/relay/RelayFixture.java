@@ -7,7 +7,7 @@ import dev.lanekeeper.producer.cli.ReconnectingOutbox;
 import dev.lanekeeper.program.StopSignal;
 import dev.lanekeeper.program.broker.ClientStart;
 import dev.lanekeeper.program.broker.Endpoints;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.program.send.MessageLimits;
 import dev.lanekeeper.program.send.SendPolicy;
 import java.time.Duration;
@@ -26,8 +26,8 @@ final class RelayFixture implements AutoCloseable {
   private final RecordingSender sender = new RecordingSender();
   private final ExecutorService threads = Executors.newCachedThreadPool();
 
-  RelayFixture(Engine engine) {
-    outbox = new TestOutbox(engine);
+  RelayFixture(DatabaseProduct product) {
+    outbox = new TestOutbox(product);
   }
 
   TestOutbox outbox() {

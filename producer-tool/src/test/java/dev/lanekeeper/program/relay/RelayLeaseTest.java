@@ -3,7 +3,7 @@ package dev.lanekeeper.program.relay;
 import static dev.lanekeeper.program.relay.TestOutbox.TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -20,15 +20,15 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** One relay at a time, on every database. */
 @ParameterizedClass
-@EnumSource(Engine.class)
+@EnumSource(DatabaseProduct.class)
 @Timeout(120)
 class RelayLeaseTest {
   @AutoClose private final TestOutbox outbox;
   private final RelayLease first = lease("first");
   private final RelayLease second = lease("second");
 
-  RelayLeaseTest(Engine engine) {
-    outbox = new TestOutbox(engine);
+  RelayLeaseTest(DatabaseProduct product) {
+    outbox = new TestOutbox(product);
   }
 
   @Test

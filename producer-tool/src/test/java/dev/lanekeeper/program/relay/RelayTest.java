@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lanekeeper.producer.RecordingSender;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.program.send.EventMessage;
 import java.sql.Timestamp;
 import java.time.Instant;
@@ -25,15 +25,15 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests which outbox rows are sent and in what order, on every database. */
 @ParameterizedClass
-@EnumSource(Engine.class)
+@EnumSource(DatabaseProduct.class)
 @Timeout(120)
 class RelayTest {
   @AutoClose private final RelayFixture fixture;
   private final TestOutbox outbox;
   private final RecordingSender sender;
 
-  RelayTest(Engine engine) {
-    fixture = new RelayFixture(engine);
+  RelayTest(DatabaseProduct product) {
+    fixture = new RelayFixture(product);
     outbox = fixture.outbox();
     sender = fixture.sender();
   }

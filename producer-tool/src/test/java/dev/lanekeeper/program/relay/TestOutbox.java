@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.DatabaseSettings;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.program.testing.PostgresProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -59,18 +59,18 @@ final class TestOutbox implements AutoCloseable {
   private final Database database;
   private final Jdbi elsewhere;
 
-  TestOutbox(Engine engine) {
-    url = newUrl(engine);
+  TestOutbox(DatabaseProduct product) {
+    url = newUrl(product);
     database = Database.open(settings(16));
     elsewhere =
         Jdbi.create(database.dataSource())
             .setTemplateEngine(
                 jdbi().getConfig(SqlStatements.class).getTemplateEngine()); // For on conflict.
-    if (engine == Engine.MARIADB) {
+    if (product == DatabaseProduct.MARIADB) {
       run("../sql/mariadb/V12__all_tables.sql");
     } else {
       run("../sql/common/V5__outbox.sql");
-      run("../sql/%s/V5_1__outbox_rows.sql".formatted(engine.name().toLowerCase(Locale.ROOT)));
+      run("../sql/%s/V5_1__outbox_rows.sql".formatted(product.name().toLowerCase(Locale.ROOT)));
     }
   }
 
@@ -157,9 +157,9 @@ final class TestOutbox implements AutoCloseable {
     jdbi().useHandle(handle -> handle.execute(sql));
   }
 
-  private static synchronized String newUrl(Engine engine) {
+  private static synchronized String newUrl(DatabaseProduct product) {
     String name = "outbox_" + NUMBER.incrementAndGet();
-    return switch (engine) {
+    return switch (product) {
       case H2 -> "jdbc:h2:mem:" + name;
       case POSTGRESQL -> newPostgres(name);
       case MARIADB -> TestMariaDb.create(name);

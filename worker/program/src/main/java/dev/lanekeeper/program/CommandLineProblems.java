@@ -1,9 +1,9 @@
 package dev.lanekeeper.program;
 
-import dev.lanekeeper.program.settings.Checked;
 import dev.lanekeeper.program.settings.Problems;
 import dev.lanekeeper.program.settings.Setting;
 import dev.lanekeeper.program.settings.Settings;
+import dev.lanekeeper.program.settings.ValidatingCommand;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -71,7 +71,7 @@ record CommandLineProblems(
   }
 
   private static String check(ParseResult parsed, Settings settings) {
-    if (parsed.commandSpec().userObject() instanceof Checked command) {
+    if (parsed.commandSpec().userObject() instanceof ValidatingCommand command) {
       Problems problems = new Problems();
       command.check(problems, settings.environment());
       try {

@@ -10,16 +10,16 @@ import dev.lanekeeper.program.output.OutputFormat;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
 import dev.lanekeeper.worker.config.HandlerOptions;
-import dev.lanekeeper.worker.config.LifeOptions;
+import dev.lanekeeper.worker.config.LifecycleOptions;
 import dev.lanekeeper.worker.config.OptionValues;
 import dev.lanekeeper.worker.config.PoolOptions;
 import dev.lanekeeper.worker.config.ProcessOptions;
 import dev.lanekeeper.worker.config.ReceiveOptions;
 import dev.lanekeeper.worker.config.RetentionOptions;
+import dev.lanekeeper.worker.doctor.CheckContext;
 import dev.lanekeeper.worker.doctor.Diagnosis;
 import dev.lanekeeper.worker.doctor.Doctor;
 import dev.lanekeeper.worker.doctor.Finding;
-import dev.lanekeeper.worker.doctor.Needs;
 import dev.lanekeeper.worker.doctor.Severity;
 import dev.lanekeeper.worker.handler.Handlers;
 import dev.lanekeeper.worker.settings.ConsumerSettings;
@@ -65,7 +65,7 @@ final class DoctorCommand implements Callable<Integer> {
   @Mixin private DatabaseOptions database = new DatabaseOptions();
   @Mixin private PoolOptions pool = new PoolOptions();
   @Mixin private RetentionOptions retention = new RetentionOptions();
-  @Mixin private LifeOptions lifecycle = new LifeOptions();
+  @Mixin private LifecycleOptions lifecycle = new LifecycleOptions();
   @Mixin private OutputOptions output = new OutputOptions();
 
   DoctorCommand(List<HandlerProvider> builtIn) {
@@ -80,7 +80,7 @@ final class DoctorCommand implements Callable<Integer> {
     List<Finding> findings =
         new ArrayList<>(
             examine(
-                    settings.needs(
+                    settings.checkContext(
                         receive.topic(),
                         receive.group(),
                         broker,
@@ -102,14 +102,14 @@ final class DoctorCommand implements Callable<Integer> {
     return diagnosis.exitCode().code();
   }
 
-  private Diagnosis examine(Needs needs) {
-    if (Database.isYetToBeMade(database.url())) {
-      return Doctor.examineWithoutDatabase(broker, needs);
+  private Diagnosis examine(CheckContext checkContext) {
+    if (Database.isMissingEmbeddedFile(database.url())) {
+      return Doctor.examineWithoutDatabase(broker, checkContext);
     }
     try (Database open = Database.openShared(database.settings(CONNECTIONS, System.getenv()))) {
-      return Doctor.examine(broker, open, needs);
+      return Doctor.examine(broker, open, checkContext);
     } catch (ProgramException failure) {
-      return Doctor.examine(broker, failure, needs);
+      return Doctor.examine(broker, failure, checkContext);
     }
   }
 
@@ -147,7 +147,7 @@ final class DoctorCommand implements Callable<Integer> {
                     found.check(),
                     found.what(),
                     found.why(),
-                    found.mend()));
+                    found.remedy()));
     return table;
   }
 
@@ -155,6 +155,6 @@ final class DoctorCommand implements Callable<Integer> {
     out.println();
     out.println(found.severity().label() + ": " + found.what());
     out.println("  why:  " + found.why());
-    out.println("  fix:  " + found.mend());
+    out.println("  fix:  " + found.remedy());
   }
 }

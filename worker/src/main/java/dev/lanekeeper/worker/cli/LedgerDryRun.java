@@ -101,7 +101,7 @@ final class LedgerDryRun implements AutoCloseable {
   private static int exitCode(List<String> command, Path summary, PrintWriter err)
       throws IOException, InterruptedException {
     ProcessBuilder builder = new ProcessBuilder(command).redirectOutput(summary.toFile());
-    builder.environment().keySet().removeIf(LedgerDryRun::isOwn);
+    builder.environment().keySet().removeIf(LedgerDryRun::isWorkerOnly);
     Process process = builder.start();
     process.getOutputStream().close();
     try {
@@ -116,7 +116,7 @@ final class LedgerDryRun implements AutoCloseable {
    * Returns whether a variable is only for the worker. The producer-tool would refuse the worker's
    * {@code --config} file, and does not need its secrets.
    */
-  static boolean isOwn(String variable) {
+  static boolean isWorkerOnly(String variable) {
     return variable.startsWith(PREFIX)
         && !READING_SETTINGS.contains(variable.substring(PREFIX.length()));
   }

@@ -7,11 +7,11 @@ import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.DatabaseOptions;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
-import dev.lanekeeper.program.settings.Checked;
 import dev.lanekeeper.program.settings.Problems;
+import dev.lanekeeper.program.settings.ValidatingCommand;
 import dev.lanekeeper.program.tracing.Tracing;
 import dev.lanekeeper.worker.config.HandlerOptions;
-import dev.lanekeeper.worker.config.LifeOptions;
+import dev.lanekeeper.worker.config.LifecycleOptions;
 import dev.lanekeeper.worker.config.LogFormat;
 import dev.lanekeeper.worker.config.LogOptions;
 import dev.lanekeeper.worker.config.OptionValues;
@@ -57,7 +57,7 @@ import picocli.CommandLine.Spec;
       "  java -jar worker.jar run --config worker.properties --concurrency 32"
     })
 @SuppressWarnings("UnusedVariable") // OptionValues reads the mixins.
-final class RunCommand implements Callable<Integer>, Checked {
+final class RunCommand implements Callable<Integer>, ValidatingCommand {
 
   private static final Duration SPAN_EXPORT_TIMEOUT = Duration.ofSeconds(3);
 
@@ -72,7 +72,7 @@ final class RunCommand implements Callable<Integer>, Checked {
   @Mixin private DatabaseOptions database = new DatabaseOptions();
   @Mixin private PoolOptions pool = new PoolOptions();
   @Mixin private RetentionOptions retention = new RetentionOptions();
-  @Mixin private LifeOptions lifecycle = new LifeOptions();
+  @Mixin private LifecycleOptions lifecycle = new LifecycleOptions();
   @Mixin private LogOptions logging = new LogOptions();
   @Mixin private OutputOptions output = new OutputOptions();
 

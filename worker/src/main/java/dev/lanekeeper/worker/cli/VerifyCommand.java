@@ -8,8 +8,8 @@ import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.worker.cli.groups.Session;
 import dev.lanekeeper.worker.verify.ReceiptsFile;
-import dev.lanekeeper.worker.verify.Tally;
 import dev.lanekeeper.worker.verify.Verification;
+import dev.lanekeeper.worker.verify.VerificationTotals;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -107,13 +107,13 @@ final class VerifyCommand implements Callable<Integer> {
   private int verify(Path sent, SkippedOrders leftOut) throws Exception {
     try (ReceiptsFile file = ReceiptsFile.open(sent);
         VerifyReport report = VerifyReport.open(details)) {
-      Tally tally = session.read(spec, database -> compare(database, file, report));
-      report.print(tally, leftOut, spec.commandLine().getOut(), output.format());
-      return (tally.isRight() ? ExitCode.OK : ExitCode.DATA).code();
+      VerificationTotals totals = session.read(spec, database -> compare(database, file, report));
+      report.print(totals, leftOut, spec.commandLine().getOut(), output.format());
+      return (totals.isSuccessful() ? ExitCode.OK : ExitCode.DATA).code();
     }
   }
 
-  private Tally compare(Database database, ReceiptsFile file, VerifyReport report) {
+  private VerificationTotals compare(Database database, ReceiptsFile file, VerifyReport report) {
     return new Verification(
             database.reading(), session.consumerGroup(), session.topic(), report::take)
         .compare(file::next);

@@ -5,7 +5,7 @@ import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.output.OutputFormat;
 import dev.lanekeeper.worker.verify.Finding;
 import dev.lanekeeper.worker.verify.Finding.Kind;
-import dev.lanekeeper.worker.verify.Tally;
+import dev.lanekeeper.worker.verify.VerificationTotals;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -72,14 +72,15 @@ final class VerifyReport implements AutoCloseable {
    *
    * @param leftOut the orders that were neither sent nor compared
    */
-  void print(Tally tally, SkippedOrders leftOut, PrintWriter out, OutputFormat format) {
+  void print(
+      VerificationTotals totals, SkippedOrders leftOut, PrintWriter out, OutputFormat format) {
     switch (format) {
       case TABLE -> {
-        text(tally, out);
+        text(totals, out);
         leftOut.print(out);
       }
       case JSON -> {
-        ObjectNode json = json(tally);
+        ObjectNode json = json(totals);
         json.put("left_out", leftOut.records());
         leftOut.addTo(json.putArray("left_out_orders"));
         out.println(json);
@@ -87,24 +88,27 @@ final class VerifyReport implements AutoCloseable {
     }
   }
 
-  private void text(Tally tally, PrintWriter out) {
-    if (tally.isRight()) {
-      long ignored = tally.of(Kind.IGNORED);
-      long discarded = tally.of(Kind.DISCARDED);
+  private void text(VerificationTotals totals, PrintWriter out) {
+    if (totals.isSuccessful()) {
+      long ignored = totals.of(Kind.IGNORED);
+      long discarded = totals.of(Kind.DISCARDED);
       out.printf(
           Locale.ROOT,
           "%d sent, %d applied once, in order%s%s%n",
-          tally.sent(),
-          tally.right(),
+          totals.sent(),
+          totals.appliedCorrectly(),
           discarded == 0 ? "" : ", " + discarded + " discarded by operators",
           ignored == 0 ? "" : ", " + ignored + " ignored");
       return;
     }
     out.printf(
-        Locale.ROOT, "%d sent, %d of them applied once, in order%n", tally.sent(), tally.right());
+        Locale.ROOT,
+        "%d sent, %d of them applied once, in order%n",
+        totals.sent(),
+        totals.appliedCorrectly());
     for (Kind kind : Kind.values()) {
-      if (tally.of(kind) > 0) {
-        out.printf(Locale.ROOT, "%-13s %d%n", kind.words(), tally.of(kind));
+      if (totals.of(kind) > 0) {
+        out.printf(Locale.ROOT, "%-13s %d%n", kind.words(), totals.of(kind));
       }
     }
     first.forEach(finding -> out.println("  " + finding));
@@ -113,13 +117,13 @@ final class VerifyReport implements AutoCloseable {
     }
   }
 
-  private ObjectNode json(Tally tally) {
+  private ObjectNode json(VerificationTotals totals) {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
-    json.put("receipts", tally.receipts());
-    json.put("sent", tally.sent());
-    json.put("right", tally.right());
+    json.put("receipts", totals.receipts());
+    json.put("sent", totals.sent());
+    json.put("right", totals.appliedCorrectly());
     for (Kind kind : Kind.values()) {
-      json.put(kind.label(), tally.of(kind));
+      json.put(kind.label(), totals.of(kind));
     }
     ArrayNode list = json.putArray("first_findings");
     first.forEach(finding -> list.add(finding.json()));

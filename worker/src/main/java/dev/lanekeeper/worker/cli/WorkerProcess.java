@@ -7,7 +7,7 @@ import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.EmbeddedServer;
 import dev.lanekeeper.program.jdbc.SqlDatabase;
 import dev.lanekeeper.program.output.DurationText;
-import dev.lanekeeper.worker.config.LifeOptions;
+import dev.lanekeeper.worker.config.LifecycleOptions;
 import dev.lanekeeper.worker.observe.HttpEndpoints;
 import dev.lanekeeper.worker.observe.LogEvent;
 import dev.lanekeeper.worker.observe.Registry;
@@ -39,13 +39,13 @@ final class WorkerProcess implements Host {
   private final StopSignal stopSignal = new StopSignal();
   private final Database database;
   private final String databaseFlags;
-  private final LifeOptions lifecycle;
+  private final LifecycleOptions lifecycle;
   private final PrometheusMeterRegistry registry;
 
   /** How a worker has ended. */
   record Result(ExitCode exitCode, Summary summary) {}
 
-  WorkerProcess(Database database, String databaseFlags, LifeOptions lifecycle, Mode mode) {
+  WorkerProcess(Database database, String databaseFlags, LifecycleOptions lifecycle, Mode mode) {
     this.database = database;
     this.databaseFlags = databaseFlags;
     this.lifecycle = lifecycle;

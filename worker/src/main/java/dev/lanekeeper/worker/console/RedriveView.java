@@ -16,7 +16,7 @@ public record RedriveView(RequestProgress progress, List<ItemResult> failures) {
   }
 
   /** Returns whether every group has succeeded. */
-  public boolean isGood() {
+  public boolean isSuccessful() {
     return progress.state() == RequestProgress.State.DONE && progress.failed() == 0;
   }
 

@@ -42,7 +42,7 @@ public final class Text {
   }
 
   /** Formats a time in ISO 8601. */
-  public static String machine(Instant time) {
+  public static String isoTime(Instant time) {
     return time.truncatedTo(ChronoUnit.SECONDS).toString();
   }
 

@@ -40,7 +40,7 @@ public final class Verification {
   }
 
   /** Compares all receipts. A message with several receipts counts once. */
-  public Tally compare(Source source) {
+  public VerificationTotals compare(Source source) {
     try (SortedRows messages = new SortedRows(ROW_WIDTH)) {
       Optional<Receipt> next = source.next();
       while (next.isPresent()) {
@@ -51,7 +51,7 @@ public final class Verification {
           batch.clear();
         }
       }
-      return Tally.of(messages);
+      return VerificationTotals.of(messages);
     }
   }
 
@@ -68,7 +68,7 @@ public final class Verification {
       List<Finding> found = Comparison.of(receipt, records.get(i));
       found.forEach(findings::take);
       long[] key = digest.of(receipt.dedupKey().source(), receipt.dedupKey().id());
-      messages.add(key[0], key[1], Tally.bits(found));
+      messages.add(key[0], key[1], VerificationTotals.bits(found));
     }
   }
 }

@@ -9,7 +9,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import dev.lanekeeper.program.broker.NameServers;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.observe.BacklogLog;
 import dev.lanekeeper.worker.testing.BrokerExtension;
 import dev.lanekeeper.worker.testing.ClosedPort;
@@ -69,7 +69,7 @@ class BacklogIT {
 
     try (JavaProcess worker =
             programs.faultyWorker(
-                new LedgerDatabase(Engine.H2, folder),
+                new LedgerDatabase(DatabaseProduct.H2, folder),
                 "--admin-endpoint",
                 broker.nameServer(),
                 "--log-format=json",

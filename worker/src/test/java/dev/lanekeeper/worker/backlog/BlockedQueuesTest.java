@@ -26,7 +26,7 @@ class BlockedQueuesTest {
             }
 
             @Override
-            public void moves(QueueState queue, Duration after) {
+            public void unblocked(QueueState queue, Duration after) {
               events.add(queue.name() + " moves after " + after);
             }
           });

@@ -4,7 +4,7 @@ import static dev.lanekeeper.worker.testing.Messages.sequenced;
 import static dev.lanekeeper.worker.testing.Messages.unsequenced;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.operate.GroupOperations;
 import dev.lanekeeper.worker.operate.Operator;
 import dev.lanekeeper.worker.process.OnExhausted;
@@ -26,10 +26,10 @@ import tools.jackson.databind.json.JsonMapper;
 class AllConsumersTest {
   @AutoClose private final ProcessingFixture fixture;
 
-  AllConsumersTest(Engine engine) {
-    fixture = new ProcessingFixture(engine, OnExhausted.PARK, FirstSequence.ONE);
+  AllConsumersTest(DatabaseProduct product) {
+    fixture = new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE);
     fixture.handlerFails();
-    fixture.processToTheEnd(sequenced("A", 1));
+    fixture.processWithRetries(sequenced("A", 1));
     new GroupOperations(fixture.database().jdbi())
         .pause(new GroupKey("billing", "test", "B"), Operator.of("ada", ""));
   }

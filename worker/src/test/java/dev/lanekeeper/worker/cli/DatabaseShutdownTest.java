@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.cli;
 import static dev.lanekeeper.worker.testing.Messages.sequenced;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.process.Outcome;
 import dev.lanekeeper.worker.testing.EachDatabase;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
@@ -24,11 +24,11 @@ class DatabaseShutdownTest {
 
   @ParameterizedTest
   @EachDatabase
-  void runningHandlerIsRolledBackWithoutWaiting(Engine engine) throws Exception {
-    String url = TestDatabases.newUrl(engine, folder);
+  void runningHandlerIsRolledBackWithoutWaiting(DatabaseProduct product) throws Exception {
+    String url = TestDatabases.newUrl(product, folder);
     CountDownLatch started = new CountDownLatch(1);
     CountDownLatch never = new CountDownLatch(1);
-    ProcessingFixture worker = new ProcessingFixture(engine, url);
+    ProcessingFixture worker = new ProcessingFixture(product, url);
     assertThat(worker.process(sequenced("A", 1))).isInstanceOf(Outcome.Applied.class);
     worker.handlerDoes(
         (message, handle) -> {
@@ -44,7 +44,7 @@ class DatabaseShutdownTest {
     new DatabaseShutdown(worker.database()).close(false, Duration.ofSeconds(1));
     assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(Duration.ofSeconds(5));
 
-    try (ProcessingFixture next = new ProcessingFixture(engine, url)) {
+    try (ProcessingFixture next = new ProcessingFixture(product, url)) {
       assertThat(next.effects("A")).containsExactly("1");
       assertThat(next.process(sequenced("A", 2))).isInstanceOf(Outcome.Applied.class);
       assertThat(next.effects("A")).containsExactly("1", "2");

@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.cli;
 import static dev.lanekeeper.worker.testing.Messages.sequenced;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.process.OnExhausted;
 import dev.lanekeeper.worker.store.FirstSequence;
 import dev.lanekeeper.worker.testing.DeferredRows;
@@ -20,8 +20,8 @@ import org.junit.jupiter.params.ParameterizedClass;
 class DeferredWorkTest {
   @AutoClose private final ProcessingFixture fixture;
 
-  DeferredWorkTest(Engine engine) {
-    fixture = new ProcessingFixture(engine, OnExhausted.PARK, FirstSequence.ONE);
+  DeferredWorkTest(DatabaseProduct product) {
+    fixture = new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE);
   }
 
   @Test

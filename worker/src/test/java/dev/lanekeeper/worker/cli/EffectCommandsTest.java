@@ -7,7 +7,7 @@ import dev.lanekeeper.api.EffectHandler;
 import dev.lanekeeper.api.IdempotencyKey;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.Reconciliation;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.effect.OnUnknownEffect;
 import dev.lanekeeper.worker.process.OnExhausted;
 import dev.lanekeeper.worker.store.FirstSequence;
@@ -24,17 +24,17 @@ import tools.jackson.databind.json.JsonMapper;
 /** Tests the {@code worker.jar effects} commands. */
 class EffectCommandsTest {
   private final ProcessingFixture fixture =
-      new ProcessingFixture(Engine.H2, OnExhausted.PARK, FirstSequence.ONE);
+      new ProcessingFixture(DatabaseProduct.H2, OnExhausted.PARK, FirstSequence.ONE);
   private final Caller caller = new Caller();
   private String key = "";
 
   /** Parks groups A and B with effects whose outcome is unknown. */
   @BeforeEach
   void park() {
-    fixture.callsOutside(caller, OnUnknownEffect.PARK);
+    fixture.useEffectHandler(caller, OnUnknownEffect.PARK);
     caller.broken = true;
-    fixture.processToTheEnd(sequenced("A", 1));
-    fixture.processToTheEnd(sequenced("B", 1));
+    fixture.processWithRetries(sequenced("A", 1));
+    fixture.processWithRetries(sequenced("B", 1));
     caller.broken = false;
     key = fixture.query("select idempotency_key from effect where message_group = 'A'").get(0);
   }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.observe.GroupMetrics;
 import dev.lanekeeper.worker.operate.GroupCounts;
 import dev.lanekeeper.worker.process.OnExhausted;
@@ -31,7 +31,7 @@ class IncidentsTest {
   private static final Map<String, String> VALUES = Map.of("GROUP", "A");
 
   private final ProcessingFixture fixture =
-      new ProcessingFixture(Engine.H2, OnExhausted.PARK, FirstSequence.ONE);
+      new ProcessingFixture(DatabaseProduct.H2, OnExhausted.PARK, FirstSequence.ONE);
 
   @AfterEach
   void close() {
@@ -112,7 +112,7 @@ class IncidentsTest {
   @Test
   void messageIsMissing() throws IOException {
     fixture.process(sequenced("A", 2));
-    fixture.hoursPass();
+    fixture.backdateGroups();
     fixture.processing().gapTimeout().parkOverdue();
     Runbook runbook = Runbook.of("a-message-waits-for-its-predecessor");
     assertThat(follow(runbook, "groups list")).contains("gap");
@@ -184,14 +184,14 @@ class IncidentsTest {
 
   private void park(String group) {
     fixture.handlerFails();
-    fixture.processToTheEnd(sequenced(group, 1));
+    fixture.processWithRetries(sequenced(group, 1));
   }
 
   /** Returns the value of the gauge that the runbooks refer to. */
   private double groups(String state) {
     PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     new GroupMetrics(registry)
-        .show(GroupCounts.read(fixture.database().reading(), ProcessingFixture.CONSUMER_GROUP));
+        .update(GroupCounts.read(fixture.database().reading(), ProcessingFixture.CONSUMER_GROUP));
     return registry.get("lanekeeper.groups").tag("state", state).gauge().value();
   }
 

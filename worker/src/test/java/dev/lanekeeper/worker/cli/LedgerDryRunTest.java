@@ -29,7 +29,7 @@ class LedgerDryRunTest {
         "LANEKEEPER_NEWER_SETTING"
       })
   void workerSettingsAreNotPassedOn(String variable) {
-    assertThat(LedgerDryRun.isOwn(variable)).isTrue();
+    assertThat(LedgerDryRun.isWorkerOnly(variable)).isTrue();
   }
 
   /** The dry run must parse a ledger with the same settings as {@code validate}. */
@@ -38,7 +38,7 @@ class LedgerDryRunTest {
   void parsingSettingsArePassedOn(String option) {
     String variable = "LANEKEEPER_" + option.toUpperCase(Locale.ROOT).replace('-', '_');
 
-    assertThat(LedgerDryRun.isOwn(variable)).isFalse();
+    assertThat(LedgerDryRun.isWorkerOnly(variable)).isFalse();
   }
 
   static List<String> optionsOfValidate() throws IOException {
@@ -53,7 +53,7 @@ class LedgerDryRunTest {
   @ParameterizedTest
   @ValueSource(strings = {"LANEKEEPER_ON_ERROR", "PATH", "JAVA_TOOL_OPTIONS"})
   void unrelatedVariablesArePassedOn(String variable) {
-    assertThat(LedgerDryRun.isOwn(variable)).isFalse();
+    assertThat(LedgerDryRun.isWorkerOnly(variable)).isFalse();
   }
 
   @Test

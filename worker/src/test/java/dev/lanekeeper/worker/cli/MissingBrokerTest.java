@@ -2,7 +2,7 @@ package dev.lanekeeper.worker.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.backlog.BlockedQueues;
 import dev.lanekeeper.worker.backlog.QueueState;
 import dev.lanekeeper.worker.consumer.BrokerWatch;
@@ -36,8 +36,8 @@ class MissingBrokerTest {
 
   @ParameterizedTest
   @EachDatabase
-  void restartedWorkerReportsTheBrokerUntilItReturns(Engine engine) {
-    try (ProcessingFixture fixture = fixture(engine)) {
+  void restartedWorkerReportsTheBrokerUntilItReturns(DatabaseProduct product) {
+    try (ProcessingFixture fixture = fixture(product)) {
       observeRoute(watch(fixture, new SimpleMeterRegistry()), "a", "b");
       BrokerWatch restarted = watch(fixture, registry);
 
@@ -53,7 +53,7 @@ class MissingBrokerTest {
 
   @Test
   void unreachableProxyChangesNothing() {
-    try (ProcessingFixture fixture = fixture(Engine.H2)) {
+    try (ProcessingFixture fixture = fixture(DatabaseProduct.H2)) {
       BrokerWatch watch = watchWithoutB(fixture);
 
       route = Optional.empty();
@@ -66,7 +66,7 @@ class MissingBrokerTest {
 
   @Test
   void gapTimeCountsOnlyWhileNoBrokerIsMissing() {
-    try (ProcessingFixture fixture = fixture(Engine.H2)) {
+    try (ProcessingFixture fixture = fixture(DatabaseProduct.H2)) {
       BrokerWatch watch = watchWithoutB(fixture);
       fixture.processing().gapTimeout().confirmReceiving();
       assertThat(fixture.query("select began_at from receiving_period")).isEmpty();
@@ -80,7 +80,7 @@ class MissingBrokerTest {
   @Incident("a-broker-is-missing")
   @Test
   void retiredBrokerIsNoLongerReported() throws IOException {
-    try (ProcessingFixture fixture = fixture(Engine.H2)) {
+    try (ProcessingFixture fixture = fixture(DatabaseProduct.H2)) {
       BrokerWatch watch = watchWithoutB(fixture);
       assertThat(follow(fixture, "brokers list").out()).containsPattern("b +missing");
 
@@ -98,7 +98,8 @@ class MissingBrokerTest {
   void backlogIsUnknownBeforeItsFirstReadingAndWhileABrokerIsMissing() {
     AtomicBoolean missing = new AtomicBoolean();
     BlockedQueues queues = new BlockedQueues(Duration.ZERO, () -> 0, new BacklogLog("test"));
-    BacklogMetrics.show(registry, queues, OptionalLong::empty, missing::get, GROUP, "test");
+    BacklogMetrics.registerGauges(
+        registry, queues, OptionalLong::empty, missing::get, GROUP, "test");
     assertThat(List.of("backlog", "backlog.retry", "backlog.oldest", "queues.blocked"))
         .allSatisfy(name -> assertThat(gauge(name)).isNaN());
 
@@ -109,8 +110,8 @@ class MissingBrokerTest {
     assertThat(gauge("backlog")).isNaN();
   }
 
-  private static ProcessingFixture fixture(Engine engine) {
-    return new ProcessingFixture(engine, OnExhausted.PARK, FirstSequence.ONE);
+  private static ProcessingFixture fixture(DatabaseProduct product) {
+    return new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE);
   }
 
   private BrokerWatch watchWithoutB(ProcessingFixture fixture) {

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.api.RejectedMessageException;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.program.output.ShellWord;
 import dev.lanekeeper.worker.consumer.ConsumerRules;
 import dev.lanekeeper.worker.consumer.Rule;
@@ -46,7 +46,7 @@ class OperatorCommandsTest {
   @TempDir Path folder = Path.of("");
 
   private final ProcessingFixture fixture =
-      new ProcessingFixture(Engine.H2, OnExhausted.PARK, FirstSequence.ONE);
+      new ProcessingFixture(DatabaseProduct.H2, OnExhausted.PARK, FirstSequence.ONE);
   private final RepairedHandler handler = new RepairedHandler();
 
   /** Groups A, B and C are parked, each with one message behind the head. */
@@ -54,7 +54,7 @@ class OperatorCommandsTest {
   void park() {
     fixture.handlerFails();
     for (String group : List.of("A", "B", "C")) {
-      fixture.processToTheEnd(sequenced(group, 1));
+      fixture.processWithRetries(sequenced(group, 1));
       fixture.process(sequenced(group, 2));
     }
   }
@@ -109,7 +109,7 @@ class OperatorCommandsTest {
     fixture.handlerSucceeds();
     fixture.process(sequenced("kept", 1, "{\"first\":1}"));
     fixture.process(sequenced("kept", 1, "{\"other\":1}"));
-    fixture.keeps(InboxBody.HASH);
+    fixture.setInboxBody(InboxBody.HASH);
     fixture.process(sequenced("hashed", 1, "{\"first\":1}"));
     fixture.process(sequenced("hashed", 1, "{\"other\":1}"));
 
@@ -168,7 +168,7 @@ class OperatorCommandsTest {
   @ValueSource(strings = {"#1001", "a b", "it's", "-5", "--all-parked", "$HOME", "tab\tend"})
   void shownCommandsWorkWhenTheyArePasted(String group) throws IOException {
     fixture.handlerFails();
-    fixture.processToTheEnd(sequenced(group, 1));
+    fixture.processWithRetries(sequenced(group, 1));
 
     CommandRun explained =
         CommandRun.pasted(
@@ -197,7 +197,7 @@ class OperatorCommandsTest {
     fixture.process(sequenced("conflict", 2, "{\"other\":true}"));
     fixture.process(last("ended", 1));
     fixture.process(sequenced("gap", 2));
-    fixture.hoursPass();
+    fixture.backdateGroups();
     fixture.processing().gapTimeout().parkOverdue();
     run("groups", "pause", "paused", "--reason", "test");
 

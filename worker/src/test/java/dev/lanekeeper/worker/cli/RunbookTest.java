@@ -4,7 +4,7 @@ import static dev.lanekeeper.worker.testing.Messages.sequenced;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.process.OnExhausted;
 import dev.lanekeeper.worker.store.FirstSequence;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
@@ -33,7 +33,7 @@ class RunbookTest {
   @TempDir Path folder = Path.of("");
 
   private final ProcessingFixture fixture =
-      new ProcessingFixture(Engine.H2, OnExhausted.PARK, FirstSequence.ONE);
+      new ProcessingFixture(DatabaseProduct.H2, OnExhausted.PARK, FirstSequence.ONE);
 
   @AfterEach
   void close() {
@@ -52,7 +52,7 @@ class RunbookTest {
   @MethodSource("commands")
   void commandWorksAsWritten(String command) throws IOException {
     fixture.handlerFails();
-    fixture.processToTheEnd(sequenced("A", 1));
+    fixture.processWithRetries(sequenced("A", 1));
     if (command.startsWith("groups pause") || command.startsWith("groups resume")) {
       run("groups redrive A --reason fixed");
     }

@@ -69,7 +69,7 @@ class ClusterIT {
           orders.awaitMissingBrokers(1);
           orders.simple.awaitMetric("lanekeeper_backlog{", value -> value.isNaN());
           orders.push.awaitLog("broker broker-b of topic orders is missing");
-          orders.push.doctor().shows("warning", "brokers", "broker-b is missing");
+          orders.push.doctor().assertFinding("warning", "brokers", "broker-b is missing");
           assertThat(replay.await(TIMEOUT).exitCode()).as(replay.stderr()).isZero();
           assertThat(replay.stderr()).contains("the broker at " + Node.B.address());
           load.awaitRounds(3);
@@ -80,11 +80,11 @@ class ClusterIT {
         "freeze a broker",
         load -> {
           JavaProcess replay = startReplay(cluster);
-          cluster.process(Node.B).standStill();
+          cluster.process(Node.B).suspend();
           orders.awaitMissingBrokers(1);
           assertThat(replay.await(TIMEOUT).exitCode()).as(replay.stderr()).isZero();
           load.awaitRounds(3);
-          cluster.process(Node.B).goOn();
+          cluster.process(Node.B).resume();
           orders.awaitMissingBrokers(0);
         });
   }
@@ -99,7 +99,7 @@ class ClusterIT {
         "add a broker with a backlog",
         load -> {
           cluster.start(Node.C);
-          orders.simple.doctor(ADMIN).shows("warning", "cluster", "missing on broker-c");
+          orders.simple.doctor(ADMIN).assertFinding("warning", "cluster", "missing on broker-c");
           orders.createGroups();
           orders.operate("pause", REASON);
           orders.createTopic(Node.C);
@@ -123,9 +123,9 @@ class ClusterIT {
     cluster.admin("updateBrokerConfig -c DefaultCluster -k autoCreateSubscriptionGroup -v true");
     try (ClusterWorker typo = new ClusterWorker(cluster, "orders", "typo", Map.of())) {
       for (int run = 0; run < 2; run++) {
-        typo.doctor(ADMIN).shows("error", "consumer group", "does not exist");
+        typo.doctor(ADMIN).assertFinding("error", "consumer group", "does not exist");
       }
-      typo.doctor().shows("note", "consumer group", "even by this check");
+      typo.doctor().assertFinding("note", "consumer group", "even by this check");
     }
   }
 
@@ -143,8 +143,9 @@ class ClusterIT {
           await()
               .atMost(TIMEOUT)
               .pollInterval(Duration.ofSeconds(3))
-              .untilAsserted(() -> orders.simple.doctor().shows("ok", "brokers", "1 replica"));
-          orders.simple.doctor().shows("ok", "topic", "FIFO, 8 queues");
+              .untilAsserted(
+                  () -> orders.simple.doctor().assertFinding("ok", "brokers", "1 replica"));
+          orders.simple.doctor().assertFinding("ok", "topic", "FIFO, 8 queues");
           cluster.process(Node.A).kill();
         });
   }
@@ -180,8 +181,8 @@ class ClusterIT {
     cluster.boot(Node.A);
     Deployment orders = deploy(cluster, "orders", createUser(cluster), Node.A);
 
-    orders.simple.doctor(ADMIN).shows("error", "cluster", "5.3.3", "rocketmq#9518");
-    orders.simple.doctor().shows("note", "credentials", "rocketmq#9518");
+    orders.simple.doctor(ADMIN).assertFinding("error", "cluster", "5.3.3", "rocketmq#9518");
+    orders.simple.doctor().assertFinding("note", "credentials", "rocketmq#9518");
     for (ClusterWorker worker : orders.workers()) {
       worker.start("--until-idle=5s");
       worker.awaitLog("ends every receive at once");
@@ -205,7 +206,7 @@ class ClusterIT {
           orders
               .simple
               .doctor(ADMIN)
-              .shows("warning", "cluster", "5.1.4", "useServerSideResetOffset");
+              .assertFinding("warning", "cluster", "5.1.4", "useServerSideResetOffset");
           assertThat(orders.simple.command(rewind).stderr())
               .contains("useServerSideResetOffset=true");
           cluster.admin("updateBrokerConfig -c DefaultCluster -k useServerSideResetOffset -v true");

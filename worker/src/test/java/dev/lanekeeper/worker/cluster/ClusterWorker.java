@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.example.steps.ArrivalsHandler;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.testing.DoctorReport;
 import dev.lanekeeper.worker.testing.HealthWatch;
 import dev.lanekeeper.worker.testing.JavaProcess;
@@ -45,10 +45,10 @@ final class ClusterWorker implements AutoCloseable {
     this.endpoints = cluster.endpoints();
     this.programs = new Programs(folder, endpoints, topic, group, environment);
     this.handler = StepsJar.build(folder, ArrivalsHandler.class);
-    this.database = new LedgerDatabase(Engine.POSTGRESQL, folder);
+    this.database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
     database.migrate();
-    database.tamper(ArrivalsHandler.CREATE_TABLE);
-    database.tamper("alter table arrival add applied_at timestamptz default clock_timestamp()");
+    database.execute(ArrivalsHandler.CREATE_TABLE);
+    database.execute("alter table arrival add applied_at timestamptz default clock_timestamp()");
   }
 
   void start(String... options) {

@@ -83,12 +83,12 @@ class BoundsTest {
   void partOfTheDrainTimeoutIsReservedForDisconnecting() {
     assertThat(shutdownSettings("push").drainTime(REQUEST_TIMEOUT))
         .isEqualTo(new DrainTime(Duration.ofSeconds(25), Duration.ofSeconds(5)));
-    assertThat(parse(new LifeOptions(), "--drain-timeout=10s").drainTime(REQUEST_TIMEOUT))
+    assertThat(parse(new LifecycleOptions(), "--drain-timeout=10s").drainTime(REQUEST_TIMEOUT))
         .isEqualTo(new DrainTime(Duration.ofSeconds(8), Duration.ofSeconds(2)));
   }
 
   private static ConsumerSettings shutdownSettings(String mode, String... arguments) {
-    return parse(new LifeOptions(), arguments).withDefault(EngineSetting.MODE, mode);
+    return parse(new LifecycleOptions(), arguments).withDefault(EngineSetting.MODE, mode);
   }
 
   private static ReceiveSettings receive(String... arguments) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.retention.Retention;
 import dev.lanekeeper.worker.settings.ConsumerSettings;
 import dev.lanekeeper.worker.settings.PoolSizes;
@@ -57,16 +57,16 @@ class RetentionOptionsTest {
 
   @Test
   void oneConnectionIsReservedForMaintenance() {
-    assertThat(PoolSizes.handlers(Engine.POSTGRESQL, 16, 19)).isEqualTo(16);
-    assertThat(PoolSizes.handlers(Engine.POSTGRESQL, 16, 17)).isEqualTo(16);
-    assertThat(PoolSizes.handlers(Engine.POSTGRESQL, 16, 16)).isEqualTo(15);
-    assertThat(PoolSizes.handlers(Engine.POSTGRESQL, 16, 2)).isEqualTo(1);
-    assertThat(PoolSizes.handlers(Engine.POSTGRESQL, 1, 2)).isEqualTo(1);
+    assertThat(PoolSizes.handlers(DatabaseProduct.POSTGRESQL, 16, 19)).isEqualTo(16);
+    assertThat(PoolSizes.handlers(DatabaseProduct.POSTGRESQL, 16, 17)).isEqualTo(16);
+    assertThat(PoolSizes.handlers(DatabaseProduct.POSTGRESQL, 16, 16)).isEqualTo(15);
+    assertThat(PoolSizes.handlers(DatabaseProduct.POSTGRESQL, 16, 2)).isEqualTo(1);
+    assertThat(PoolSizes.handlers(DatabaseProduct.POSTGRESQL, 1, 2)).isEqualTo(1);
   }
 
   @Test
   void embeddedDatabaseRunsOneHandlerAtATime() {
-    assertThat(PoolSizes.handlers(Engine.H2, 16, 19)).isEqualTo(1);
+    assertThat(PoolSizes.handlers(DatabaseProduct.H2, 16, 19)).isEqualTo(1);
   }
 
   private static ConsumerSettings retention(String... arguments) {

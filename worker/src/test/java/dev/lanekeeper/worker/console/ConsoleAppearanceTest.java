@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.microsoft.playwright.Page;
 import dev.lanekeeper.api.RejectedMessageException;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.config.Login;
 import dev.lanekeeper.worker.operate.ConsumerOperations;
 import dev.lanekeeper.worker.operate.GroupOperations;
@@ -26,7 +26,8 @@ class ConsoleAppearanceTest {
   private static final String TOKEN = "correct-horse-battery-staple";
 
   @AutoClose
-  private final StuckShop shop = new StuckShop(Engine.H2, Optional.of(Login.withToken(TOKEN)));
+  private final StuckShop shop =
+      new StuckShop(DatabaseProduct.H2, Optional.of(Login.withToken(TOKEN)));
 
   @AutoClose private Tab tab;
   private Page page;

@@ -7,7 +7,7 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.config.Login;
 import dev.lanekeeper.worker.operate.GroupOperations;
 import dev.lanekeeper.worker.operate.Operator;
@@ -31,7 +31,7 @@ class ConsoleChangesTest {
 
   @BeforeAll
   static void start() {
-    shop = new StuckShop(Engine.H2, Optional.of(Login.withToken(TOKEN)));
+    shop = new StuckShop(DatabaseProduct.H2, Optional.of(Login.withToken(TOKEN)));
     shop.parkWithUnknownEffect("order-400");
   }
 

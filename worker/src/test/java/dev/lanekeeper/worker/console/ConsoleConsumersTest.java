@@ -4,7 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.config.Login;
 import dev.lanekeeper.worker.operate.CommandHints;
 import java.net.URI;
@@ -25,7 +25,7 @@ class ConsoleConsumersTest {
   /** Has every special character that RocketMQ allows. */
   private static final String OTHER = "eu%bill|ing";
 
-  @AutoClose private final StuckShop shop = new StuckShop(Engine.H2);
+  @AutoClose private final StuckShop shop = new StuckShop(DatabaseProduct.H2);
 
   @BeforeEach
   void addHealthyConsumerGroup() {

@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.console;
 import static dev.lanekeeper.worker.testing.ProcessingFixture.CONSUMER_GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.config.Login;
 import dev.lanekeeper.worker.operate.CommandHints;
 import dev.lanekeeper.worker.testing.TestRequests;
@@ -31,7 +31,7 @@ class ConsoleFormsTest {
 
   @BeforeAll
   static void fill() {
-    shop = new StuckShop(Engine.H2);
+    shop = new StuckShop(DatabaseProduct.H2);
   }
 
   /** Opens a new console, so that tests share no sessions or sign-in attempts. */

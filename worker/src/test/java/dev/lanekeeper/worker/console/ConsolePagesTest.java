@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.console;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.consumer.ReceivingPeriods;
 import dev.lanekeeper.worker.operate.CommandHints;
 import dev.lanekeeper.worker.testing.EachDatabase;
@@ -30,16 +30,16 @@ class ConsolePagesTest {
   @SuppressWarnings("NullAway.Init") // Initialized before each database's first test.
   private static StuckShop shop;
 
-  private final Engine engine;
+  private final DatabaseProduct product;
   private final HttpClient client = HttpClient.newHttpClient();
 
-  ConsolePagesTest(Engine engine) {
-    this.engine = engine;
+  ConsolePagesTest(DatabaseProduct product) {
+    this.product = product;
   }
 
   @BeforeParameterizedClassInvocation
-  static void open(Engine engine) {
-    shop = new StuckShop(engine);
+  static void open(DatabaseProduct product) {
+    shop = new StuckShop(product);
   }
 
   @AfterParameterizedClassInvocation
@@ -84,7 +84,7 @@ class ConsolePagesTest {
   @Test
   void headlineComesFromTheHeartbeatAndNotFromAnEarlierGap() throws Exception {
     String longAgo = "timestamp '2026-01-02 03:04:05'";
-    try (StuckShop broken = new StuckShop(engine)) {
+    try (StuckShop broken = new StuckShop(product)) {
       Jdbi jdbi = broken.fixture().database().jdbi();
       jdbi.useTransaction(
           handle -> {

@@ -8,7 +8,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import dev.lanekeeper.api.RejectedMessageException;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.config.Login;
 import dev.lanekeeper.worker.operate.CommandHints;
 import dev.lanekeeper.worker.process.OnExhausted;
@@ -33,7 +33,7 @@ class ConsoleRedriveTest {
   private Page page;
 
   ConsoleRedriveTest() {
-    fixture = new ProcessingFixture(Engine.H2, OnExhausted.PARK, FirstSequence.ONE);
+    fixture = new ProcessingFixture(DatabaseProduct.H2, OnExhausted.PARK, FirstSequence.ONE);
     console =
         new Console(
             new ConsoleSettings(

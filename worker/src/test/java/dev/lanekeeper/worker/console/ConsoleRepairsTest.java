@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.example.steps.StepsHandler;
 import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.api.ledger.OrderSource;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.config.Login;
 import dev.lanekeeper.worker.effect.OnUnknownEffect;
 import dev.lanekeeper.worker.message.RawMessage;
@@ -42,15 +42,15 @@ class ConsoleRepairsTest {
 
   @AutoClose
   private final ProcessingFixture fixture =
-      new ProcessingFixture(Engine.H2, OnExhausted.PARK, FirstSequence.ONE);
+      new ProcessingFixture(DatabaseProduct.H2, OnExhausted.PARK, FirstSequence.ONE);
 
   @AutoClose private @Nullable Console console;
 
   @Test
   void failureHasTheHandlersFramesAndCauses() throws Exception {
-    StepsJar.createTables(Engine.H2, fixture.database().jdbi());
+    StepsJar.createTables(DatabaseProduct.H2, fixture.database().jdbi());
     fixture.handlerDoes(new StepsHandler());
-    fixture.processToTheEnd(
+    fixture.processWithRetries(
         Messages.with(
             unsequenced("A", "1", "sql " + StepsJar.DUPLICATE), "CE_contenttype", "text/plain"));
 
@@ -93,7 +93,7 @@ class ConsoleRepairsTest {
   @Test
   void gapNamesAllMissingNumbers() throws Exception {
     LongStream.of(1, 4, 6, 100).forEach(sequence -> fixture.process(sequenced("A", sequence)));
-    fixture.hoursPass();
+    fixture.backdateGroups();
     fixture.processing().gapTimeout().parkOverdue();
 
     assertThat(open(false).get(GROUP))
@@ -104,7 +104,8 @@ class ConsoleRepairsTest {
   @Test
   void encodedIdsAreShownAndFoundAsText() throws Exception {
     fixture.handlerFails();
-    fixture.processToTheEnd(Messages.with(sequenced("A", 1), "CE_source", OrderSource.of("订单/7")));
+    fixture.processWithRetries(
+        Messages.with(sequenced("A", 1), "CE_source", OrderSource.of("订单/7")));
     FormClient client = open(false);
     String id = "/ledger/orders/订单%2F7#1";
 
@@ -119,7 +120,7 @@ class ConsoleRepairsTest {
       fixture.handlerFails();
       fixture.process(message);
       fixture.handlerSucceeds();
-      fixture.process(Messages.again(message, 2));
+      fixture.process(Messages.redelivered(message, 2));
     }
 
     assertThat(
@@ -133,7 +134,7 @@ class ConsoleRepairsTest {
 
   @Test
   void hiddenBodiesIncludeResultsAndResponses() throws Exception {
-    fixture.callsOutside(
+    fixture.useEffectHandler(
         (message, key) -> {
           if (message.messageGroup().equals("B")) {
             return Optional.of("secret result");
@@ -142,7 +143,7 @@ class ConsoleRepairsTest {
         },
         OnUnknownEffect.PARK);
     for (String group : List.of("A", "B", "C")) {
-      fixture.processToTheEnd(sequenced(group, 1, "\"secret payload\""));
+      fixture.processWithRetries(sequenced(group, 1, "\"secret payload\""));
     }
     new GroupOperations(fixture.database().jdbi())
         .skipHead(ProcessingFixture.key("C"), Operator.of("ada", ""));

@@ -8,14 +8,14 @@ import static org.awaitility.Awaitility.await;
 import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.config.Login;
 import dev.lanekeeper.worker.effect.OnUnknownEffect;
 import dev.lanekeeper.worker.operate.CommandHints;
 import dev.lanekeeper.worker.operate.WorkerSettings;
 import dev.lanekeeper.worker.operate.request.RequestClient;
 import dev.lanekeeper.worker.operate.request.RequestRunner;
-import dev.lanekeeper.worker.testing.CommandsHere;
+import dev.lanekeeper.worker.testing.InProcessCommands;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
 import dev.lanekeeper.worker.testing.TestRequests;
 import java.time.Duration;
@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 class ConsoleRequestsTest {
   private static final String TOKEN = "correct-horse-battery-staple";
 
-  @AutoClose private final StuckShop shop = new StuckShop(Engine.POSTGRESQL);
+  @AutoClose private final StuckShop shop = new StuckShop(DatabaseProduct.POSTGRESQL);
   private final ProcessingFixture fixture = shop.fixture();
 
   @Test
@@ -93,7 +93,7 @@ class ConsoleRequestsTest {
   private void assertSelects(String error, String... groups) throws Exception {
     String page = new FormClient(shop.url()).get("groups?error=" + Links.encoded(error));
     String output =
-        CommandsHere.worker(
+        InProcessCommands.worker(
                 List.of(
                     "groups",
                     "redrive",

@@ -6,7 +6,7 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.config.Login;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
 import dev.lanekeeper.worker.testing.TestDatabase;
@@ -24,7 +24,7 @@ class ConsoleSelectionTest {
 
   @BeforeAll
   static void start() {
-    shop = new StuckShop(Engine.H2, Optional.of(Login.withToken(TOKEN)));
+    shop = new StuckShop(DatabaseProduct.H2, Optional.of(Login.withToken(TOKEN)));
   }
 
   @Test
@@ -78,7 +78,7 @@ class ConsoleSelectionTest {
                 "insert into message_group (consumer_group, topic, name, state, last_sequence,"
                     + " held_count, changed_by, changed_at) select ?, 'test', concat('old-', x),"
                     + " 'waiting', 0, 0, 'worker', timestamp '2020-01-01 00:00:00' from "
-                    + TestDatabase.of(Engine.H2).numbersTo(1500),
+                    + TestDatabase.of(DatabaseProduct.H2).numbersTo(1500),
                 ProcessingFixture.CONSUMER_GROUP));
     try (Tab tab = new Tab(shop.url())) {
       tab.page().navigate(shop.url() + "groups?error=amount+is+not");

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Page;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.testing.BrokerExtension;
 import dev.lanekeeper.worker.testing.Endpoint;
 import dev.lanekeeper.worker.testing.FaultProxy;
@@ -65,13 +65,13 @@ class HeadlineIT {
       broker.createTopic(name, 1);
       broker.createGroup(name, true);
     }
-    database = new LedgerDatabase(Engine.POSTGRESQL, folder);
+    database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
     database.migrate();
-    database.use(jdbi -> StepsJar.createTables(Engine.POSTGRESQL, jdbi));
+    database.use(jdbi -> StepsJar.createTables(DatabaseProduct.POSTGRESQL, jdbi));
     databaseProxy = database.faultProxy();
     endpoint = new Endpoint();
-    endpointProxy = FaultProxy.before(endpoint.url().getAuthority());
-    brokerProxy = FaultProxy.before(broker.endpoints());
+    endpointProxy = FaultProxy.forwardingTo(endpoint.url().getAuthority());
+    brokerProxy = FaultProxy.forwardingTo(broker.endpoints());
     shop = new Programs(folder, broker, SHOP, SHOP).through(brokerProxy);
     billing = new Programs(folder, broker, BILLING, BILLING);
     shopSender = new Sender(broker.endpoints(), SHOP);
@@ -202,7 +202,7 @@ class HeadlineIT {
 
   /** Removes the shop's progress, as the restore of an early backup would. */
   private void commitsAreLost() {
-    database.tamper(
+    database.execute(
         """
         with offsets as (delete from settled_offset where consumer_group = 'headline-shop'),
              messages as (delete from inbox where consumer_group = 'headline-shop')
@@ -220,9 +220,9 @@ class HeadlineIT {
   }
 
   private void workerFreezes(JavaProcess worker) throws InterruptedException {
-    worker.standStill();
+    worker.suspend();
     expect(billing, "The state is unknown");
-    worker.goOn();
+    worker.resume();
     expect(billing, HEALTHY);
   }
 

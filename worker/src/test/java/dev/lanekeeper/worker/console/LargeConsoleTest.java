@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.program.database.Database;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.operate.CommandHints;
 import dev.lanekeeper.worker.testing.TestDatabases;
 import java.net.URI;
@@ -53,7 +53,7 @@ class LargeConsoleTest {
 
   @Test
   void everyPageIsQuick() throws Exception {
-    try (Database database = TestDatabases.create(Engine.POSTGRESQL)) {
+    try (Database database = TestDatabases.create(DatabaseProduct.POSTGRESQL)) {
       database.withoutTimeLimits().useHandle(LargeConsoleTest::fill);
       try (Console console =
           new Console(

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.api.RejectedMessageException;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.config.Login;
 import dev.lanekeeper.worker.testing.EachDatabase;
 import java.time.Duration;
@@ -28,8 +28,8 @@ class RedriveFormsTest {
   @AutoClose private final StuckShop shop;
   private final FormClient client;
 
-  RedriveFormsTest(Engine engine) {
-    shop = new StuckShop(engine, Optional.of(Login.withToken(TOKEN)));
+  RedriveFormsTest(DatabaseProduct product) {
+    shop = new StuckShop(product, Optional.of(Login.withToken(TOKEN)));
     client = new FormClient(shop.url());
   }
 

@@ -6,7 +6,7 @@ import static dev.lanekeeper.worker.testing.ProcessingFixture.key;
 
 import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.api.UnknownOutcomeException;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.config.Login;
 import dev.lanekeeper.worker.consumer.WorkerHealth;
 import dev.lanekeeper.worker.consumer.WorkerRow;
@@ -33,12 +33,12 @@ final class StuckShop implements AutoCloseable {
   private final Console console;
 
   /** Creates the fixture with a read-only console. */
-  StuckShop(Engine engine) {
-    this(engine, Optional.empty());
+  StuckShop(DatabaseProduct product) {
+    this(product, Optional.empty());
   }
 
-  StuckShop(Engine engine, Optional<Login> login) {
-    fixture = new ProcessingFixture(engine, OnExhausted.PARK, FirstSequence.ONE);
+  StuckShop(DatabaseProduct product, Optional<Login> login) {
+    fixture = new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE);
     for (int i = 1; i <= 40; i++) {
       fixture.process(sequenced("order-" + i, 1, "{\"amount\": 12.50}"));
     }
@@ -99,13 +99,13 @@ final class StuckShop implements AutoCloseable {
 
   /** Parks the group with an external call whose outcome is unknown. */
   void parkWithUnknownEffect(String group) {
-    fixture.callsOutside(
+    fixture.useEffectHandler(
         (message, key) -> {
           throw new UnknownOutcomeException("no answer from the bank", Duration.ZERO, null);
         },
         OnUnknownEffect.PARK);
-    fixture.processToTheEnd(sequenced(group, 1, "{\"amount\": 12.50}"));
-    fixture.callsNothingOutside();
+    fixture.processWithRetries(sequenced(group, 1, "{\"amount\": 12.50}"));
+    fixture.useTransactionalHandler();
   }
 
   ProcessingFixture fixture() {

@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.consumer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.program.database.Database;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.consumer.ReceivingPeriods.Period;
 import dev.lanekeeper.worker.testing.EachDatabase;
 import dev.lanekeeper.worker.testing.TestDatabases;
@@ -41,9 +41,9 @@ class ReceivingPeriodsTest {
 
   @ParameterizedTest
   @EachDatabase
-  void confirmationsExtendThePeriodAndAPauseBeginsAnother(Engine engine) {
+  void confirmationsExtendThePeriodAndAPauseBeginsAnother(DatabaseProduct product) {
     ReceivingPeriods periods = new ReceivingPeriods();
-    try (Database database = TestDatabases.create(engine)) {
+    try (Database database = TestDatabases.create(product)) {
       database
           .jdbi()
           .useHandle(

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.lanekeeper.program.jdbc.ApplicationSql;
 import dev.lanekeeper.program.jdbc.ConnectionChanges;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.program.jdbc.PlainStatements;
 import dev.lanekeeper.program.jdbc.SessionSettings;
 import dev.lanekeeper.program.jdbc.SessionTimeZone;
@@ -46,10 +46,10 @@ class ApplicationPoolTest {
     "MARIADB,true",
     "MARIADB,false"
   })
-  void workIsCommittedAndTheConnectionIsReturnedUnchanged(Engine engine, boolean autoCommit)
-      throws SQLException {
-    try (HikariDataSource pool = pool(engine, autoCommit)) {
-      List<Object> before = state(engine, pool);
+  void workIsCommittedAndTheConnectionIsReturnedUnchanged(
+      DatabaseProduct product, boolean autoCommit) throws SQLException {
+    try (HikariDataSource pool = pool(product, autoCommit)) {
+      List<Object> before = state(product, pool);
       SqlDatabase database = SqlDatabase.borrowing(pool, SETTINGS);
       new Schema(database).migrate();
       new Schema(database).requireCurrent();
@@ -62,7 +62,7 @@ class ApplicationPoolTest {
             insert(handle, "message");
             assertThat(handle.getTransactionIsolationLevel())
                 .isEqualTo(TransactionIsolationLevel.READ_COMMITTED);
-            assertThat(handle.select(sessionQuery(engine)).mapTo(String.class).one())
+            assertThat(handle.select(sessionQuery(product)).mapTo(String.class).one())
                 .startsWith("3");
           });
       assertThatThrownBy(
@@ -78,27 +78,27 @@ class ApplicationPoolTest {
 
       assertThat(TestDatabases.query(database.reading(), "select name from consumer_handler"))
           .containsExactlyInAnyOrder("statement", "transaction", "message");
-      assertThat(state(engine, pool)).isEqualTo(before);
+      assertThat(state(product, pool)).isEqualTo(before);
     }
   }
 
   @Test
   void connectionThatCannotBeRestoredIsReplaced() throws SQLException {
-    try (HikariDataSource pool = pool(Engine.MARIADB, true)) {
-      List<Object> before = state(Engine.MARIADB, pool);
+    try (HikariDataSource pool = pool(DatabaseProduct.MARIADB, true)) {
+      List<Object> before = state(DatabaseProduct.MARIADB, pool);
       try (Connection connection = pool.getConnection();
           ConnectionChanges changes = new ConnectionChanges(connection)) {
         changes.onClose(() -> PlainStatements.execute(connection, "set no_such_variable = 1"));
       }
-      assertThat(state(Engine.MARIADB, pool)).as("the session id").isNotEqualTo(before);
+      assertThat(state(DatabaseProduct.MARIADB, pool)).as("the session id").isNotEqualTo(before);
     }
   }
 
   @ParameterizedTest
   @EachDatabase
-  void statementsOfHandlersAreNotTranslated(Engine engine) throws SQLException {
+  void statementsOfHandlersAreNotTranslated(DatabaseProduct product) throws SQLException {
     String text = "current_timestamp from inbox fetch first 1 row only";
-    try (HikariDataSource pool = pool(engine, true);
+    try (HikariDataSource pool = pool(product, true);
         Handle handle = SqlDatabase.borrowing(pool, SETTINGS).jdbi().open()) {
       String result =
           ApplicationSql.run(
@@ -111,28 +111,28 @@ class ApplicationPoolTest {
     handle.execute("insert into consumer_handler (consumer_group, name) values ('g', ?)", name);
   }
 
-  private static HikariDataSource pool(Engine engine, boolean autoCommit) {
+  private static HikariDataSource pool(DatabaseProduct product, boolean autoCommit) {
     HikariDataSource pool = new HikariDataSource();
-    pool.setJdbcUrl(TestDatabases.newUrl(engine));
+    pool.setJdbcUrl(TestDatabases.newUrl(product));
     pool.setMaximumPoolSize(1);
     pool.setAutoCommit(autoCommit);
     pool.setTransactionIsolation("TRANSACTION_SERIALIZABLE");
     return pool;
   }
 
-  private static List<Object> state(Engine engine, DataSource pool) throws SQLException {
+  private static List<Object> state(DatabaseProduct product, DataSource pool) throws SQLException {
     try (Connection connection = pool.getConnection()) {
       return List.of(
           connection.getAutoCommit(),
           connection.getTransactionIsolation(),
           connection.getNetworkTimeout(),
-          PlainStatements.query(connection, sessionQuery(engine)));
+          PlainStatements.query(connection, sessionQuery(product)));
     }
   }
 
   /** Returns a query for the lock timeout, followed by other settings and the session id. */
-  private static String sessionQuery(Engine engine) {
-    return switch (engine) {
+  private static String sessionQuery(DatabaseProduct product) {
+    return switch (product) {
       case H2 -> "select concat_ws(' ', lock_timeout(), current_schema, session_id())";
       case POSTGRESQL ->
           """

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.DatabaseSettings;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.program.jdbc.SqlFailures;
 import dev.lanekeeper.worker.testing.EachDatabase;
 import dev.lanekeeper.worker.testing.TestDatabase;
@@ -31,17 +31,17 @@ class ConnectionTest {
 
   @ParameterizedTest
   @EachDatabase
-  void sessionIsInUtc(Engine engine) {
-    String zone = TestDatabase.of(engine).timeZone();
+  void sessionIsInUtc(DatabaseProduct product) {
+    String zone = TestDatabase.of(product).timeZone();
     inTimeZone(
         "Asia/Tokyo",
-        () -> assertThat(queryOne(TestDatabases.newUrl(engine), zone)).isEqualTo("UTC"));
+        () -> assertThat(queryOne(TestDatabases.newUrl(product), zone)).isEqualTo("UTC"));
   }
 
   /** AET is a Java alias for Australia/Sydney that PostgreSQL does not know. */
   @Test
   void connectsWithAJvmTimeZoneThatTheServerDoesNotKnow() {
-    String url = TestDatabases.newUrl(Engine.POSTGRESQL);
+    String url = TestDatabases.newUrl(DatabaseProduct.POSTGRESQL);
     inTimeZone(
         "AET",
         () -> {
@@ -63,7 +63,7 @@ class ConnectionTest {
 
   @Test
   void unresponsiveHostLeavesTimeToTryTheNextOne() throws Exception {
-    String url = TestDatabases.newUrl(Engine.POSTGRESQL);
+    String url = TestDatabases.newUrl(DatabaseProduct.POSTGRESQL);
     List<Socket> waiting = new ArrayList<>();
     try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       fillAcceptQueue(silent, waiting);
@@ -93,7 +93,8 @@ class ConnectionTest {
   @Test
   void passwordIsFetchedForEachNewConnection() throws Exception {
     AtomicInteger passwordReads = new AtomicInteger();
-    DatabaseSettings defaults = TestDatabases.settings(TestDatabases.newUrl(Engine.POSTGRESQL));
+    DatabaseSettings defaults =
+        TestDatabases.settings(TestDatabases.newUrl(DatabaseProduct.POSTGRESQL));
     DatabaseSettings settings =
         new DatabaseSettings(
             defaults.url(),
@@ -115,7 +116,7 @@ class ConnectionTest {
   /** The pool itself reports only a connection timeout. */
   @Test
   void outageReportsTheServersError() {
-    String url = TestDatabases.newUrl(Engine.POSTGRESQL);
+    String url = TestDatabases.newUrl(DatabaseProduct.POSTGRESQL);
     String role = "guest_of_" + url.replaceAll(".*/(\\w+)\\?.*", "$1");
     try (Database owner = Database.open(TestDatabases.settings(url))) {
       owner.jdbi().useHandle(handle -> handle.execute("create role " + role + " login"));

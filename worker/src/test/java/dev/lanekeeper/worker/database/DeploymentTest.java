@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.database.Database;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.program.testing.MariaDbProcess;
 import dev.lanekeeper.worker.store.Dialect;
-import dev.lanekeeper.worker.testing.CommandsHere;
 import dev.lanekeeper.worker.testing.EachDatabase;
+import dev.lanekeeper.worker.testing.InProcessCommands;
 import dev.lanekeeper.worker.testing.JavaProcess;
 import dev.lanekeeper.worker.testing.Messages;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
@@ -42,8 +42,9 @@ class DeploymentTest {
 
   @ParameterizedTest
   @EachDatabase
-  void olderProgramWorksUntilTheSchemaRequiresALaterOne(Engine engine) throws SQLException {
-    try (ProcessingFixture worker = new ProcessingFixture(engine, TestDatabases.newUrl(engine))) {
+  void olderProgramWorksUntilTheSchemaRequiresALaterOne(DatabaseProduct product)
+      throws SQLException {
+    try (ProcessingFixture worker = new ProcessingFixture(product, TestDatabases.newUrl(product))) {
       Schema schema = new Schema(worker.database());
       migrateAsLaterVersion(
           worker.database(), "V900__note.sql", "alter table inbox add column note varchar(9)");
@@ -65,8 +66,8 @@ class DeploymentTest {
 
   @ParameterizedTest
   @EnumSource(names = {"POSTGRESQL", "MARIADB"})
-  void migrationCanBeRepeatedAfterALockTimeout(Engine engine) {
-    String url = releasedDatabase(engine);
+  void migrationCanBeRepeatedAfterALockTimeout(DatabaseProduct product) {
+    String url = releasedDatabase(product);
     try (Database database = Database.open(TestDatabases.settings(url, Duration.ofSeconds(1)));
         Handle application = Jdbi.open(url)) {
       Schema schema = new Schema(database);
@@ -96,14 +97,14 @@ class DeploymentTest {
 
       for (String right : List.of("ALTER", "INSERT")) {
         administrator.execute("revoke " + right + " on shop.* from clerk");
-        JavaProcess.Result refused = CommandsHere.worker(migrate);
+        JavaProcess.Result refused = InProcessCommands.worker(migrate);
         assertThat(refused.stderr()).contains("migration 15", right + " command denied");
         assertThat(refused.exitCode()).isEqualTo(ExitCode.CONFIGURATION.code());
         flyway(url, RELEASED_VERSION).validate();
         administrator.execute("grant all on shop.* to clerk");
       }
 
-      assertThat(CommandsHere.worker(migrate).exitCode()).isZero();
+      assertThat(InProcessCommands.worker(migrate).exitCode()).isZero();
       flyway(url, "latest").validate();
     } finally {
       server.kill();
@@ -112,7 +113,7 @@ class DeploymentTest {
 
   @Test
   void failedRowOfAnEarlierVersionIsRemoved() {
-    String url = releasedDatabase(Engine.MARIADB);
+    String url = releasedDatabase(DatabaseProduct.MARIADB);
     try (Database database = Database.open(TestDatabases.settings(url))) {
       database
           .jdbi()
@@ -129,8 +130,8 @@ class DeploymentTest {
 
   @ParameterizedTest
   @EnumSource(names = {"POSTGRESQL", "MARIADB"})
-  void concurrentProcessesApplyEachMigrationOnce(Engine engine) {
-    try (Database database = Database.open(TestDatabases.settings(TestDatabases.newUrl(engine)))) {
+  void concurrentProcessesApplyEachMigrationOnce(DatabaseProduct product) {
+    try (Database database = Database.open(TestDatabases.settings(TestDatabases.newUrl(product)))) {
       Schema schema = new Schema(database);
       int pending = schema.pending();
       CompletableFuture<Integer> other = CompletableFuture.supplyAsync(schema::migrate);
@@ -141,22 +142,22 @@ class DeploymentTest {
 
   @ParameterizedTest
   @CsvSource({"POSTGRESQL,true", "POSTGRESQL,false", "MARIADB,true", "MARIADB,false"})
-  void workersAcceptThePrintedSql(Engine engine, boolean upgrade) throws Exception {
-    String url = upgrade ? releasedDatabase(engine) : TestDatabases.newUrl(engine);
+  void workersAcceptThePrintedSql(DatabaseProduct product, boolean upgrade) throws Exception {
+    String url = upgrade ? releasedDatabase(product) : TestDatabases.newUrl(product);
     String[] options = upgrade ? new String[0] : new String[] {"--schema", "Printed Schema"};
     List<String> print =
         Stream.concat(Stream.of("migrate", "--print", "--db", url), Stream.of(options)).toList();
     try (Database database = Database.open(TestDatabases.withOptions(url, options))) {
       Schema schema = new Schema(database);
       SchemaHistory before = schema.history();
-      String sql = CommandsHere.worker(print).stdout();
+      String sql = InProcessCommands.worker(print).stdout();
       assertThat(schema.history()).isEqualTo(before);
 
-      applyWithClient(engine, url, Files.writeString(folder.resolve("pending.sql"), sql));
+      applyWithClient(product, url, Files.writeString(folder.resolve("pending.sql"), sql));
 
       schema.requireCurrent();
       assertThat(schema.missing()).isEmpty();
-      assertThat(CommandsHere.worker(print).stdout().strip())
+      assertThat(InProcessCommands.worker(print).stdout().strip())
           .isEqualTo("-- Lanekeeper: no pending migrations");
     }
   }
@@ -164,16 +165,16 @@ class DeploymentTest {
   @Test
   void printingCreatesNoEmbeddedDatabase() {
     String url = "jdbc:h2:file:" + folder.resolve("new");
-    assertThat(CommandsHere.worker(List.of("migrate", "--print", "--db", url)).stderr())
+    assertThat(InProcessCommands.worker(List.of("migrate", "--print", "--db", url)).stderr())
         .contains("there is no database");
     assertThat(folder).isEmptyDirectory();
   }
 
-  private void applyWithClient(Engine engine, String url, Path script) throws Exception {
+  private void applyWithClient(DatabaseProduct product, String url, Path script) throws Exception {
     URI server = URI.create(url.substring("jdbc:".length()));
     String port = "--port=" + server.getPort();
     String name = server.getPath().substring(1);
-    if (engine == Engine.POSTGRESQL) {
+    if (product == DatabaseProduct.POSTGRESQL) {
       Tool.onThePath("psql", "postgresql-client")
           .run(
               folder,
@@ -205,9 +206,9 @@ class DeploymentTest {
     try (Handle handle = database.withoutTimeLimits().open()) {
       MigrationScript script =
           new MigrationScript(
-              database.engine(),
+              database.product(),
               database.sessionSettings(),
-              new FirstMigration(database).requireSchema(handle),
+              new MigrationPrecheck(database).requireSchema(handle),
               true,
               Map.of());
       new MigrationRunner(handle.getConnection(), script)
@@ -221,24 +222,24 @@ class DeploymentTest {
     flyway(url, "latest").validate();
   }
 
-  private static String releasedDatabase(Engine engine) {
-    String url = TestDatabases.newUrl(engine);
+  private static String releasedDatabase(DatabaseProduct product) {
+    String url = TestDatabases.newUrl(product);
     flyway(url, RELEASED_VERSION).migrate();
     return url;
   }
 
   /** Returns the tool with which released versions write and validate the history. */
   private static Flyway flyway(String url, String target) {
-    Engine engine = Engine.ofUrl(url).orElseThrow();
+    DatabaseProduct product = DatabaseProduct.ofUrl(url).orElseThrow();
     return Flyway.configure()
         .dataSource(url, null, null)
         .table(Schema.HISTORY)
         .target(target)
         .locations(
-            MigrationFiles.folders(engine).stream()
+            MigrationFiles.folders(product).stream()
                 .map(name -> "filesystem:../sql/" + name)
                 .toArray(String[]::new))
-        .placeholders(Jdbi.create(url).withHandle(Dialect.of(engine)::placeholders))
+        .placeholders(Jdbi.create(url).withHandle(Dialect.of(product)::placeholders))
         .load();
   }
 }

@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.DatabaseSettings;
 import dev.lanekeeper.program.database.EmbeddedServer;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.failure.FailureClassifier;
 import dev.lanekeeper.worker.process.Outcome;
 import dev.lanekeeper.worker.testing.H2Visitor;
@@ -42,7 +42,7 @@ class EmbeddedServerTest {
   EmbeddedServerTest(@TempDir Path folder) {
     url = "jdbc:h2:file:" + folder.resolve("orders");
     settings = TestDatabases.settings(url);
-    fixture = new ProcessingFixture(Engine.H2, url);
+    fixture = new ProcessingFixture(DatabaseProduct.H2, url);
     fixture.process(sequenced("A", 1));
     owner = fixture.database();
     server = owner.startServer().orElseThrow();
@@ -136,7 +136,7 @@ class EmbeddedServerTest {
   void frozenClientIsDisconnectedAfterTheIdleTimeout() throws Exception {
     reopenWithShortTimeout();
     try (JavaProcess client = startClient()) {
-      client.standStill();
+      client.suspend();
       await()
           .atMost(TIMEOUT)
           .ignoreExceptionsInstanceOf(JdbiException.class) // Busy until then.

@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.database;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.testing.H2Writer;
 import dev.lanekeeper.worker.testing.JavaProcess;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
@@ -50,7 +50,7 @@ class H2KillsTest {
 
   /** The handler's rows, the inbox and the group are written in one transaction. */
   private static long assertAtomicTransactions(String url) {
-    try (ProcessingFixture fixture = new ProcessingFixture(Engine.H2, url)) {
+    try (ProcessingFixture fixture = new ProcessingFixture(DatabaseProduct.H2, url)) {
       for (int i = 0; i < GROUPS; i++) {
         String group = H2Writer.group(i);
         List<String> effects = fixture.effects(group);

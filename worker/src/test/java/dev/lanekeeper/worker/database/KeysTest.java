@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.database;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.program.database.Database;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.testing.TestDatabases;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -12,7 +12,7 @@ class KeysTest {
 
   @Test
   void postgresqlIndexesUseALocaleIndependentCollation() {
-    try (Database database = TestDatabases.create(Engine.POSTGRESQL)) {
+    try (Database database = TestDatabases.create(DatabaseProduct.POSTGRESQL)) {
       List<String> others =
           database
               .reading()

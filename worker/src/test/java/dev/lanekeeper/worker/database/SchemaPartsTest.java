@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.database;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.program.database.Database;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.database.SchemaPart.Kind;
 import dev.lanekeeper.worker.testing.EachDatabase;
 import dev.lanekeeper.worker.testing.TestDatabase;
@@ -30,11 +30,11 @@ class SchemaPartsTest {
 
   @ParameterizedTest
   @EachDatabase
-  void listMatchesTheMigratedSchema(Engine engine) throws Exception {
-    try (Database database = TestDatabases.open(TestDatabases.newUrl(engine));
+  void listMatchesTheMigratedSchema(DatabaseProduct product) throws Exception {
+    try (Database database = TestDatabases.open(TestDatabases.newUrl(product));
         Connection connection = database.dataSource().getConnection()) {
       List<String> lines = describeSchema(database, connection);
-      assertGenerated(LISTS.resolve(SchemaParts.file(engine)), lines);
+      assertGenerated(LISTS.resolve(SchemaParts.file(product)), lines);
       assertGenerated(
           TABLE_LIST,
           lines.stream()
@@ -60,10 +60,10 @@ class SchemaPartsTest {
   /** A migration for one database is needed for the others, too. */
   @ParameterizedTest
   @EachDatabase
-  void everyDatabaseHasTheSameTablesAndColumns(Engine engine) {
-    assertThat(SchemaParts.ofMigrations(engine).parts())
+  void everyDatabaseHasTheSameTablesAndColumns(DatabaseProduct product) {
+    assertThat(SchemaParts.ofMigrations(product).parts())
         .containsAll(
-            SchemaParts.ofMigrations(Engine.H2).parts().stream()
+            SchemaParts.ofMigrations(DatabaseProduct.H2).parts().stream()
                 .filter(part -> part.kind() == Kind.TABLE || part.kind() == Kind.COLUMN)
                 .toList());
   }
@@ -76,7 +76,7 @@ class SchemaPartsTest {
         .checksums()
         .forEach(migration -> lines.add("MIGRATION " + migration));
     String schema = Objects.requireNonNullElse(connection.getSchema(), connection.getCatalog());
-    String names = TestDatabase.of(database.engine()).namesInSchema();
+    String names = TestDatabase.of(database.product()).namesInSchema();
     try (ResultSet rows = connection.createStatement().executeQuery(names)) {
       while (rows.next()) {
         if (!rows.getString(1).startsWith(Schema.HISTORY)) {
@@ -116,8 +116,8 @@ class SchemaPartsTest {
         "drop index effect_by_age | index on effect (consumer_group, state, changed_at)",
       })
   void missingSchemaObjectIsReported(String damage, String missing) {
-    assertMissing(Engine.H2, damage, missing);
-    assertMissing(Engine.POSTGRESQL, damage, missing);
+    assertMissing(DatabaseProduct.H2, damage, missing);
+    assertMissing(DatabaseProduct.POSTGRESQL, damage, missing);
   }
 
   @ParameterizedTest
@@ -130,15 +130,15 @@ class SchemaPartsTest {
         "drop index effect_by_age on effect | index on effect (consumer_group, state, changed_at)",
       })
   void missingSchemaObjectIsReportedOnMariaDb(String damage, String missing) {
-    assertMissing(Engine.MARIADB, damage, missing);
+    assertMissing(DatabaseProduct.MARIADB, damage, missing);
   }
 
-  private static void assertMissing(Engine engine, String damage, String missing) {
-    try (Database database = TestDatabases.create(engine)) {
+  private static void assertMissing(DatabaseProduct product, String damage, String missing) {
+    try (Database database = TestDatabases.create(product)) {
       Schema schema = new Schema(database);
       assertThat(schema.missing()).isEmpty();
       database.jdbi().useHandle(handle -> handle.execute(damage));
-      assertThat(schema.missing()).as(engine.name()).hasToString("[" + missing + "]");
+      assertThat(schema.missing()).as(product.name()).hasToString("[" + missing + "]");
     }
   }
 }

@@ -8,7 +8,7 @@ import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.DatabaseSettings;
 import dev.lanekeeper.program.jdbc.ApplicationSql;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.program.jdbc.SchemaName;
 import dev.lanekeeper.worker.doctor.InboxSize;
 import dev.lanekeeper.worker.testing.EachDatabase;
@@ -28,8 +28,8 @@ class SharedDatabaseTest {
 
   @ParameterizedTest
   @EachDatabase
-  void tablesAreCreatedBesideThoseOfTheApplication(Engine engine) {
-    try (Database database = open(TestDatabases.newUrl(engine), null)) {
+  void tablesAreCreatedBesideThoseOfTheApplication(DatabaseProduct product) {
+    try (Database database = open(TestDatabases.newUrl(product), null)) {
       execute(database, APPLICATION);
       Schema schema = new Schema(database);
       schema.migrate();
@@ -42,7 +42,7 @@ class SharedDatabaseTest {
 
   @Test
   void severalProcessesMayMigrateAtOnce() {
-    String url = TestDatabases.newUrl(Engine.POSTGRESQL);
+    String url = TestDatabases.newUrl(DatabaseProduct.POSTGRESQL);
     try (Database database = open(url, null)) {
       execute(database, APPLICATION);
     }
@@ -65,14 +65,15 @@ class SharedDatabaseTest {
   @ParameterizedTest
   @ValueSource(strings = {"lanekeeper", "Order Service", "a\"b'c", "select", "100%_äß"})
   void dedicatedSchemaMayHaveAnyName(String name) {
-    String url = TestDatabases.newUrl(Engine.POSTGRESQL);
+    String url = TestDatabases.newUrl(DatabaseProduct.POSTGRESQL);
     try (Database database = open(url, name)) {
       execute(database, "create table public.inbox (id int)");
       Schema schema = new Schema(database);
       schema.migrate();
       schema.requireCurrent();
       assertThat(schema.missing()).isEmpty();
-      assertThat(schema.place()).startsWith("in schema \"" + name + "\" of database \"test_");
+      assertThat(schema.describeLocation())
+          .startsWith("in schema \"" + name + "\" of database \"test_");
       assertThat(numbers(database, "select count(settlement) from inbox")).containsExactly(0);
     }
     try (Database without = open(url, null)) {
@@ -84,7 +85,7 @@ class SharedDatabaseTest {
   /** An application may have its own table named inbox, which its handlers must get. */
   @Test
   void handlerFindsTheTablesOfTheApplicationFirst() {
-    String url = TestDatabases.newUrl(Engine.POSTGRESQL);
+    String url = TestDatabases.newUrl(DatabaseProduct.POSTGRESQL);
     try (Database plain = open(url, null)) {
       execute(plain, "create schema sales; create table sales.inbox (letter int)");
       execute(plain, "insert into sales.inbox values (42)");
@@ -117,13 +118,13 @@ class SharedDatabaseTest {
   /** In MariaDB a schema is another database on the server. One transaction covers both. */
   @Test
   void mariaDbHasTheTablesInAnotherDatabase() {
-    String url = TestDatabases.newUrl(Engine.MARIADB);
+    String url = TestDatabases.newUrl(DatabaseProduct.MARIADB);
     try (Database database = open(url, "Order Service")) {
       Schema schema = new Schema(database);
       schema.migrate();
       schema.requireCurrent();
       assertThat(schema.missing()).isEmpty();
-      assertThat(schema.place()).isEqualTo("in database \"Order Service\"");
+      assertThat(schema.describeLocation()).isEqualTo("in database \"Order Service\"");
       assertThat(database.reading().withHandle(handle -> InboxSize.read(handle, "g")).bytes())
           .isPresent();
       database
@@ -166,7 +167,7 @@ class SharedDatabaseTest {
         "create table own (id int); create index inbox_old on own (id)|the index \"inbox_old\""
       })
   void nameClashIsReportedBeforeAnythingIsCreated(String taken) {
-    try (Database database = open(TestDatabases.newUrl(Engine.POSTGRESQL), null)) {
+    try (Database database = open(TestDatabases.newUrl(DatabaseProduct.POSTGRESQL), null)) {
       execute(database, taken.split("\\|")[0]);
       assertThatThrownBy(() -> new Schema(database).migrate())
           .isInstanceOfSatisfying(
@@ -182,7 +183,7 @@ class SharedDatabaseTest {
 
   @Test
   void missingPrivilegeErrorShowsTheGrantStatement() {
-    String url = TestDatabases.newUrl(Engine.POSTGRESQL);
+    String url = TestDatabases.newUrl(DatabaseProduct.POSTGRESQL);
     String role = "clerk_of_" + url.replaceAll(".*/(\\w+)\\?.*", "$1");
     try (Database owner = open(url, null)) {
       execute(owner, "create role " + role + " login");
@@ -219,7 +220,7 @@ class SharedDatabaseTest {
 
   @Test
   void migrationMayTakeLongerThanAStatementOfTheWorker() throws Exception {
-    try (Database database = open(TestDatabases.newUrl(Engine.POSTGRESQL), "own");
+    try (Database database = open(TestDatabases.newUrl(DatabaseProduct.POSTGRESQL), "own");
         var handle = database.withoutTimeLimits().open();
         var rows =
             handle

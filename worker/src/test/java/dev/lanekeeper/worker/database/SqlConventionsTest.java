@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.database;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.testing.EachDatabase;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,8 +25,8 @@ class SqlConventionsTest {
 
   @ParameterizedTest
   @EachDatabase
-  void breakingMigrationRaisesTheOldestVersion(Engine engine) {
-    for (Migration migration : MigrationFiles.read(engine)) {
+  void breakingMigrationRaisesTheOldestVersion(DatabaseProduct product) {
+    for (Migration migration : MigrationFiles.read(product)) {
       List<String> statements = migration.statements(Map.of());
       if (statements.stream().anyMatch(BREAKING.asPredicate())) {
         assertThat(statements.get(0))
@@ -41,13 +41,13 @@ class SqlConventionsTest {
 
   @ParameterizedTest
   @EachDatabase
-  void eachMigrationHasItsOwnNumber(Engine engine) {
-    assertThat(MigrationFiles.read(engine)).extracting(Migration::version).doesNotHaveDuplicates();
+  void eachMigrationHasItsOwnNumber(DatabaseProduct product) {
+    assertThat(MigrationFiles.read(product)).extracting(Migration::version).doesNotHaveDuplicates();
   }
 
   @Test
   void mariaDbMigrationsCanInsertTheirRowsAgain() {
-    for (Migration migration : MigrationFiles.read(Engine.MARIADB)) {
+    for (Migration migration : MigrationFiles.read(DatabaseProduct.MARIADB)) {
       assertThat(migration.statements(Map.of()))
           .as("%s is repeated after a failure; write 'insert ignore into'", migration.file())
           .noneMatch(sql -> sql.startsWith("insert into"));
@@ -65,7 +65,8 @@ class SqlConventionsTest {
   @Test
   void everyTableNameCanBeQualified() throws IOException {
     String table =
-        SchemaParts.ofMigrations(Engine.H2).names().stream().collect(joining("|", "(", ")\\b"));
+        SchemaParts.ofMigrations(DatabaseProduct.H2).names().stream()
+            .collect(joining("|", "(", ")\\b"));
     Pattern commaJoin = Pattern.compile("(?m)^[^*/\\n]*\\b(from|using) \\w+( \\w+)?,\\s+" + table);
     try (Stream<Path> files =
         Stream.concat(

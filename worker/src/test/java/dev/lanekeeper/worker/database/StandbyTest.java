@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.program.database.Database;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.testing.TestDatabases;
 import java.time.Duration;
 import java.util.List;
@@ -15,7 +15,7 @@ class StandbyTest {
 
   @Test
   void connectionThatRefusesAWriteIsNotUsedAgain() {
-    try (Database database = TestDatabases.create(Engine.POSTGRESQL)) {
+    try (Database database = TestDatabases.create(DatabaseProduct.POSTGRESQL)) {
       int backend =
           database
               .jdbi()

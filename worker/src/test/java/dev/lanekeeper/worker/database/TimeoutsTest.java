@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.DatabaseSettings;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.testing.TestDatabases;
 import java.io.IOException;
 import java.sql.Connection;
@@ -23,7 +23,7 @@ class TimeoutsTest {
 
   @Test
   void everyConnectionToPostgresqlHasItsTimeouts() throws SQLException {
-    try (Database database = Database.open(settings(Engine.POSTGRESQL))) {
+    try (Database database = Database.open(settings(DatabaseProduct.POSTGRESQL))) {
       List<Connection> all = new ArrayList<>();
       for (int i = 0; i < CONNECTIONS; i++) {
         all.add(database.dataSource().getConnection());
@@ -41,7 +41,7 @@ class TimeoutsTest {
 
   @Test
   void everyConnectionToH2HasItsLockTimeout() throws SQLException {
-    try (Database database = Database.open(settings(Engine.H2))) {
+    try (Database database = Database.open(settings(DatabaseProduct.H2))) {
       List<Connection> all = new ArrayList<>();
       for (int i = 0; i < CONNECTIONS; i++) {
         all.add(database.dataSource().getConnection());
@@ -55,7 +55,7 @@ class TimeoutsTest {
 
   @Test
   void postgresqlThatStallsWithoutAResetFreesTheThread() throws Exception {
-    try (Database database = Database.open(settings(Engine.POSTGRESQL));
+    try (Database database = Database.open(settings(DatabaseProduct.POSTGRESQL));
         Connection connection = database.dataSource().getConnection()) {
       String backend = queryOne(connection, "select pg_backend_pid()");
       signal("STOP", backend);
@@ -73,7 +73,7 @@ class TimeoutsTest {
 
   @Test
   void idleTransactionIsTerminatedAndReleasesItsLocks() throws Exception {
-    try (Database database = Database.open(settings(Engine.POSTGRESQL))) {
+    try (Database database = Database.open(settings(DatabaseProduct.POSTGRESQL))) {
       database.jdbi().useHandle(handle -> handle.execute("create table t (n int)"));
       database.jdbi().useHandle(handle -> handle.execute("insert into t values (1)"));
       try (Connection idle = database.dataSource().getConnection()) {
@@ -101,7 +101,7 @@ class TimeoutsTest {
 
   @Test
   void socketTimeoutIsLongerThanTheStatementTimeout() {
-    DatabaseSettings settings = settings(Engine.H2);
+    DatabaseSettings settings = settings(DatabaseProduct.H2);
     assertThat(settings.session().socketTimeout()).isEqualTo(Duration.ofSeconds(3));
     assertThat(withStatementTimeout(Duration.ofSeconds(30)).session().socketTimeout())
         .isEqualTo(Duration.ofSeconds(40));
@@ -120,9 +120,9 @@ class TimeoutsTest {
         Duration.ofSeconds(1));
   }
 
-  private static DatabaseSettings settings(Engine engine) {
+  private static DatabaseSettings settings(DatabaseProduct product) {
     return new DatabaseSettings(
-        TestDatabases.newUrl(engine),
+        TestDatabases.newUrl(product),
         Optional.empty(),
         Optional.empty(),
         CONNECTIONS,

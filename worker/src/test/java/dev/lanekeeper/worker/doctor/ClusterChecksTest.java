@@ -3,8 +3,8 @@ package dev.lanekeeper.worker.doctor;
 import static dev.lanekeeper.worker.doctor.DoctorTest.NEEDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.broker.Answer;
 import dev.lanekeeper.program.broker.GroupSettings;
+import dev.lanekeeper.program.broker.ProbeResult;
 import dev.lanekeeper.program.broker.TopicRoute;
 import dev.lanekeeper.worker.backlog.BrokerConfig;
 import dev.lanekeeper.worker.backlog.ClusterReader.Member;
@@ -74,32 +74,32 @@ class ClusterChecksTest {
 
   @Test
   void retriesOfHostedServicesAreAccepted() {
-    assertShows(new RetriesCheck(answers(ORDERED), NEEDS), Severity.OK, "1000");
+    assertShows(new RetriesCheck(responses(ORDERED), NEEDS), Severity.OK, "1000");
     assertShows(
-        new RetriesCheck(answers(new GroupSettings(true, 999)), NEEDS), Severity.WARNING, "999");
+        new RetriesCheck(responses(new GroupSettings(true, 999)), NEEDS), Severity.WARNING, "999");
   }
 
   @Test
   void groupWithDefaultSettingsMayHaveBeenCreatedByTheCheck() {
     assertShows(
-        new GroupCheck(answers(UNORDERED), NEEDS, () -> false),
+        new GroupCheck(responses(UNORDERED), NEEDS, () -> false),
         Severity.NOTE,
         "even by this check",
         "deleteSubGroup");
   }
 
-  private static Answer<TopicRoute> route(Map<String, Integer> brokers) {
-    return new Answer.Given<>(new TopicRoute(16, brokers, Set.of("FIFO"), "h:1"));
+  private static ProbeResult<TopicRoute> route(Map<String, Integer> brokers) {
+    return new ProbeResult.Given<>(new TopicRoute(16, brokers, Set.of("FIFO"), "h:1"));
   }
 
-  private static BrokerAnswers answers(GroupSettings settings) {
-    return new BrokerAnswers(
-        List.of(new BrokerAnswers.ProxyResponse("h:1", route(Map.of("a", 1)))),
-        new Answer.Given<>(settings));
+  private static BrokerResponses responses(GroupSettings settings) {
+    return new BrokerResponses(
+        List.of(new BrokerResponses.ProxyResponse("h:1", route(Map.of("a", 1)))),
+        new ProbeResult.Given<>(settings));
   }
 
   private static Check cluster(Member... brokers) {
-    return new ClusterCheck(new Answer.Given<>(List.of(brokers)), "group");
+    return new ClusterCheck(new ProbeResult.Given<>(List.of(brokers)), "group");
   }
 
   private static void assertShows(Check check, Severity severity, String... texts) {

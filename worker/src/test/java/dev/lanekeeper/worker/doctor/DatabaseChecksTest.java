@@ -7,7 +7,7 @@ import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.DatabaseSettings;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.database.Schema;
 import dev.lanekeeper.worker.testing.EachDatabase;
 import dev.lanekeeper.worker.testing.TestDatabases;
@@ -23,8 +23,8 @@ class DatabaseChecksTest {
 
   @ParameterizedTest
   @EachDatabase
-  void sessionWithTheWorkersSettingsPasses(Engine engine) {
-    try (Database database = oneConnection(TestDatabases.newUrl(engine))) {
+  void sessionWithTheWorkersSettingsPasses(DatabaseProduct product) {
+    try (Database database = oneConnection(TestDatabases.newUrl(product))) {
       assertThat(new SessionCheck(database).examine())
           .singleElement()
           .extracting(Finding::severity)
@@ -49,7 +49,7 @@ class DatabaseChecksTest {
             + " | idle_in_transaction_session_timeout is lost | --db-sessions shared"
       })
   void sessionThatLostItsSettingsIsAnError(String change, String problem, String fix) {
-    try (Database database = oneConnection(TestDatabases.newUrl(Engine.POSTGRESQL))) {
+    try (Database database = oneConnection(TestDatabases.newUrl(DatabaseProduct.POSTGRESQL))) {
       database.jdbi().useHandle(handle -> handle.execute(change));
       assertThat(new SessionCheck(database).examine())
           .singleElement()
@@ -57,7 +57,7 @@ class DatabaseChecksTest {
               found -> {
                 assertThat(found.severity()).isEqualTo(Severity.ERROR);
                 assertThat(found.what()).contains(problem);
-                assertThat(found.mend()).contains(fix);
+                assertThat(found.remedy()).contains(fix);
               });
     }
   }
@@ -70,7 +70,7 @@ class DatabaseChecksTest {
         "set session binlog_format = 'STATEMENT' | the binary log has statements"
       })
   void unsafeMariaDbSessionIsAnError(String change, String problem) {
-    try (Database database = oneConnection(TestDatabases.newUrl(Engine.MARIADB))) {
+    try (Database database = oneConnection(TestDatabases.newUrl(DatabaseProduct.MARIADB))) {
       database.jdbi().useHandle(handle -> handle.execute(change));
       assertThat(new SessionCheck(database).examine())
           .singleElement()
@@ -84,8 +84,8 @@ class DatabaseChecksTest {
 
   @ParameterizedTest
   @EachDatabase
-  void schemaThatRequiresALaterVersionIsNeitherUsedNorMigrated(Engine engine) {
-    try (Database database = TestDatabases.create(engine)) {
+  void schemaThatRequiresALaterVersionIsNeitherUsedNorMigrated(DatabaseProduct product) {
+    try (Database database = TestDatabases.create(product)) {
       assertThat(new SchemaCheck(database, DoctorTest.NEEDS).examine())
           .singleElement()
           .extracting(Finding::severity)
@@ -102,7 +102,7 @@ class DatabaseChecksTest {
               found -> {
                 assertThat(found.severity()).isEqualTo(Severity.ERROR);
                 assertThat(found.what()).contains("newer", "999 (of a later version)");
-                assertThat(found.mend()).contains("worker.jar that belongs to the schema");
+                assertThat(found.remedy()).contains("worker.jar that belongs to the schema");
               });
       Schema schema = new Schema(database);
       for (Runnable use : List.<Runnable>of(schema::requireCurrent, schema::migrate)) {
@@ -118,20 +118,20 @@ class DatabaseChecksTest {
   /** Covers durability, the connection limit and read-only mode. */
   @Test
   void unsafeMariaDbServerSettingsAreReported() {
-    try (Database database = TestDatabases.create(Engine.MARIADB)) {
+    try (Database database = TestDatabases.create(DatabaseProduct.MARIADB)) {
       assertThat(new SessionCheck(database).examine())
           .extracting(Finding::severity)
           .containsExactly(Severity.OK);
       assertThat(new DurabilityCheck(database).examine())
           .hasSize(2)
           .allSatisfy(found -> assertThat(found.severity()).isEqualTo(Severity.WARNING))
-          .extracting(Finding::mend)
+          .extracting(Finding::remedy)
           .satisfiesExactly(
               first -> assertThat(first).contains("innodb_flush_log_at_trx_commit = 1"),
               second -> assertThat(second).contains("sync_binlog = 1"));
-      assertThat(new PoolCheck(database, needs(10_000)).examine())
+      assertThat(new PoolCheck(database, checkContext(10_000)).examine())
           .singleElement()
-          .satisfies(found -> assertThat(found.mend()).contains("max_connections"));
+          .satisfies(found -> assertThat(found.remedy()).contains("max_connections"));
 
       database.jdbi().useHandle(handle -> handle.execute("set global read_only = 1"));
       try {
@@ -146,7 +146,7 @@ class DatabaseChecksTest {
 
   @Test
   void schemaChangedByHandIsNotUsed() {
-    try (Database database = TestDatabases.create(Engine.H2)) {
+    try (Database database = TestDatabases.create(DatabaseProduct.H2)) {
       database
           .jdbi()
           .useHandle(
@@ -168,22 +168,22 @@ class DatabaseChecksTest {
   @ParameterizedTest
   @CsvSource({"17,OK,''", "16,WARNING,--db-pool-size 17", "4,WARNING,--db-pool-size 17"})
   void poolThatIsTooSmallForTheHandlersIsReported(int size, Severity severity, String fix) {
-    try (Database database = oneConnection(TestDatabases.newUrl(Engine.POSTGRESQL))) {
-      assertThat(new PoolCheck(database, needs(size)).examine())
+    try (Database database = oneConnection(TestDatabases.newUrl(DatabaseProduct.POSTGRESQL))) {
+      assertThat(new PoolCheck(database, checkContext(size)).examine())
           .singleElement()
           .satisfies(
               found -> {
                 assertThat(found.severity()).isEqualTo(severity);
                 assertThat(found.what()).startsWith(size + " ");
-                assertThat(found.mend()).startsWith(fix);
+                assertThat(found.remedy()).startsWith(fix);
               });
     }
   }
 
   @Test
   void embeddedDatabaseReportsThatOneHandlerRunsAtATime() {
-    try (Database database = oneConnection(TestDatabases.newUrl(Engine.H2))) {
-      assertThat(new PoolCheck(database, needs(19)).examine())
+    try (Database database = oneConnection(TestDatabases.newUrl(DatabaseProduct.H2))) {
+      assertThat(new PoolCheck(database, checkContext(19)).examine())
           .singleElement()
           .satisfies(
               found -> {
@@ -195,21 +195,21 @@ class DatabaseChecksTest {
 
   @Test
   void poolAboveTheServersConnectionLimitIsReported() {
-    try (Database database = oneConnection(TestDatabases.newUrl(Engine.POSTGRESQL))) {
-      assertThat(new PoolCheck(database, needs(10_000)).examine())
+    try (Database database = oneConnection(TestDatabases.newUrl(DatabaseProduct.POSTGRESQL))) {
+      assertThat(new PoolCheck(database, checkContext(10_000)).examine())
           .singleElement()
           .satisfies(
               found -> {
                 assertThat(found.severity()).isEqualTo(Severity.WARNING);
                 assertThat(found.what()).contains("may grow to 10000", "connections left");
-                assertThat(found.mend()).contains("max_connections");
+                assertThat(found.remedy()).contains("max_connections");
               });
     }
   }
 
-  private static Needs needs(int poolSize) {
-    Needs defaults = DoctorTest.NEEDS;
-    return new Needs(
+  private static CheckContext checkContext(int poolSize) {
+    CheckContext defaults = DoctorTest.NEEDS;
+    return new CheckContext(
         defaults.topic(),
         defaults.consumerGroup(),
         false,
@@ -239,7 +239,7 @@ class DatabaseChecksTest {
                     values (999, '999', 'of a later version', 'SQL', 'V999__of_a_later_version.sql',
                             1, 'somebody', 1, true)
                     """
-                        .replace('"', database.engine() == Engine.MARIADB ? '`' : '"')));
+                        .replace('"', database.product() == DatabaseProduct.MARIADB ? '`' : '"')));
   }
 
   private static Database oneConnection(String url) {

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.program.broker.Answer;
 import dev.lanekeeper.program.broker.ClientFailure;
 import dev.lanekeeper.program.broker.GroupSettings;
 import dev.lanekeeper.program.broker.NameServers;
+import dev.lanekeeper.program.broker.ProbeResult;
 import dev.lanekeeper.program.broker.TopicRoute;
-import dev.lanekeeper.worker.backlog.TopicReader.Kept;
+import dev.lanekeeper.worker.backlog.TopicReader.BrokerRetention;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -21,8 +21,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class DoctorTest {
-  static final Needs NEEDS =
-      new Needs(
+  static final CheckContext NEEDS =
+      new CheckContext(
           "topic",
           "group",
           false,
@@ -67,15 +67,15 @@ class DoctorTest {
   @ParameterizedTest
   @CsvSource({"REFUSED,UNREACHABLE", "BROKER_ERROR,UNREACHABLE", "UNAUTHORIZED,NOTE"})
   void topicAndGroupChecksDoNotPassWithoutABrokerResponse(ClientFailure kind, Severity severity) {
-    BrokerAnswers answers =
-        new BrokerAnswers(
-            List.of(new BrokerAnswers.ProxyResponse("h:1", new Answer.Failed<>(kind, "no"))),
-            new Answer.Failed<>(kind, "no"));
-    assertThat(new TopicCheck(answers, NEEDS).examine())
+    BrokerResponses responses =
+        new BrokerResponses(
+            List.of(new BrokerResponses.ProxyResponse("h:1", new ProbeResult.Failed<>(kind, "no"))),
+            new ProbeResult.Failed<>(kind, "no"));
+    assertThat(new TopicCheck(responses, NEEDS).examine())
         .singleElement()
         .extracting(Finding::severity)
         .isEqualTo(severity);
-    assertThat(new GroupCheck(answers, NEEDS, () -> false).examine())
+    assertThat(new GroupCheck(responses, NEEDS, () -> false).examine())
         .singleElement()
         .extracting(Finding::severity)
         .isEqualTo(severity);
@@ -83,43 +83,46 @@ class DoctorTest {
 
   @Test
   void refusedCredentialsAreReported() {
-    BrokerAnswers answers =
-        new BrokerAnswers(
+    BrokerResponses responses =
+        new BrokerResponses(
             List.of(
-                new BrokerAnswers.ProxyResponse(
-                    "h:1", new Answer.Failed<>(ClientFailure.UNAUTHORIZED, "no"))),
-            new Answer.Failed<>(ClientFailure.UNAUTHORIZED, "no"));
-    assertThat(new CredentialsCheck(answers, NEEDS, true).examine())
+                new BrokerResponses.ProxyResponse(
+                    "h:1", new ProbeResult.Failed<>(ClientFailure.UNAUTHORIZED, "no"))),
+            new ProbeResult.Failed<>(ClientFailure.UNAUTHORIZED, "no"));
+    assertThat(new CredentialsCheck(responses, NEEDS, true).examine())
         .singleElement()
         .satisfies(
             found -> {
               assertThat(found.severity()).isEqualTo(Severity.ERROR);
-              assertThat(found.mend()).contains("LANEKEEPER_ACCESS_KEY", "Topic:topic,Group:group");
+              assertThat(found.remedy())
+                  .contains("LANEKEEPER_ACCESS_KEY", "Topic:topic,Group:group");
             });
-    assertThat(new CredentialsCheck(answers, NEEDS, false).examine())
+    assertThat(new CredentialsCheck(responses, NEEDS, false).examine())
         .singleElement()
         .satisfies(
             found -> {
               assertThat(found.severity()).isEqualTo(Severity.ERROR);
               assertThat(found.what()).contains("requires credentials, and none are set");
-              assertThat(found.mend()).contains("LANEKEEPER_ACCESS_KEY").doesNotContain("mqadmin");
+              assertThat(found.remedy())
+                  .contains("LANEKEEPER_ACCESS_KEY")
+                  .doesNotContain("mqadmin");
             });
   }
 
   /** The same errors occur while the only broker is down, so a supervisor must retry. */
   @Test
   void unknownTopicAndGroupCountAsUnavailable() {
-    BrokerAnswers answers =
-        new BrokerAnswers(
+    BrokerResponses responses =
+        new BrokerResponses(
             List.of(
-                new BrokerAnswers.ProxyResponse(
-                    "h:1", new Answer.Failed<>(ClientFailure.TOPIC_NOT_FOUND, "no"))),
-            new Answer.Failed<>(ClientFailure.STREAM_COMPLETED, "no"));
+                new BrokerResponses.ProxyResponse(
+                    "h:1", new ProbeResult.Failed<>(ClientFailure.TOPIC_NOT_FOUND, "no"))),
+            new ProbeResult.Failed<>(ClientFailure.STREAM_COMPLETED, "no"));
     assertThat(
             new Doctor(
                     List.of(
-                        new TopicCheck(answers, NEEDS),
-                        new GroupCheck(answers, NEEDS, () -> false)))
+                        new TopicCheck(responses, NEEDS),
+                        new GroupCheck(responses, NEEDS, () -> false)))
                 .examine()
                 .exitCode())
         .isEqualTo(ExitCode.UNAVAILABLE);
@@ -131,43 +134,43 @@ class DoctorTest {
   void missingGroupCountsAsUnreachableIfItHasReceivedBefore(
       boolean receivedBefore, Severity severity) {
     TopicRoute route = new TopicRoute(16, Map.of("a", 1), Set.of("FIFO"), "h:1");
-    BrokerAnswers answers =
-        new BrokerAnswers(
-            List.of(new BrokerAnswers.ProxyResponse("h:1", new Answer.Given<>(route))),
-            new Answer.Failed<>(ClientFailure.CONSUMER_GROUP_NOT_FOUND, "no"));
-    assertThat(new GroupCheck(answers, NEEDS, () -> receivedBefore).examine())
+    BrokerResponses responses =
+        new BrokerResponses(
+            List.of(new BrokerResponses.ProxyResponse("h:1", new ProbeResult.Given<>(route))),
+            new ProbeResult.Failed<>(ClientFailure.CONSUMER_GROUP_NOT_FOUND, "no"));
+    assertThat(new GroupCheck(responses, NEEDS, () -> receivedBefore).examine())
         .singleElement()
         .satisfies(
             found -> {
               assertThat(found.severity()).isEqualTo(severity);
-              assertThat(found.mend()).contains("mqadmin updateSubGroup");
+              assertThat(found.remedy()).contains("mqadmin updateSubGroup");
             });
   }
 
   @Test
   void fixForAnUnorderedTopicIsANewTopic() {
     TopicRoute route = new TopicRoute(48, Map.of("a", 1), Set.of("DELAY"), "h:1");
-    BrokerAnswers answers =
-        new BrokerAnswers(
-            List.of(new BrokerAnswers.ProxyResponse("h:1", new Answer.Given<>(route))),
-            new Answer.Given<>(new GroupSettings(true, 10_000)));
-    assertThat(new TopicCheck(answers, NEEDS).examine())
+    BrokerResponses responses =
+        new BrokerResponses(
+            List.of(new BrokerResponses.ProxyResponse("h:1", new ProbeResult.Given<>(route))),
+            new ProbeResult.Given<>(new GroupSettings(true, 10_000)));
+    assertThat(new TopicCheck(responses, NEEDS).examine())
         .singleElement()
         .satisfies(
             found ->
-                assertThat(found.mend())
+                assertThat(found.remedy())
                     .endsWith("-t NEW_TOPIC -r 16 -w 16 -a +message.type=FIFO"));
   }
 
   @Test
   void tlsFindingMentionsTheUncheckedCertificate() {
-    BrokerAnswers answers =
-        new BrokerAnswers(
+    BrokerResponses responses =
+        new BrokerResponses(
             List.of(
-                new BrokerAnswers.ProxyResponse(
-                    "h:1", new Answer.Failed<>(ClientFailure.TOPIC_NOT_FOUND, "no"))),
-            new Answer.Failed<>(ClientFailure.TOPIC_NOT_FOUND, "no"));
-    assertThat(new EndpointsCheck(answers, true).examine())
+                new BrokerResponses.ProxyResponse(
+                    "h:1", new ProbeResult.Failed<>(ClientFailure.TOPIC_NOT_FOUND, "no"))),
+            new ProbeResult.Failed<>(ClientFailure.TOPIC_NOT_FOUND, "no"));
+    assertThat(new EndpointsCheck(responses, true).examine())
         .singleElement()
         .satisfies(
             found ->
@@ -178,16 +181,16 @@ class DoctorTest {
   @ParameterizedTest
   @CsvSource({"TLS_MISMATCH,true,ERROR,--no-tls", "TLS_MISMATCH,false,ERROR,--tls"})
   void tlsMismatchIsReported(ClientFailure kind, boolean tls, Severity severity, String fix) {
-    BrokerAnswers answers =
-        new BrokerAnswers(
-            List.of(new BrokerAnswers.ProxyResponse("h:1", new Answer.Failed<>(kind, "no"))),
-            new Answer.Failed<>(kind, "no"));
-    assertThat(new EndpointsCheck(answers, tls).examine())
+    BrokerResponses responses =
+        new BrokerResponses(
+            List.of(new BrokerResponses.ProxyResponse("h:1", new ProbeResult.Failed<>(kind, "no"))),
+            new ProbeResult.Failed<>(kind, "no"));
+    assertThat(new EndpointsCheck(responses, tls).examine())
         .singleElement()
         .satisfies(
             found -> {
               assertThat(found.severity()).isEqualTo(severity);
-              assertThat(found.mend()).startsWith(fix);
+              assertThat(found.remedy()).startsWith(fix);
             });
   }
 
@@ -214,8 +217,8 @@ class DoctorTest {
 
   @Test
   void invisibleTimeBelowTheStatementTimeoutIsReported() {
-    Needs tight =
-        new Needs(
+    CheckContext tight =
+        new CheckContext(
             "topic",
             "group",
             false,
@@ -235,7 +238,7 @@ class DoctorTest {
         .satisfies(
             found -> {
               assertThat(found.severity()).isEqualTo(Severity.WARNING);
-              assertThat(found.mend()).isEqualTo("--invisible-time 30s");
+              assertThat(found.remedy()).isEqualTo("--invisible-time 30s");
             });
   }
 
@@ -247,10 +250,11 @@ class DoctorTest {
   void brokerRetentionBeyondTheRedeliveryHorizonIsReported(
       int hours, Severity severity, String fix) {
     Finding found =
-        new RetentionCheck(NEEDS).evaluate(new Kept("broker-a", Duration.ofHours(hours)));
+        new RetentionCheck(NEEDS)
+            .evaluate(new BrokerRetention("broker-a", Duration.ofHours(hours)));
     assertThat(found.severity()).isEqualTo(severity);
     assertThat(found.what()).contains("broker-a keeps messages for " + hours + " h");
-    assertThat(found.mend()).startsWith(fix);
+    assertThat(found.remedy()).startsWith(fix);
   }
 
   @Test
@@ -261,7 +265,7 @@ class DoctorTest {
     Finding found = check.evaluate(7);
     assertThat(found.severity()).isEqualTo(Severity.NOTE);
     assertThat(found.what()).contains("would skip 7 messages");
-    assertThat(found.mend()).contains("resetOffsetByTime", "-g group -t topic -s 0");
+    assertThat(found.remedy()).contains("resetOffsetByTime", "-g group -t topic -s 0");
   }
 
   private record FailingCheck(RuntimeException failure) implements Check {

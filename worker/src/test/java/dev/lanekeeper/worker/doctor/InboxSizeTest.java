@@ -4,7 +4,7 @@ import static dev.lanekeeper.worker.testing.Messages.sequenced;
 import static dev.lanekeeper.worker.testing.ProcessingFixture.CONSUMER_GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.testing.EachDatabase;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
 import dev.lanekeeper.worker.testing.TestDatabases;
@@ -17,9 +17,9 @@ class InboxSizeTest {
 
   @ParameterizedTest
   @EachDatabase
-  void sizeAndGrowthAreKnownWithoutCounting(Engine engine) {
+  void sizeAndGrowthAreKnownWithoutCounting(DatabaseProduct product) {
     try (ProcessingFixture fixture =
-        new ProcessingFixture(engine, TestDatabases.newUrl(engine, folder))) {
+        new ProcessingFixture(product, TestDatabases.newUrl(product, folder))) {
       assertThat(read(fixture).bytesPerDay()).isEmpty();
       fixture.process(sequenced("A", 1));
       fixture

@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.program.database.Database;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.testing.TestDatabases;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class PacketSizeCheckTest {
   @Test
   void warnsIfTheLargestMessageDoesNotFit() {
-    String url = TestDatabases.newUrl(Engine.MARIADB);
+    String url = TestDatabases.newUrl(DatabaseProduct.MARIADB);
     assertThat(examine(url).severity()).isEqualTo(Severity.OK);
     try (Handle administrator = Jdbi.open(url)) {
       administrator.execute("set global max_allowed_packet = 4194304");

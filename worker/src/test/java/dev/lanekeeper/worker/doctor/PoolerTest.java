@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lanekeeper.program.database.Database;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.database.Schema;
 import dev.lanekeeper.worker.testing.PgBouncer;
 import dev.lanekeeper.worker.testing.TestDatabases;
@@ -26,7 +26,7 @@ class PoolerTest {
       """;
 
   @TempDir Path folder = Path.of("");
-  private final String url = TestDatabases.newUrl(Engine.POSTGRESQL);
+  private final String url = TestDatabases.newUrl(DatabaseProduct.POSTGRESQL);
 
   @ParameterizedTest
   @CsvSource({

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.jdbc.ApplicationSql;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.database.Schema;
 import dev.lanekeeper.worker.testing.EachDatabase;
 import dev.lanekeeper.worker.testing.TestDatabases;
@@ -25,8 +25,8 @@ class ServerSettingsTest {
 
   @ParameterizedTest
   @EachDatabase
-  void sessionTimeZoneAffectsHandlersButNotStoredTimestamps(Engine engine) {
-    try (Database utc = TestDatabases.create(engine);
+  void sessionTimeZoneAffectsHandlersButNotStoredTimestamps(DatabaseProduct product) {
+    try (Database utc = TestDatabases.create(product);
         Database east =
             Database.open(
                 TestDatabases.withOptions(
@@ -55,7 +55,7 @@ class ServerSettingsTest {
 
   @Test
   void doctorWarnsAboutTheServersZoneUntilOneIsChosen() {
-    String url = TestDatabases.newUrl(Engine.MARIADB);
+    String url = TestDatabases.newUrl(DatabaseProduct.MARIADB);
     try (Handle administrator = Jdbi.open(url)) {
       administrator.execute("set global time_zone = '+08:00'");
       try (Database standard = Database.open(TestDatabases.withOptions(url));
@@ -91,7 +91,7 @@ class ServerSettingsTest {
     "Asia/Shanghai,shared,does not know"
   })
   void unknownZoneIsRefusedWithAnAlternative(String zone, String sessions, String reason) {
-    String url = TestDatabases.newUrl(Engine.MARIADB);
+    String url = TestDatabases.newUrl(DatabaseProduct.MARIADB);
     assertThatThrownBy(
             () ->
                 Database.open(
@@ -104,7 +104,8 @@ class ServerSettingsTest {
   @Test
   void tablesAreFoundWithoutBackslashEscapes() {
     String url =
-        TestDatabases.newUrl(Engine.MARIADB) + "&sessionVariables=sql_mode='NO_BACKSLASH_ESCAPES'";
+        TestDatabases.newUrl(DatabaseProduct.MARIADB)
+            + "&sessionVariables=sql_mode='NO_BACKSLASH_ESCAPES'";
     try (Database database = TestDatabases.open(url)) {
       assertThat(new SchemaCheck(database, DoctorTest.NEEDS).examine())
           .extracting(Finding::severity)
@@ -128,7 +129,7 @@ class ServerSettingsTest {
 
   private static int handlerOffsetHours(Database database) {
     String sql =
-        database.engine() == Engine.MARIADB
+        database.product() == DatabaseProduct.MARIADB
             ? "select timestampdiff(hour, utc_timestamp(), now())"
             : "select extract(timezone_hour from current_timestamp)";
     try (Handle handle = database.jdbi().open()) {

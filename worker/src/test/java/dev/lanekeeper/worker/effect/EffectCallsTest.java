@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.effect;
 
-import static dev.lanekeeper.worker.testing.Messages.again;
+import static dev.lanekeeper.worker.testing.Messages.redelivered;
 import static dev.lanekeeper.worker.testing.Messages.sequenced;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -9,7 +9,7 @@ import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.api.EnvironmentException;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.MessageBuilder;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.failure.FailureClassifier;
 import dev.lanekeeper.worker.fault.FaultPoints;
 import dev.lanekeeper.worker.process.Outcome;
@@ -40,8 +40,8 @@ class EffectCallsTest {
   private final ProcessingFixture fixture;
   private final ScriptedEffectHandler caller;
 
-  EffectCallsTest(Engine engine) throws SQLException {
-    effects = new EffectFixture(engine);
+  EffectCallsTest(DatabaseProduct product) throws SQLException {
+    effects = new EffectFixture(product);
     fixture = effects.processing();
     caller = effects.caller();
   }
@@ -70,7 +70,7 @@ class EffectCallsTest {
   @Test
   void redeliveryReturnsTheStoredResultWithoutACall() {
     fixture.process(sequenced("A", 1));
-    assertThat(fixture.processToTheEnd(again(sequenced("A", 1), 2)))
+    assertThat(fixture.processWithRetries(redelivered(sequenced("A", 1), 2)))
         .isEqualTo(new Outcome.Duplicate(Optional.of("settled: called 1")));
     assertThat(caller.calls).hasSize(1);
   }
@@ -82,7 +82,7 @@ class EffectCallsTest {
         () -> {
           caller.during = () -> {};
           Outcome meanwhile =
-              fixture.process(again(sequenced("A", 1), 2), new ProcessingState(true));
+              fixture.process(redelivered(sequenced("A", 1), 2), new ProcessingState(true));
           assertThat(meanwhile).isInstanceOf(Outcome.TryAgain.class);
           assertThat(((Outcome.TryAgain) meanwhile).cause())
               .hasMessageStartingWith("its effect is claimed by another process");
@@ -101,9 +101,10 @@ class EffectCallsTest {
         () -> {
           caller.during = () -> {};
           effects.restartAndUpdate("attempt set started = " + ProcessingFixture.MAX_ATTEMPTS);
-          meanwhile.add(fixture.process(again(sequenced("A", 1), 2), new ProcessingState(true)));
+          meanwhile.add(
+              fixture.process(redelivered(sequenced("A", 1), 2), new ProcessingState(true)));
         };
-    assertThat(fixture.process(again(sequenced("A", 1), 2), new ProcessingState(true)))
+    assertThat(fixture.process(redelivered(sequenced("A", 1), 2), new ProcessingState(true)))
         .isInstanceOf(Outcome.Applied.class);
     assertThat(meanwhile).hasOnlyElementsOfType(Outcome.TryAgain.class);
     assertThat(caller.calls).hasSize(1);
@@ -126,7 +127,7 @@ class EffectCallsTest {
   @Test
   void failureAfterTheCallDoesNotRepeatIt() {
     caller.settleFailures = 2;
-    assertThat(fixture.processToTheEnd(sequenced("A", 1))).isInstanceOf(Outcome.Applied.class);
+    assertThat(fixture.processWithRetries(sequenced("A", 1))).isInstanceOf(Outcome.Applied.class);
     assertThat(caller.calls).hasSize(1);
     assertThat(effects.states()).containsExactly("done 1");
   }
@@ -142,8 +143,8 @@ class EffectCallsTest {
     fixture.processing().pendingWrites().flush(); // As after a commit that was in doubt.
     assertThat(fixture.effectOutcomes()).doesNotContain(EffectOutcome.CLAIM_LOST);
     assertThat(effects.states()).containsExactly("done 1");
-    fixture.processDies();
-    assertThat(fixture.processToTheEnd(again(sequenced("A", 1), 2)))
+    fixture.simulateCrash();
+    assertThat(fixture.processWithRetries(redelivered(sequenced("A", 1), 2)))
         .isInstanceOf(Outcome.Applied.class);
     assertThat(caller.calls).hasSize(1);
   }
@@ -178,7 +179,7 @@ class EffectCallsTest {
   @Test
   void misroutedMessageCausesNoCall() {
     caller.owner = Optional.of("another");
-    assertThat(fixture.processToTheEnd(sequenced("A", 1)))
+    assertThat(fixture.processWithRetries(sequenced("A", 1)))
         .isEqualTo(new Outcome.Parked(Fate.REJECTED, Reason.MISROUTED));
     assertThat(caller.calls).isEmpty();
     assertThat(effects.states()).isEmpty();
@@ -243,7 +244,7 @@ class EffectCallsTest {
   @Test
   void handlerErrorBeforeTheCallFailsTheAttempt() {
     caller.brokenClass = true;
-    assertThat(fixture.processToTheEnd(sequenced("A", 1)))
+    assertThat(fixture.processWithRetries(sequenced("A", 1)))
         .isEqualTo(new Outcome.Parked(Fate.HELD, Reason.ATTEMPTS));
     assertThat(fixture.query("select last_error from held_message").get(0))
         .contains("NoClassDefFoundError: gone");

@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.effect;
 import static dev.lanekeeper.worker.testing.Messages.sequenced;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.process.OnExhausted;
 import dev.lanekeeper.worker.store.FirstSequence;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
@@ -21,8 +21,8 @@ final class EffectFixture implements AutoCloseable {
   private final Connection keptOpen;
   private final ScriptedEffectHandler caller = new ScriptedEffectHandler();
 
-  EffectFixture(Engine engine) throws SQLException {
-    fixture = new ProcessingFixture(engine, OnExhausted.PARK, FirstSequence.ONE);
+  EffectFixture(DatabaseProduct product) throws SQLException {
+    fixture = new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE);
     var pool = fixture.database().dataSource();
     keptOpen =
         DriverManager.getConnection(pool.getJdbcUrl(), pool.getUsername(), pool.getPassword());
@@ -49,12 +49,12 @@ final class EffectFixture implements AutoCloseable {
 
   /** Simulates a restart long after the last attempt began, and runs {@code "update " + change}. */
   void restartAndUpdate(String change) {
-    fixture.processDies();
+    fixture.simulateCrash();
     fixture.database().jdbi().useHandle(handle -> handle.execute("update " + change));
   }
 
   void policy(OnUnknownEffect policy) {
-    fixture.callsOutside(caller, policy);
+    fixture.useEffectHandler(caller, policy);
   }
 
   /** Simulates SIGKILL during the call: nothing is written after the call is made. */
@@ -63,7 +63,7 @@ final class EffectFixture implements AutoCloseable {
     assertThatThrownBy(() -> fixture.process(sequenced("A", 1)))
         .isInstanceOf(ScriptedEffectHandler.Killed.class);
     caller.during = () -> {};
-    fixture.processDies();
+    fixture.simulateCrash();
   }
 
   void expireClaims() {

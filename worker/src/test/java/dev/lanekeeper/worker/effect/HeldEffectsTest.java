@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lanekeeper.api.RejectedMessageException;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.operate.DeadLetters;
 import dev.lanekeeper.worker.operate.GroupOperations;
 import dev.lanekeeper.worker.operate.Operator;
@@ -38,8 +38,8 @@ class HeldEffectsTest {
   private final ProcessingFixture fixture;
   private final ScriptedEffectHandler caller;
 
-  HeldEffectsTest(Engine engine) throws SQLException {
-    effects = new EffectFixture(engine);
+  HeldEffectsTest(DatabaseProduct product) throws SQLException {
+    effects = new EffectFixture(product);
     fixture = effects.processing();
     caller = effects.caller();
   }
@@ -71,7 +71,7 @@ class HeldEffectsTest {
   @Test
   void messageParkedAfterItsCallIsRedrivenWithoutASecondCall() {
     caller.settleFailures = ProcessingFixture.MAX_ATTEMPTS;
-    assertThat(fixture.processToTheEnd(sequenced("A", 1)))
+    assertThat(fixture.processWithRetries(sequenced("A", 1)))
         .isEqualTo(new Outcome.Parked(Fate.HELD, Reason.ATTEMPTS));
     assertThat(effects.states()).containsExactly("done 1");
     assertThat(fixture.redrive("A")).containsExactly(new Outcome.Applied(false));
@@ -101,7 +101,7 @@ class HeldEffectsTest {
     fixture.processing().processor().handBack(run);
     fixture.processing().pendingWrites().flush();
     assertThat(effects.states()).containsExactly("done 1", "done 1");
-    fixture.processDies();
+    fixture.simulateCrash();
     assertThat(fixture.drain("A")).hasSize(1).hasOnlyElementsOfType(Outcome.Applied.class);
     assertThat(caller.calls).hasSize(2);
   }
@@ -138,7 +138,7 @@ class HeldEffectsTest {
     fixture.process(sequenced("A", 1));
     caller.during = ScriptedEffectHandler::die;
     assertThatThrownBy(() -> fixture.drain("A")).isInstanceOf(ScriptedEffectHandler.Killed.class);
-    fixture.processDies();
+    fixture.simulateCrash();
     effects.expireClaims();
     caller.during = () -> {};
     assertThat(fixture.drain("A")).containsExactly(UNKNOWN);
@@ -148,7 +148,7 @@ class HeldEffectsTest {
   @Test
   void redriveMakesTheEffectOnce() {
     caller.failure = Optional.of(new RejectedMessageException("no"));
-    assertThat(fixture.processToTheEnd(sequenced("A", 1)))
+    assertThat(fixture.processWithRetries(sequenced("A", 1)))
         .isEqualTo(new Outcome.Parked(Fate.REJECTED, Reason.REJECTED));
     assertThat(effects.states()).containsExactly("failed 1");
     caller.failure = Optional.empty();
@@ -170,7 +170,7 @@ class HeldEffectsTest {
         .isInstanceOf(Outcome.Nothing.class);
     assertThat(effects.states()).containsExactly("done 1", "done 1");
     caller.during = () -> {};
-    fixture.processDies();
+    fixture.simulateCrash();
     operations.resume(key("A"), OPERATOR);
     assertThat(fixture.drain("A")).hasSize(1).hasOnlyElementsOfType(Outcome.Applied.class);
     assertThat(caller.calls).hasSize(2);
@@ -185,7 +185,7 @@ class HeldEffectsTest {
     caller.during =
         () -> {
           caller.during = () -> {};
-          fixture.processDies();
+          fixture.simulateCrash();
           meanwhile.addAll(fixture.redrive("A"));
         };
     assertThat(first.redriveNext(key("A"), "test")).isEqualTo(new Outcome.Applied(false));
@@ -246,7 +246,7 @@ class HeldEffectsTest {
 
   private void parkWithoutAnEffect() {
     caller.failure = Optional.of(new RejectedMessageException("no"));
-    fixture.processToTheEnd(sequenced("A", 1));
+    fixture.processWithRetries(sequenced("A", 1));
     caller.failure = Optional.empty();
   }
 }

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lanekeeper.api.Reconciliation;
 import dev.lanekeeper.api.RejectedMessageException;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.operate.GroupOperations;
 import dev.lanekeeper.worker.operate.NotPossibleException;
 import dev.lanekeeper.worker.operate.Operator;
@@ -36,8 +36,8 @@ class OperatorsAndEffectsTest {
   private final ScriptedEffectHandler caller;
   private final GroupOperations operations;
 
-  OperatorsAndEffectsTest(Engine engine) throws SQLException {
-    effects = new EffectFixture(engine);
+  OperatorsAndEffectsTest(DatabaseProduct product) throws SQLException {
+    effects = new EffectFixture(product);
     fixture = effects.processing();
     caller = effects.caller();
     operations = new GroupOperations(fixture.database().jdbi());
@@ -52,7 +52,7 @@ class OperatorsAndEffectsTest {
   void headIsNeitherSkippedNorReplacedWhileItsCallRuns() {
     fixture.process(sequenced("A", 2));
     caller.failure = Optional.of(new RejectedMessageException("no"));
-    fixture.processToTheEnd(sequenced("A", 1));
+    fixture.processWithRetries(sequenced("A", 1));
     caller.failure = Optional.empty();
     caller.during =
         () -> {
@@ -72,7 +72,7 @@ class OperatorsAndEffectsTest {
   @Test
   void headWhoseEffectHappenedCanBeSkippedButNotReplaced() {
     caller.settleFailures = ProcessingFixture.MAX_ATTEMPTS;
-    fixture.processToTheEnd(sequenced("A", 1));
+    fixture.processWithRetries(sequenced("A", 1));
     assertThatThrownBy(this::replaceHead)
         .isInstanceOf(NotPossibleException.class)
         .hasMessageContaining("has happened")
@@ -84,7 +84,7 @@ class OperatorsAndEffectsTest {
   @Test
   void headWithAnUnknownEffectCanBeReplacedOnlyAfterItIsResolved() {
     caller.failure = Optional.of(new IllegalStateException("no answer"));
-    fixture.processToTheEnd(sequenced("A", 1));
+    fixture.processWithRetries(sequenced("A", 1));
     assertThatThrownBy(this::replaceHead)
         .isInstanceOf(NotPossibleException.class)
         .hasMessageContaining("effects resolve ")
@@ -105,7 +105,7 @@ class OperatorsAndEffectsTest {
     effects.crashDuringCall();
     effects.expireClaims();
     caller.duringReconcile = () -> operations.pause(key("A"), OPERATOR);
-    assertThat(fixture.processToTheEnd(sequenced("A", 1)))
+    assertThat(fixture.processWithRetries(sequenced("A", 1)))
         .isEqualTo(new Outcome.Held(Reason.BEHIND));
     assertThat(caller.calls).hasSize(2);
 
@@ -123,7 +123,7 @@ class OperatorsAndEffectsTest {
     caller.during = ScriptedEffectHandler::die;
     assertThatThrownBy(() -> fixture.drain("A")).isInstanceOf(ScriptedEffectHandler.Killed.class);
     caller.during = () -> {};
-    fixture.processDies();
+    fixture.simulateCrash();
     effects.expireClaims();
     caller.duringReconcile = () -> operations.pause(key("A"), OPERATOR);
     assertThat(fixture.drain("A")).isEmpty();

@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.effect;
 
-import static dev.lanekeeper.worker.testing.Messages.again;
+import static dev.lanekeeper.worker.testing.Messages.redelivered;
 import static dev.lanekeeper.worker.testing.Messages.sequenced;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -9,7 +9,7 @@ import dev.lanekeeper.api.EnvironmentException;
 import dev.lanekeeper.api.Reconciliation;
 import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.api.UnknownOutcomeException;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.failure.FailureClassifier;
 import dev.lanekeeper.worker.process.Outcome;
 import dev.lanekeeper.worker.process.ProcessingState;
@@ -35,8 +35,8 @@ class UnknownEffectsTest {
   private final ProcessingFixture fixture;
   private final ScriptedEffectHandler caller;
 
-  UnknownEffectsTest(Engine engine) throws SQLException {
-    effects = new EffectFixture(engine);
+  UnknownEffectsTest(DatabaseProduct product) throws SQLException {
+    effects = new EffectFixture(product);
     fixture = effects.processing();
     caller = effects.caller();
   }
@@ -55,7 +55,7 @@ class UnknownEffectsTest {
 
     effects.expireClaims();
     caller.mayCallAgain = true;
-    assertThat(fixture.processToTheEnd(sequenced("A", 1))).isInstanceOf(Outcome.Applied.class);
+    assertThat(fixture.processWithRetries(sequenced("A", 1))).isInstanceOf(Outcome.Applied.class);
     assertThat(caller.calls).hasSize(2);
     assertThat(caller.calls.get(0)).isEqualTo(caller.calls.get(1));
     assertThat(effects.states()).containsExactly("done 3");
@@ -64,7 +64,7 @@ class UnknownEffectsTest {
   @Test
   void handlerWhoseLongestCallIsNegativeIsNotCalled() {
     caller.longestCall = Duration.ofSeconds(-5);
-    assertThat(fixture.processToTheEnd(sequenced("A", 1)))
+    assertThat(fixture.processWithRetries(sequenced("A", 1)))
         .isEqualTo(new Outcome.Parked(Fate.HELD, Reason.ATTEMPTS));
     assertThat(caller.calls).isEmpty();
     assertThat(fixture.query("select last_error from held_message").get(0))
@@ -83,7 +83,7 @@ class UnknownEffectsTest {
   void unknownEffectParksTheGroupIfItCannotBeReconciled() {
     effects.crashDuringCall();
     effects.expireClaims();
-    assertThat(fixture.processToTheEnd(sequenced("A", 1))).isEqualTo(UNKNOWN);
+    assertThat(fixture.processWithRetries(sequenced("A", 1))).isEqualTo(UNKNOWN);
     assertThat(caller.calls).hasSize(1);
     assertThat(fixture.query("select reason from message_group")).containsExactly("unknown effect");
     assertThat(fixture.query("select last_error from held_message").get(0))
@@ -99,7 +99,7 @@ class UnknownEffectsTest {
     caller.reconciliation = Reconciliation.didNotHappen();
     effects.crashDuringCall();
     effects.expireClaims();
-    assertThat(fixture.processToTheEnd(sequenced("A", 1))).isEqualTo(UNKNOWN);
+    assertThat(fixture.processWithRetries(sequenced("A", 1))).isEqualTo(UNKNOWN);
     assertThat(caller.reconcileCalls).isZero();
   }
 
@@ -108,7 +108,7 @@ class UnknownEffectsTest {
     effects.policy(OnUnknownEffect.AGAIN);
     effects.crashDuringCall();
     effects.expireClaims();
-    assertThat(fixture.processToTheEnd(sequenced("A", 1))).isInstanceOf(Outcome.Applied.class);
+    assertThat(fixture.processWithRetries(sequenced("A", 1))).isInstanceOf(Outcome.Applied.class);
     assertThat(caller.calls).hasSize(2).containsOnly(caller.calls.get(0));
   }
 
@@ -119,7 +119,7 @@ class UnknownEffectsTest {
     caller.reconciliation = Reconciliation.happened(Optional.of("found"));
     effects.crashDuringCall();
     effects.expireClaims();
-    assertThat(fixture.processToTheEnd(sequenced("A", 1))).isInstanceOf(Outcome.Applied.class);
+    assertThat(fixture.processWithRetries(sequenced("A", 1))).isInstanceOf(Outcome.Applied.class);
     assertThat(caller.calls).hasSize(1);
     assertThat(caller.reconcileCalls).isEqualTo(1);
     assertThat(effects.states()).containsExactly("done 2");
@@ -131,7 +131,7 @@ class UnknownEffectsTest {
     caller.reconciliation = Reconciliation.didNotHappen();
     effects.crashDuringCall();
     effects.expireClaims();
-    assertThat(fixture.processToTheEnd(sequenced("A", 1))).isInstanceOf(Outcome.Applied.class);
+    assertThat(fixture.processWithRetries(sequenced("A", 1))).isInstanceOf(Outcome.Applied.class);
     assertThat(caller.calls).hasSize(2);
   }
 
@@ -140,7 +140,7 @@ class UnknownEffectsTest {
     caller.during =
         () -> {
           effects.expireClaims();
-          assertThat(fixture.process(again(sequenced("A", 1), 2))).isEqualTo(UNKNOWN);
+          assertThat(fixture.process(redelivered(sequenced("A", 1), 2))).isEqualTo(UNKNOWN);
         };
     Outcome outcome = fixture.process(sequenced("A", 1));
     assertThat(outcome).isInstanceOf(Outcome.Settled.class).isNotInstanceOf(Outcome.Applied.class);
@@ -158,7 +158,7 @@ class UnknownEffectsTest {
         () -> {
           caller.during = () -> {};
           effects.expireClaims();
-          assertThat(fixture.process(again(sequenced("A", 1), 2)))
+          assertThat(fixture.process(redelivered(sequenced("A", 1), 2)))
               .isInstanceOf(Outcome.Applied.class);
         };
     assertThat(fixture.process(sequenced("A", 1))).isInstanceOf(Outcome.Duplicate.class);
@@ -180,7 +180,7 @@ class UnknownEffectsTest {
         () -> {
           caller.during = () -> {};
           effects.expireClaims();
-          fixture.process(again(sequenced("A", 1), 2));
+          fixture.process(redelivered(sequenced("A", 1), 2));
           caller.failure = Optional.of(new IllegalStateException("no answer"));
         };
     fixture.process(sequenced("A", 1));
@@ -255,7 +255,7 @@ class UnknownEffectsTest {
   @Test
   void callThatFailsInAnyOtherWayIsUnknown() {
     caller.failure = Optional.of(new IllegalStateException("no answer"));
-    assertThat(fixture.processToTheEnd(sequenced("A", 1))).isEqualTo(UNKNOWN);
+    assertThat(fixture.processWithRetries(sequenced("A", 1))).isEqualTo(UNKNOWN);
     assertThat(caller.calls).hasSize(1);
     assertThat(fixture.effectOutcomes()).containsExactly(EffectOutcome.UNKNOWN);
   }
@@ -284,7 +284,7 @@ class UnknownEffectsTest {
     effects.crashDuringCall();
     effects.expireClaims();
     caller.failure = Optional.of(new RejectedMessageException("409"));
-    fixture.processToTheEnd(sequenced("A", 1));
+    fixture.processWithRetries(sequenced("A", 1));
     assertThat(effects.states()).containsExactly("failed 3");
   }
 
@@ -292,7 +292,7 @@ class UnknownEffectsTest {
   void unknownEffectAfterTheLastAttemptIsTheParkingReason() {
     caller.mayCallAgain = true;
     caller.failure = Optional.of(new IllegalStateException("no answer"));
-    assertThat(fixture.processToTheEnd(sequenced("A", 1))).isEqualTo(UNKNOWN);
+    assertThat(fixture.processWithRetries(sequenced("A", 1))).isEqualTo(UNKNOWN);
     assertThat(caller.calls).hasSize(ProcessingFixture.MAX_ATTEMPTS);
     assertThat(fixture.redrive("A")).containsExactly(UNKNOWN);
     assertThat(fixture.query("select why from held_message")).containsExactly("unknown effect");
@@ -314,7 +314,7 @@ class UnknownEffectsTest {
         .isInstanceOf(ScriptedEffectHandler.Killed.class);
     effects.restartAndUpdate("attempt set started = " + ProcessingFixture.MAX_ATTEMPTS);
     effects.expireClaims();
-    assertThat(fixture.process(again(sequenced("A", 1), 2), new ProcessingState(true)))
+    assertThat(fixture.process(redelivered(sequenced("A", 1), 2), new ProcessingState(true)))
         .isEqualTo(UNKNOWN);
   }
 }

@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.it;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.testing.BrokerExtension;
 import dev.lanekeeper.worker.testing.Jars;
 import dev.lanekeeper.worker.testing.JavaProcess;
@@ -74,7 +74,7 @@ class AccessControlIT {
         worker(valid, "--until-idle=5s", "--admin-endpoint=" + nameServers()).await(TIMEOUT);
     assertThat(applied.exitCode()).as(applied.stderr()).isZero();
 
-    assertThat(new LedgerDatabase(Engine.H2, folder).balances())
+    assertThat(new LedgerDatabase(DatabaseProduct.H2, folder).balances())
         .as(applied.stderr())
         .isEqualTo(LEDGER.balances());
     assertThat(applied.stderr())
@@ -90,7 +90,7 @@ class AccessControlIT {
     JavaProcess.Result result =
         programs()
             .run(
-                new LedgerDatabase(Engine.H2, folder),
+                new LedgerDatabase(DatabaseProduct.H2, folder),
                 "--preflight=off",
                 "--admin-endpoint=" + nameServers());
 
@@ -110,7 +110,7 @@ class AccessControlIT {
         programs().replay(ledger()),
         broker.endpoints() + " requires credentials, and none are set");
     assertOneLineError(
-        programs().run(new LedgerDatabase(Engine.H2, folder)),
+        programs().run(new LedgerDatabase(DatabaseProduct.H2, folder)),
         "the proxy requires credentials, and none are set");
   }
 
@@ -137,7 +137,8 @@ class AccessControlIT {
   void proxyWithoutTlsSupportIsReported() throws Exception {
     String expected = "TLS is on, but %s does not support it".formatted(broker.endpoints());
     assertOneLineError(programs().replay(ledger(), "--tls"), expected);
-    assertOneLineError(programs().run(new LedgerDatabase(Engine.H2, folder), "--tls"), expected);
+    assertOneLineError(
+        programs().run(new LedgerDatabase(DatabaseProduct.H2, folder), "--tls"), expected);
   }
 
   /** The RocketMQ client has no trust store setting: it accepts every certificate. */
@@ -173,7 +174,7 @@ class AccessControlIT {
 
   private JavaProcess worker(Map<String, String> environment, String... options) {
     List<String> all = new ArrayList<>(List.of("-jar", Jars.worker().toString(), "run"));
-    all.addAll(List.of("--db", new LedgerDatabase(Engine.H2, folder).url()));
+    all.addAll(List.of("--db", new LedgerDatabase(DatabaseProduct.H2, folder).url()));
     all.addAll(List.of("--group", NAME, "--http-port", "0"));
     all.addAll(connectionOptions());
     all.addAll(List.of(options));

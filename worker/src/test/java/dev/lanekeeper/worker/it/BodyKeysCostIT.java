@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.example.steps.ArrivalsHandler;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.message.Decoder;
 import dev.lanekeeper.worker.message.QueueGroup;
 import dev.lanekeeper.worker.message.RawMessage;
@@ -103,8 +103,8 @@ class BodyKeysCostIT {
   private double seconds(TestBroker broker, Path handler, String source) {
     String group = TOPIC + "-" + UUID.randomUUID();
     broker.createGroup(group, true);
-    LedgerDatabase database = new LedgerDatabase(Engine.POSTGRESQL, folder);
-    database.tamper(ArrivalsHandler.CREATE_TABLE);
+    LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
+    database.execute(ArrivalsHandler.CREATE_TABLE);
     List<String> arguments = new ArrayList<>(List.of(OPTIONS.formatted(source).split(" ", -1)));
     arguments.addAll(List.of("--handler=arrivals", "--handlers-path=" + handler));
     String summary =

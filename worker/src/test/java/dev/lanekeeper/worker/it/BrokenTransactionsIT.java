@@ -2,7 +2,7 @@ package dev.lanekeeper.worker.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.testing.BrokerExtension;
 import dev.lanekeeper.worker.testing.JavaProcess;
 import dev.lanekeeper.worker.testing.LedgerDatabase;
@@ -28,7 +28,7 @@ class BrokenTransactionsIT {
   @Test
   void caughtDuplicateKeyOnPostgresLosesNoMessageOfASharedTransaction(TestBroker broker)
       throws Exception {
-    LedgerDatabase database = new LedgerDatabase(Engine.POSTGRESQL, folder);
+    LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
 
     String log =
         run(
@@ -44,7 +44,7 @@ class BrokenTransactionsIT {
 
   @Test
   void proceduresOnMariaDbParkOnlyTheirOwnGroups(TestBroker broker) throws Exception {
-    LedgerDatabase database = new LedgerDatabase(Engine.MARIADB, folder);
+    LedgerDatabase database = new LedgerDatabase(DatabaseProduct.MARIADB, folder);
     Map<String, String> steps =
         Map.of(
             "rollback",
@@ -69,10 +69,10 @@ class BrokenTransactionsIT {
   private String run(
       TestBroker broker, LedgerDatabase database, Map<String, String> steps, String... options)
       throws Exception {
-    String name = "broken-" + database.engine();
+    String name = "broken-" + database.product();
     broker.createTopic(name, 1);
     broker.createGroup(name, true);
-    StepsJar.createTables(database.engine(), Jdbi.create(database.url()));
+    StepsJar.createTables(database.product(), Jdbi.create(database.url()));
     List<String> healthy = IntStream.range(0, 7).mapToObj(i -> "ok" + i).toList();
     try (Sender sender = new Sender(broker.endpoints(), name)) {
       healthy.forEach(id -> sender.sendPlain(id, id, "finish"));

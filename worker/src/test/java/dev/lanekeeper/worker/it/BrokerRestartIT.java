@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.testing.FaultProxy;
 import dev.lanekeeper.worker.testing.FaultProxy.Fault;
 import dev.lanekeeper.worker.testing.HealthWatch;
@@ -63,8 +63,8 @@ class BrokerRestartIT {
     try (LocalTestBroker broker = LocalTestBroker.start()) {
       Programs slowPrograms = programs(broker, "slow", 1);
       Programs programs = programs(broker, "load", 4);
-      LedgerDatabase slowDatabase = new LedgerDatabase(Engine.POSTGRESQL, folder);
-      LedgerDatabase database = new LedgerDatabase(Engine.POSTGRESQL, folder);
+      LedgerDatabase slowDatabase = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
+      LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
       slowDatabase.migrate();
       try (JavaProcess one = slowPrograms.faultyWorker(slowDatabase, OPTIONS);
           JavaProcess other = slowPrograms.faultyWorker(slowDatabase, OPTIONS);
@@ -123,10 +123,10 @@ class BrokerRestartIT {
       Programs programs = programs(broker, "early", 1);
       broker.kill();
       broker.startAgain();
-      try (FaultProxy proxy = broker.disturbed()) {
+      try (FaultProxy proxy = broker.insertFaultProxy()) {
         proxy.set(Fault.REFUSING);
         try (JavaProcess worker =
-            programs.worker(new LedgerDatabase(Engine.H2, folder), "--mode", "push")) {
+            programs.worker(new LedgerDatabase(DatabaseProduct.H2, folder), "--mode", "push")) {
           await()
               .atMost(TIMEOUT)
               .until(() -> worker.stderr().contains("in case the broker has just started"));

@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.testing.BrokerExtension;
 import dev.lanekeeper.worker.testing.JavaProcess;
 import dev.lanekeeper.worker.testing.LedgerDatabase;
@@ -40,7 +40,7 @@ class ClockIT {
     broker.createTopic(name, 8);
     broker.createGroup(name, true);
     Programs programs = new Programs(folder, broker, name, name);
-    LedgerDatabase database = new LedgerDatabase(Engine.POSTGRESQL, folder);
+    LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
     TestLedger ledger =
         new TestLedger()
             .add("create", "retry", "t1", 1, 100, "fail:1")
@@ -82,11 +82,11 @@ class ClockIT {
         .isEmpty();
 
     // Purging also uses the database clock, whether the worker's clock is ahead or behind.
-    database.tamper(
+    database.execute(
         "update inbox set settled_at = settled_at - interval '40 minutes'"
             + " where message_group = 'lease'");
     // The stopped worker still holds the purge turn, so expire it.
-    database.tamper("update purge_turn set taken_at = taken_at - interval '2 minutes'");
+    database.execute("update purge_turn set taken_at = taken_at - interval '2 minutes'");
     programs.drain(
         programs.faultyWorker(
             environment,

@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.fault.Step;
 import dev.lanekeeper.worker.testing.BrokerExtension;
 import dev.lanekeeper.worker.testing.CrashCell;
@@ -71,16 +71,16 @@ class CrashMatrixIT {
   @Execution(ExecutionMode.CONCURRENT)
   @ParameterizedTest
   @EnumSource(names = {"POSTGRESQL", "MARIADB"})
-  void crashAtEachStepKeepsMessagesOnceAndInOrder(Engine engine, TestBroker broker)
+  void crashAtEachStepKeepsMessagesOnceAndInOrder(DatabaseProduct product, TestBroker broker)
       throws Exception {
-    assumeThat(engine == Engine.POSTGRESQL || Boolean.getBoolean("lanekeeper.mariadb"))
+    assumeThat(product == DatabaseProduct.POSTGRESQL || Boolean.getBoolean("lanekeeper.mariadb"))
         .as("on MariaDB with -Dlanekeeper.mariadb=true")
         .isTrue();
-    String name = "crash-" + engine;
+    String name = "crash-" + product;
     broker.createTopic(name, 16);
     broker.createGroup(name, true);
     Programs programs = new Programs(folder, broker, name, name);
-    LedgerDatabase database = new LedgerDatabase(engine, folder);
+    LedgerDatabase database = new LedgerDatabase(product, folder);
     TestLedger slow =
         new TestLedger()
             .add("create", "L", "t1", 1, 100, "pause-once:6000")

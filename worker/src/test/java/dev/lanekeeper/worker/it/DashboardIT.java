@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.testing.BrokerExtension;
 import dev.lanekeeper.worker.testing.HealthWatch;
 import dev.lanekeeper.worker.testing.JavaProcess;
@@ -47,7 +47,7 @@ class DashboardIT {
     broker.createTopic("dashboard", 2);
     broker.createGroup("dashboard", true);
     Programs programs = new Programs(folder, broker, "dashboard", "dashboard");
-    LedgerDatabase database = new LedgerDatabase(Engine.H2, folder);
+    LedgerDatabase database = new LedgerDatabase(DatabaseProduct.H2, folder);
     TestLedger ledger = TestLedger.interleaved(40, 20, 1).withNote("pause:40"); // Half a minute.
     programs.replay(ledger);
     try (JavaProcess worker =
@@ -56,14 +56,15 @@ class DashboardIT {
         Prometheus prometheus = Prometheus.start(program, folder, health.url())) {
       await()
           .atMost(TIMEOUT)
-          .until(() -> prometheus.ask("rate(lanekeeper_handler_seconds_count[8s]) > 0").size() > 0);
+          .until(
+              () -> prometheus.query("rate(lanekeeper_handler_seconds_count[8s]) > 0").size() > 0);
       assertThat(expressions()).hasSizeGreaterThan(30);
       List<String> empty = new ArrayList<>(expressions());
       await()
           .atMost(TIMEOUT)
           .untilAsserted(
               () -> {
-                empty.removeIf(expression -> prometheus.ask(expression).size() > 0);
+                empty.removeIf(expression -> prometheus.query(expression).size() > 0);
                 assertThat(empty).isEmpty();
               });
     }

@@ -2,7 +2,7 @@ package dev.lanekeeper.worker.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.testing.BrokerExtension;
 import dev.lanekeeper.worker.testing.Incident;
 import dev.lanekeeper.worker.testing.JavaProcess;
@@ -41,7 +41,7 @@ class DisorderIT {
     broker.createTopic(name, 4);
     broker.createGroup(name, false);
     Programs programs = new Programs(folder, broker, name, name);
-    LedgerDatabase database = new LedgerDatabase(Engine.POSTGRESQL, folder);
+    LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
     TestLedger ledger = TestLedger.interleaved(ORDERS, OPERATIONS, 5);
     programs.replay(ledger);
 
@@ -59,7 +59,7 @@ class DisorderIT {
     broker.createTopic(name, 4);
     broker.createGroup(name, true);
     Programs programs = new Programs(folder, broker, name, name);
-    LedgerDatabase database = new LedgerDatabase(Engine.H2, folder);
+    LedgerDatabase database = new LedgerDatabase(DatabaseProduct.H2, folder);
     TestLedger ledger = TestLedger.interleaved(ORDERS, OPERATIONS, 6);
     programs.replay(ledger.only(entry -> entry.sequence() % 2 == 0));
     programs.replay(ledger.only(entry -> entry.sequence() % 2 == 1));
@@ -79,7 +79,7 @@ class DisorderIT {
     broker.createTopic(name, 2);
     broker.createGroup(name, true);
     Programs programs = new Programs(folder, broker, name, name);
-    LedgerDatabase database = new LedgerDatabase(Engine.POSTGRESQL, folder);
+    LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
     TestLedger ledger = TestLedger.interleaved(ORDERS, OPERATIONS, 7).withNote("pause:50");
     TestLedger begin = ledger.only(entry -> entry.sequence() <= OPERATIONS / 2);
     TestLedger end = ledger.only(entry -> entry.sequence() > OPERATIONS / 2);

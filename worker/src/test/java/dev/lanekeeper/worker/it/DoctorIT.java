@@ -3,11 +3,11 @@ package dev.lanekeeper.worker.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.testing.BrokerExtension;
 import dev.lanekeeper.worker.testing.ClosedPort;
-import dev.lanekeeper.worker.testing.CommandsHere;
 import dev.lanekeeper.worker.testing.DoctorReport;
+import dev.lanekeeper.worker.testing.InProcessCommands;
 import dev.lanekeeper.worker.testing.JavaProcess;
 import dev.lanekeeper.worker.testing.LedgerDatabase;
 import dev.lanekeeper.worker.testing.LocalTestBroker;
@@ -52,15 +52,15 @@ class DoctorIT {
     DoctorReport report = doctor(broker, TOPIC, "doctor");
 
     assertThat(report.exitCode()).as(report.text()).isZero();
-    report.shows("ok", "endpoints", "answers, without TLS");
-    report.shows("ok", "credentials", "none are set, and none are required");
-    report.shows("ok", "topic", "'doctor' is FIFO, 3 queues");
-    report.shows("ok", "consumer group", "'doctor' is orderly");
-    report.shows("ok", "retryMaxTimes", "10000");
-    report.shows("note", "database", "does not exist yet");
-    report.shows("ok", "invisible time", "30s");
-    report.shows("note", "retention", "getBrokerConfig");
-    report.shows("ok", "versions", "rocketmq-client-java 5.");
+    report.assertFinding("ok", "endpoints", "answers, without TLS");
+    report.assertFinding("ok", "credentials", "none are set, and none are required");
+    report.assertFinding("ok", "topic", "'doctor' is FIFO, 3 queues");
+    report.assertFinding("ok", "consumer group", "'doctor' is orderly");
+    report.assertFinding("ok", "retryMaxTimes", "10000");
+    report.assertFinding("note", "database", "does not exist yet");
+    report.assertFinding("ok", "invisible time", "30s");
+    report.assertFinding("note", "retention", "getBrokerConfig");
+    report.assertFinding("ok", "versions", "rocketmq-client-java 5.");
     // The check must not create an empty database, which would apply every message again.
     assertThat(folder.toFile().list()).isEmpty();
   }
@@ -70,26 +70,26 @@ class DoctorIT {
     DoctorReport report = doctor(broker, "doctor-normal", "doctor");
     assertThat(report.exitCode()).as(report.text()).isZero();
     assertThat(report.text()).doesNotContain("message.type");
-    report.shows("ok", "topic", "is NORMAL");
-    report.shows("ok", "consumer group", "'doctor' is orderly");
+    report.assertFinding("ok", "topic", "is NORMAL");
+    report.assertFinding("ok", "consumer group", "'doctor' is orderly");
   }
 
   @Test
   void missingTopicAndMissingGroupAreBothReported(TestBroker broker) {
     DoctorReport report = doctor(broker, "doctor-no-topic", "doctor-no-group");
     assertThat(report.exitCode()).as(report.text()).isEqualTo(69);
-    report.shows(
+    report.assertFinding(
         "unreachable", "topic", "topic 'doctor-no-topic' does not exist", "mqadmin updateTopic");
-    report.shows(
+    report.assertFinding(
         "unreachable", "consumer group", "does not exist", "-g doctor-no-group -o true -r 10000");
-    report.shows("note", "retryMaxTimes", "not checked");
+    report.assertFinding("note", "retryMaxTimes", "not checked");
   }
 
   @Test
   void missingGroupIsAnError(TestBroker broker) {
     DoctorReport report = doctor(broker, TOPIC, "doctor-no-group");
     assertThat(report.exitCode()).as(report.text()).isEqualTo(78);
-    report.shows(
+    report.assertFinding(
         "error", "consumer group", "does not exist", "-g doctor-no-group -o true -r 10000");
   }
 
@@ -97,7 +97,7 @@ class DoctorIT {
   void unorderedGroupIsAnError(TestBroker broker) {
     DoctorReport report = doctor(broker, TOPIC, "doctor-concurrent");
     assertThat(report.exitCode()).as(report.text()).isEqualTo(78);
-    report.shows(
+    report.assertFinding(
         "error",
         "consumer group",
         "'doctor-concurrent' is not orderly",
@@ -109,15 +109,15 @@ class DoctorIT {
   void lowRetryMaxTimesIsReported(TestBroker broker) {
     DoctorReport few = doctor(broker, TOPIC, "doctor-3");
     assertThat(few.exitCode()).as(few.text()).isEqualTo(78);
-    few.shows("error", "retryMaxTimes", "3, less than --max-attempts 5", "-r 10000");
+    few.assertFinding("error", "retryMaxTimes", "3, less than --max-attempts 5", "-r 10000");
 
     DoctorReport none = doctor(broker, TOPIC, "doctor-none");
     assertThat(none.exitCode()).as(none.text()).isEqualTo(78);
-    none.shows("error", "retryMaxTimes", "retryMaxTimes -1", "0 or less");
+    none.assertFinding("error", "retryMaxTimes", "retryMaxTimes -1", "0 or less");
 
     DoctorReport usual = doctor(broker, TOPIC, "doctor-16", "--max-attempts", "3");
     assertThat(usual.exitCode()).as(usual.text()).isZero();
-    usual.shows("warning", "retryMaxTimes", "retryMaxTimes 16", "-r 10000");
+    usual.assertFinding("warning", "retryMaxTimes", "retryMaxTimes 16", "-r 10000");
   }
 
   @Test
@@ -126,12 +126,12 @@ class DoctorIT {
       DoctorReport report =
           DoctorReport.of("--endpoints", closed.address(), "--db", databaseUrl(), "--topic", TOPIC);
       assertThat(report.exitCode()).as(report.text()).isEqualTo(69);
-      report.shows("unreachable", "endpoints", "no RocketMQ proxy at " + closed.address());
-      report.shows("note", "topic", "not checked");
-      report.shows("ok", "invisible time", "30s");
+      report.assertFinding("unreachable", "endpoints", "no RocketMQ proxy at " + closed.address());
+      report.assertFinding("note", "topic", "not checked");
+      report.assertFinding("ok", "invisible time", "30s");
 
       String text =
-          CommandsHere.worker(
+          InProcessCommands.worker(
                   List.of("doctor", "--endpoints", closed.address(), "--db", databaseUrl()))
               .stdout();
       assertThat(text)
@@ -156,15 +156,15 @@ class DoctorIT {
               "--db",
               databaseUrl());
       assertThat(report.exitCode()).as(report.text()).isEqualTo(69);
-      report.shows("ok", "endpoints", proxy.endpoints() + " answers");
-      report.shows("ok", "topic", "is FIFO, 1 queue");
-      report.shows(
+      report.assertFinding("ok", "endpoints", proxy.endpoints() + " answers");
+      report.assertFinding("ok", "topic", "is FIFO, 1 queue");
+      report.assertFinding(
           "unreachable",
           "consumer group",
           "the route leads to a proxy at 127.0.0.1:" + proxy.leadsTo(),
           "which does not answer",
           "an address that workers can reach");
-      report.shows("note", "retryMaxTimes", "not checked");
+      report.assertFinding("note", "retryMaxTimes", "not checked");
     }
   }
 
@@ -182,23 +182,24 @@ class DoctorIT {
               "--db",
               databaseUrl());
       assertThat(report.exitCode()).as(report.text()).isZero();
-      report.shows("warning", "endpoints", "no RocketMQ proxy at " + closed.address());
-      report.shows("ok", "consumer group", "'doctor' is orderly");
+      report.assertFinding("warning", "endpoints", "no RocketMQ proxy at " + closed.address());
+      report.assertFinding("ok", "consumer group", "'doctor' is orderly");
     }
   }
 
   @Test
   void unmigratedSchemaIsAnError(TestBroker broker) {
-    String url = TestDatabases.newUrl(Engine.POSTGRESQL);
+    String url = TestDatabases.newUrl(DatabaseProduct.POSTGRESQL);
     DoctorReport report = doctor(broker, TOPIC, "doctor", "--db", url);
     assertThat(report.exitCode()).as(report.text()).isEqualTo(78);
-    report.shows("error", "schema", "lacks", "java -jar worker.jar migrate --db '" + url + "'");
-    report.shows("ok", "database session", "read committed");
-    report.shows("ok", "clock", "within 2 s");
-    report.shows("ok", "connections", "19 for 16");
+    report.assertFinding(
+        "error", "schema", "lacks", "java -jar worker.jar migrate --db '" + url + "'");
+    report.assertFinding("ok", "database session", "read committed");
+    report.assertFinding("ok", "clock", "within 2 s");
+    report.assertFinding("ok", "connections", "19 for 16");
     // The test PostgreSQL trades durability for speed, which causes a warning.
-    report.shows("warning", "durability", "synchronous_commit", "alter system set");
-    report.shows("note", "start offset", "nothing of topic 'doctor'", "resetOffsetByTime");
+    report.assertFinding("warning", "durability", "synchronous_commit", "alter system set");
+    report.assertFinding("note", "start offset", "nothing of topic 'doctor'", "resetOffsetByTime");
 
     assertThat(DoctorReport.of("--migrate", "--db", url, "--endpoints", broker.endpoints()).text())
         .contains("applies them automatically");
@@ -222,26 +223,26 @@ class DoctorIT {
             "--group-retention",
             "8784h");
     assertThat(report.exitCode()).as(report.text()).isZero();
-    report.shows("ok", "retention", "keeps messages for 8760 h");
-    report.shows("ok", "start offset", "'doctor' skips no message");
+    report.assertFinding("ok", "retention", "keeps messages for 8760 h");
+    report.assertFinding("ok", "start offset", "'doctor' skips no message");
 
     DoctorReport tooShort =
         doctor(broker, TOPIC, "doctor", "--admin-endpoint", broker.nameServer());
-    tooShort.shows("warning", "retention", "8760 h", "--redelivery-horizon 8784h");
+    tooShort.assertFinding("warning", "retention", "8760 h", "--redelivery-horizon 8784h");
 
     try (ClosedPort closed = new ClosedPort()) {
       String closedAddress = closed.address();
       DoctorReport wrong = doctor(broker, TOPIC, "doctor", "--admin-endpoint", closedAddress);
       assertThat(wrong.exitCode()).as(wrong.text()).isZero();
-      wrong.shows("warning", "retention", "not known: NameServer " + closedAddress);
-      wrong.shows("warning", "start offset", "not known: NameServer " + closedAddress);
+      wrong.assertFinding("warning", "retention", "not known: NameServer " + closedAddress);
+      wrong.assertFinding("warning", "start offset", "not known: NameServer " + closedAddress);
     }
   }
 
   @Test
   void workerRefusesToStartUnlessPreflightOnlyWarns(TestBroker broker) throws InterruptedException {
     Programs programs = new Programs(folder, broker, TOPIC, "doctor-concurrent");
-    LedgerDatabase database = new LedgerDatabase(Engine.H2, folder);
+    LedgerDatabase database = new LedgerDatabase(DatabaseProduct.H2, folder);
 
     JavaProcess.Result refused = programs.run(database);
     assertThat(refused.exitCode()).as(refused.stderr()).isEqualTo(78);

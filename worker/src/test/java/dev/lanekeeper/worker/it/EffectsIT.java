@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.fault.Step;
 import dev.lanekeeper.worker.testing.BrokerExtension;
 import dev.lanekeeper.worker.testing.EffectWorkers;
@@ -39,7 +39,7 @@ class EffectsIT {
       try (JavaProcess before = workers.dyingHttp(Step.EFFECT_CLAIMED, 1);
           JavaProcess during = workers.http("/stall");
           JavaProcess after = workers.dyingHttp(Step.EFFECT_CALLED, 1)) {
-        workers.awaitDeaths(before, during, after);
+        workers.awaitCrashes(before, during, after);
       }
       try (JavaProcess last = workers.http("/")) {
         await().atMost(TIMEOUT).until(() -> workers.applied() == 2 * GROUPS);
@@ -63,25 +63,25 @@ class EffectsIT {
     try (Endpoint endpoint = new Endpoint()) {
       EffectWorkers workers = workers(broker, "effects-asked", endpoint);
       workers.sendTwoEach(GROUPS);
-      try (JavaProcess before = workers.asking("/", Optional.of(Step.EFFECT_CLAIMED));
-          JavaProcess during = workers.asking("/stall", Optional.empty());
-          JavaProcess after = workers.asking("/", Optional.of(Step.EFFECT_CALLED))) {
-        workers.awaitDeaths(before, during, after);
+      try (JavaProcess before = workers.reconciling("/", Optional.of(Step.EFFECT_CLAIMED));
+          JavaProcess during = workers.reconciling("/stall", Optional.empty());
+          JavaProcess after = workers.reconciling("/", Optional.of(Step.EFFECT_CALLED))) {
+        workers.awaitCrashes(before, during, after);
       }
-      try (JavaProcess last = workers.asking("/", Optional.empty())) {
+      try (JavaProcess last = workers.reconciling("/", Optional.empty())) {
         await().atMost(TIMEOUT).until(() -> workers.applied() == 2 * GROUPS);
         assertThat(last.isAlive()).isTrue();
       }
       workers.assertOneEffectEach(2 * GROUPS);
       assertThat(endpoint.requests()).hasSize(2 * GROUPS);
-      assertThat(endpoint.questions()).isEqualTo(3);
+      assertThat(endpoint.lookups()).isEqualTo(3);
     }
   }
 
   private EffectWorkers workers(TestBroker broker, String name, Endpoint endpoint)
       throws IOException {
     broker.createTopic(name, 8);
-    LedgerDatabase database = new LedgerDatabase(Engine.POSTGRESQL, folder);
+    LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
     database.migrate();
     return new EffectWorkers(folder, broker, name, name, database, endpoint);
   }

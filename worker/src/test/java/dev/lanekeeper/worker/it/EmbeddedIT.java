@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.testing.BrokerExtension;
 import dev.lanekeeper.worker.testing.JavaProcess;
 import dev.lanekeeper.worker.testing.LedgerDatabase;
@@ -30,8 +30,8 @@ class EmbeddedIT {
 
   @Test
   void twoConsumersShareAnApplicationAndLeaveNothingBehind(TestBroker broker) throws Exception {
-    LedgerDatabase database = new LedgerDatabase(Engine.POSTGRESQL, folder);
-    database.tamper("create table step (number serial, name text)");
+    LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
+    database.execute("create table step (number serial, name text)");
     broker.createTopic("guest", 1);
     broker.createGroup("guest-a", true);
     broker.createGroup("guest-b", true);
@@ -63,8 +63,8 @@ class EmbeddedIT {
   /** {@code -Dembedded.project} selects a copy of the sample that was built elsewhere. */
   @Test
   void sampleAppliesMessagesOnceAndInOrderThroughAKill(TestBroker broker) throws Exception {
-    LedgerDatabase database = new LedgerDatabase(Engine.POSTGRESQL, folder);
-    database.tamper("create table step (number serial, owner text, name text)");
+    LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
+    database.execute("create table step (number serial, owner text, name text)");
     broker.createTopic("steps", 2);
     broker.createGroup("step-log", true);
     List<String> owners = List.of("ann", "bob", "eve");

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.example.steps.ArrivalsHandler;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.testing.BrokerExtension;
 import dev.lanekeeper.worker.testing.Jars;
 import dev.lanekeeper.worker.testing.JavaProcess;
@@ -127,7 +127,7 @@ class ExistingProducersIT {
   /** A stream with its own topic, consumer group and database. */
   private final class Run {
     private final String name = "stream-" + UUID.randomUUID();
-    private final LedgerDatabase database = new LedgerDatabase(Engine.POSTGRESQL, folder);
+    private final LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
     private final Source source;
     private final Programs programs;
     private final String[] arguments;
@@ -144,13 +144,13 @@ class ExistingProducersIT {
       List<String> all = new ArrayList<>(List.of(source.options.split(" ", -1)));
       all.addAll(List.of("--mode", mode, "--invisible-time=10s"));
       if (source == Source.ORDERS) {
-        database.tamper(ArrivalsHandler.CREATE_TABLE);
+        database.execute(ArrivalsHandler.CREATE_TABLE);
         all.addAll(
             List.of(
                 "--handler=arrivals",
                 "--handlers-path=" + StepsJar.build(folder, ArrivalsHandler.class)));
       } else {
-        database.tamper(Files.readString(Path.of("samples/mirror/mirror.sql")));
+        database.execute(Files.readString(Path.of("samples/mirror/mirror.sql")));
         all.addAll(List.of("--handler=mirror", "--handlers-path=" + Jars.mirrorHandler()));
       }
       arguments = all.toArray(String[]::new);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.testing.BrokerExtension;
 import dev.lanekeeper.worker.testing.JavaProcess;
 import dev.lanekeeper.worker.testing.LedgerDatabase;
@@ -52,21 +52,21 @@ class FailoverIT {
         .boxed()
         .flatMap(
             seed ->
-                Stream.of(Engine.POSTGRESQL, Engine.MARIADB)
+                Stream.of(DatabaseProduct.POSTGRESQL, DatabaseProduct.MARIADB)
                     .map(
-                        engine ->
+                        product ->
                             Arguments.of(
-                                engine, seed, seed % 2 == 0 ? "simple" : "push", seed % 3 == 2)));
+                                product, seed, seed % 2 == 0 ? "simple" : "push", seed % 3 == 2)));
   }
 
   @ParameterizedTest
   @MethodSource("rounds")
   void everyMessageIsAppliedOnceAndInOrder(
-      Engine engine, int seed, String mode, boolean killsWorker, TestBroker anyBroker)
+      DatabaseProduct product, int seed, String mode, boolean killsWorker, TestBroker anyBroker)
       throws Exception {
     assumeThat(anyBroker).isInstanceOf(LocalTestBroker.class); // Its NameServer can be reached.
     LocalTestBroker broker = (LocalTestBroker) anyBroker;
-    String name = "failover-" + engine + "-" + seed;
+    String name = "failover-" + product + "-" + seed;
     broker.createTopic(name, 4);
     broker.createGroup(name, true);
     Programs programs = new Programs(folder, broker, name, name);
@@ -79,11 +79,11 @@ class FailoverIT {
       "--on-lost-commits=rewind"
     };
     Random random = new Random(seed);
-    try (ReplicatedDatabase servers = new ReplicatedDatabase(engine);
+    try (ReplicatedDatabase servers = new ReplicatedDatabase(product);
         Sender sender = new Sender(broker.endpoints(), name)) {
       LedgerDatabase database = servers.database();
       database.migrate();
-      database.tamper(StepsJar.CREATE_DONE);
+      database.execute(StepsJar.CREATE_DONE);
       try (JavaProcess first = programs.worker(database, options);
           JavaProcess second = programs.worker(database, options)) {
         servers.awaitReplicated("worker", 2);

@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.fault.Step;
 import dev.lanekeeper.worker.testing.BrokerExtension;
 import dev.lanekeeper.worker.testing.EffectWorkers;
@@ -56,7 +56,7 @@ class HeldEffectsIT {
       try (JavaProcess one = before.dyingHttp(Step.EFFECT_CLAIMED, 2);
           JavaProcess two = during.http("/stall/2");
           JavaProcess three = after.dyingHttp(Step.EFFECT_CALLED, 2)) {
-        during.awaitDeaths(one, two, three);
+        during.awaitCrashes(one, two, three);
       }
       assertThat(database.query("select event_id from held_message"))
           .containsExactly("2", "2", "2");
@@ -91,7 +91,7 @@ class HeldEffectsIT {
       try (JavaProcess before = workers.dyingRedrive("g-0", Step.EFFECT_CLAIMED);
           JavaProcess during = workers.redrive("g-1", "/stall");
           JavaProcess after = workers.dyingRedrive("g-2", Step.EFFECT_CALLED)) {
-        workers.awaitDeaths(before, during, after);
+        workers.awaitCrashes(before, during, after);
       }
       await().atMost(TIMEOUT).until(() -> database.query(IN_PROGRESS).isEmpty());
       JavaProcess.Result redrive = workers.redriveAll();
@@ -104,7 +104,7 @@ class HeldEffectsIT {
   }
 
   private LedgerDatabase database() {
-    LedgerDatabase database = new LedgerDatabase(Engine.POSTGRESQL, folder);
+    LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
     database.migrate();
     return database;
   }

@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.testing.BrokerExtension;
 import dev.lanekeeper.worker.testing.HealthWatch;
 import dev.lanekeeper.worker.testing.Incident;
@@ -31,10 +31,10 @@ class IsolationIT {
   @ParameterizedTest
   @CsvSource({"simple, MARIADB", "push, POSTGRESQL"})
   void hangingGroupDelaysNoOtherAndContinuesInOrderAfterAKill(
-      String mode, Engine engine, TestBroker broker) throws Exception {
+      String mode, DatabaseProduct product, TestBroker broker) throws Exception {
     String name = "isolation-" + mode;
     try (PlainStream stream =
-            new PlainStream(folder, broker, name, 1, new LedgerDatabase(engine, folder));
+            new PlainStream(folder, broker, name, 1, new LedgerDatabase(product, folder));
         JavaProcess first = stream.worker(Jars.worker(), "--mode", mode);
         HealthWatch health = HealthWatch.of(first)) {
       stream.send("hanging", "first-attempt sleep 600000");

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.api.Receipt;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.testing.BrokerExtension;
 import dev.lanekeeper.worker.testing.JavaProcess;
 import dev.lanekeeper.worker.testing.LedgerDatabase;
@@ -36,7 +36,7 @@ class KilledReplayIT {
     broker.createTopic(name, 8);
     broker.createGroup(name, true);
     Programs programs = new Programs(folder, broker, name, name);
-    LedgerDatabase database = new LedgerDatabase(Engine.H2, folder);
+    LedgerDatabase database = new LedgerDatabase(DatabaseProduct.H2, folder);
     TestLedger ledger = TestLedger.interleaved(40, 50, 7);
     Path receipts = folder.resolve("receipts.jsonl");
     String[] options = {"--in-flight", "4", "--receipts", receipts.toString()};
@@ -71,7 +71,7 @@ class KilledReplayIT {
     String sent = folder.resolve("more.csv").toString();
     assertAllVerified(programs.operate(environment, database, "verify", "--ledger", sent));
     assertPartialLedgerVerifies(programs, database);
-    database.tamper("delete from inbox where message_group = 'O-7' and sequence = 30");
+    database.execute("delete from inbox where message_group = 'O-7' and sequence = 30");
     Path details = folder.resolve("details.jsonl");
     JavaProcess.Result tampered =
         programs.operate(

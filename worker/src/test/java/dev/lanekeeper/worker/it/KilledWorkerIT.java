@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.testing.BrokerExtension;
 import dev.lanekeeper.worker.testing.HealthWatch;
 import dev.lanekeeper.worker.testing.Incident;
@@ -45,12 +45,12 @@ class KilledWorkerIT {
   @Execution(ExecutionMode.CONCURRENT)
   @CsvSource({"simple,POSTGRESQL", "push,POSTGRESQL", "simple,MARIADB"})
   void survivorFinishesInOrderWhenOneOfTwoWorkersIsKilled(
-      String mode, Engine engine, TestBroker broker) throws InterruptedException {
-    String name = "kill-" + mode + "-" + engine;
+      String mode, DatabaseProduct product, TestBroker broker) throws InterruptedException {
+    String name = "kill-" + mode + "-" + product;
     broker.createTopic(name, 8);
     broker.createGroup(name, true);
     Programs programs = new Programs(folder, broker, name, name);
-    LedgerDatabase database = new LedgerDatabase(engine, folder);
+    LedgerDatabase database = new LedgerDatabase(product, folder);
     TestLedger ledger = TestLedger.interleaved(ORDERS, OPERATIONS, 3).withNote("pause:400");
     List<String> options = new ArrayList<>(List.of("--mode", mode, "--invisible-time", "10s"));
     if (mode.equals("simple")) { // The kill then aborts a transaction that spans several groups.
@@ -103,7 +103,7 @@ class KilledWorkerIT {
     broker.createTopic(name, 8);
     broker.createGroup(name, true);
     Programs programs = new Programs(folder, broker, name, name);
-    LedgerDatabase database = new LedgerDatabase(Engine.H2, folder);
+    LedgerDatabase database = new LedgerDatabase(DatabaseProduct.H2, folder);
     TestLedger ledger = TestLedger.interleaved(ORDERS, OPERATIONS, 4).withNote("pause:100");
     programs.replay(ledger);
 

@@ -2,7 +2,7 @@ package dev.lanekeeper.worker.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.testing.BrokerExtension;
 import dev.lanekeeper.worker.testing.JavaProcess;
 import dev.lanekeeper.worker.testing.LedgerDatabase;
@@ -28,7 +28,7 @@ class LeaseIT {
     broker.createTopic("lease", 1);
     broker.createGroup("lease", true);
     Programs programs = new Programs(folder, broker, "lease", "lease");
-    LedgerDatabase database = new LedgerDatabase(Engine.H2, folder);
+    LedgerDatabase database = new LedgerDatabase(DatabaseProduct.H2, folder);
     TestLedger ledger =
         new TestLedger()
             .add("create", "A", "t1", 1, 100, "pause:14000")

@@ -2,7 +2,7 @@ package dev.lanekeeper.worker.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.testing.BrokerExtension;
 import dev.lanekeeper.worker.testing.JavaProcess;
 import dev.lanekeeper.worker.testing.LedgerDatabase;
@@ -38,12 +38,12 @@ class MainJobIT {
     "push, POSTGRESQL, JDK_JAVA_OPTIONS, -Duser.language=fa -Duser.country=IR"
   })
   void packagedProgramsApplyALedgerInAnyLocale(
-      String mode, Engine engine, String variable, String locale, TestBroker broker)
+      String mode, DatabaseProduct product, String variable, String locale, TestBroker broker)
       throws InterruptedException {
     assertLedgerIsAppliedOnce(
         broker,
         mode,
-        engine,
+        product,
         Map.of(variable, locale),
         (programs, database) ->
             programs.drain(programs.worker(database, "--mode", mode, "--until-idle", "6s")));
@@ -52,12 +52,12 @@ class MainJobIT {
   @ParameterizedTest
   @Execution(ExecutionMode.CONCURRENT)
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "H2")
-  void ledgerIsAppliedOnEachDatabaseServer(Engine engine, TestBroker broker)
+  void ledgerIsAppliedOnEachDatabaseServer(DatabaseProduct product, TestBroker broker)
       throws InterruptedException {
     assertLedgerIsAppliedOnce(
         broker,
         "simple",
-        engine,
+        product,
         Map.of(),
         (programs, database) -> programs.drain(database, "6s", "--mode", "simple"));
   }
@@ -71,13 +71,17 @@ class MainJobIT {
    * Asserts that a replay produces the expected balances, and that a second one changes nothing.
    */
   private void assertLedgerIsAppliedOnce(
-      TestBroker broker, String mode, Engine engine, Map<String, String> environment, Worker worker)
+      TestBroker broker,
+      String mode,
+      DatabaseProduct product,
+      Map<String, String> environment,
+      Worker worker)
       throws InterruptedException {
-    String name = ("main-" + mode + "-" + engine).toLowerCase(Locale.ROOT);
+    String name = ("main-" + mode + "-" + product).toLowerCase(Locale.ROOT);
     broker.createTopic(name, 8);
     broker.createGroup(name, true);
     Programs programs = new Programs(folder, broker, name, name).with(environment);
-    LedgerDatabase database = new LedgerDatabase(engine, folder);
+    LedgerDatabase database = new LedgerDatabase(product, folder);
     TestLedger ledger = TestLedger.interleaved(20, 12, 1).withSuffix("-caf\u00e9-\u4e2d");
 
     programs.replay(ledger);
@@ -103,7 +107,7 @@ class MainJobIT {
     broker.createTopic(name, 4);
     broker.createGroup(name, true);
     Programs programs = new Programs(folder, broker, name, name);
-    LedgerDatabase database = new LedgerDatabase(Engine.POSTGRESQL, folder);
+    LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
     TestLedger ledger = TestLedger.interleaved(20, 12, 2);
 
     programs.replay(ledger);
@@ -118,13 +122,13 @@ class MainJobIT {
   @Execution(ExecutionMode.CONCURRENT)
   @DisplayName("a handler that fails twice succeeds; one that always fails runs max-attempts times")
   @CsvSource({"simple, H2", "push, POSTGRESQL"})
-  void failingHandlerIsRetriedUpToMaxAttempts(String mode, Engine engine, TestBroker broker)
-      throws InterruptedException {
-    String name = ("fail-" + mode + "-" + engine).toLowerCase(Locale.ROOT);
+  void failingHandlerIsRetriedUpToMaxAttempts(
+      String mode, DatabaseProduct product, TestBroker broker) throws InterruptedException {
+    String name = ("fail-" + mode + "-" + product).toLowerCase(Locale.ROOT);
     broker.createTopic(name, 2);
     broker.createGroup(name, true);
     Programs programs = new Programs(folder, broker, name, name);
-    LedgerDatabase database = new LedgerDatabase(engine, folder);
+    LedgerDatabase database = new LedgerDatabase(product, folder);
     TestLedger ledger =
         new TestLedger()
             .add("create", "P", "t1", 1, 100, "")

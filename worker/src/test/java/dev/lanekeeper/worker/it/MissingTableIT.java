@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.testing.BrokerExtension;
 import dev.lanekeeper.worker.testing.HealthWatch;
 import dev.lanekeeper.worker.testing.JavaProcess;
@@ -31,20 +31,20 @@ class MissingTableIT {
     broker.createTopic(name, 2);
     broker.createGroup(name, true);
     Programs programs = new Programs(folder, broker, name, name);
-    LedgerDatabase database = new LedgerDatabase(Engine.POSTGRESQL, folder);
+    LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
     TestLedger ledger = TestLedger.interleaved(10, 3, 7);
     database.migrate();
 
     try (JavaProcess worker = programs.worker(database, "--outage-threshold", "1s");
         HealthWatch health = HealthWatch.of(worker)) {
       await().atMost(TIMEOUT).until(health::isReady);
-      database.tamper("alter table inbox rename to misplaced");
+      database.execute("alter table inbox rename to misplaced");
       programs.replay(ledger);
       await().atMost(TIMEOUT).until(() -> !health.isReady());
       assertThat(health.metric("lanekeeper_outage{side=\"settling\"")).isEqualTo(1);
       assertThat(worker.stderr()).contains("worker.jar doctor");
 
-      database.tamper("alter table misplaced rename to inbox");
+      database.execute("alter table misplaced rename to inbox");
       await().atMost(TIMEOUT).until(() -> database.applied() == ledger.size());
       await().atMost(TIMEOUT).until(health::isReady);
     }

@@ -5,7 +5,7 @@ import static dev.lanekeeper.worker.testing.Messages.unsequenced;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.database.Schema;
 import dev.lanekeeper.worker.doctor.InboxSize;
 import dev.lanekeeper.worker.process.Outcome;
@@ -43,7 +43,7 @@ class MySqlIT {
   }
 
   private static void guaranteesHold(String url) {
-    try (ProcessingFixture fixture = new ProcessingFixture(Engine.MARIADB, url)) {
+    try (ProcessingFixture fixture = new ProcessingFixture(DatabaseProduct.MARIADB, url)) {
       new Schema(fixture.database()).requireCurrent();
       assertThat(new Schema(fixture.database()).missing()).isEmpty();
       idsAreComparedByteForByte(fixture);
@@ -67,7 +67,7 @@ class MySqlIT {
     fixture.process(sequenced("A", 1));
     assertThat(fixture.process(sequenced("A", 3))).isInstanceOf(Outcome.Held.class);
     fixture.handlerFails();
-    assertThat(fixture.processToTheEnd(sequenced("A", 2))).isInstanceOf(Outcome.Parked.class);
+    assertThat(fixture.processWithRetries(sequenced("A", 2))).isInstanceOf(Outcome.Parked.class);
     fixture.handlerSucceeds();
     fixture.redrive("A");
     assertThat(fixture.effects("A")).containsExactly("1", "2", "3");
@@ -81,12 +81,12 @@ class MySqlIT {
               .isNotNull();
           return Optional.empty();
         });
-    assertThat(fixture.processToTheEnd(sequenced("B", 1))).isInstanceOf(Outcome.Parked.class);
+    assertThat(fixture.processWithRetries(sequenced("B", 1))).isInstanceOf(Outcome.Parked.class);
     assertThat(fixture.effects("lost")).isEmpty();
   }
 
   private static void procedureThatCommitsParksItsGroup(ProcessingFixture fixture) {
-    StepsJar.createTables(Engine.MARIADB, fixture.database().jdbi());
+    StepsJar.createTables(DatabaseProduct.MARIADB, fixture.database().jdbi());
     fixture.handlerDoes(
         (message, handle) -> {
           handle.execute("call commits()");
@@ -127,7 +127,7 @@ class MySqlIT {
 
   /** The binary log is on and safe by default. */
   private static void defaultSettingsPassTheChecks(ProcessingFixture fixture) {
-    Dialect dialect = Dialect.of(Engine.MARIADB);
+    Dialect dialect = Dialect.of(DatabaseProduct.MARIADB);
     fixture
         .database()
         .reading()

@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.testing.BrokerExtension;
 import dev.lanekeeper.worker.testing.Incident;
 import dev.lanekeeper.worker.testing.JavaProcess;
@@ -40,13 +40,13 @@ class OperateGroupsIT {
   @ParameterizedTest
   @Incident("the-handler-fails")
   @CsvSource({"H2, 1", "POSTGRESQL, 2"})
-  void redriveDuringSendingKeepsTheOrderOfAllGroups(Engine engine, int workers, TestBroker broker)
-      throws Exception {
-    String name = "redrive-" + engine;
+  void redriveDuringSendingKeepsTheOrderOfAllGroups(
+      DatabaseProduct product, int workers, TestBroker broker) throws Exception {
+    String name = "redrive-" + product;
     broker.createTopic(name, 2);
     broker.createGroup(name, true);
     Programs programs = new Programs(folder, broker, name, name);
-    LedgerDatabase database = new LedgerDatabase(engine, folder);
+    LedgerDatabase database = new LedgerDatabase(product, folder);
     database.migrate();
     List<JavaProcess> running = new ArrayList<>();
     try {
@@ -96,13 +96,13 @@ class OperateGroupsIT {
   @Execution(ExecutionMode.CONCURRENT)
   @ParameterizedTest
   @CsvSource({"H2", "POSTGRESQL"})
-  void pausedGroupHoldsMessagesAndResumesInOrder(Engine engine, TestBroker broker)
+  void pausedGroupHoldsMessagesAndResumesInOrder(DatabaseProduct product, TestBroker broker)
       throws Exception {
-    String name = "pause-" + engine;
+    String name = "pause-" + product;
     broker.createTopic(name, 2);
     broker.createGroup(name, true);
     Programs programs = new Programs(folder, broker, name, name);
-    LedgerDatabase database = new LedgerDatabase(engine, folder);
+    LedgerDatabase database = new LedgerDatabase(product, folder);
     database.migrate();
     try (JavaProcess worker = programs.worker(database)) {
       await().atMost(TIMEOUT).until(() -> worker.stderr().contains("receiving:"));
@@ -128,12 +128,12 @@ class OperateGroupsIT {
   @ParameterizedTest
   @DisplayName("accept-head applies the corrected content of a parked head once and in order")
   @CsvSource({"H2", "POSTGRESQL"})
-  void correctedLedgerIsAccepted(Engine engine, TestBroker broker) throws Exception {
-    String name = "accept-" + engine;
+  void correctedLedgerIsAccepted(DatabaseProduct product, TestBroker broker) throws Exception {
+    String name = "accept-" + product;
     broker.createTopic(name, 2);
     broker.createGroup(name, true);
     Programs programs = new Programs(folder, broker, name, name);
-    LedgerDatabase database = new LedgerDatabase(engine, folder);
+    LedgerDatabase database = new LedgerDatabase(product, folder);
     database.migrate();
     try (JavaProcess worker = programs.faultyWorker(database, "--max-attempts", "2")) {
       await().atMost(TIMEOUT).until(() -> worker.stderr().contains("receiving:"));

@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.testing.BrokerExtension;
 import dev.lanekeeper.worker.testing.FaultProxy;
 import dev.lanekeeper.worker.testing.FaultProxy.Fault;
@@ -81,7 +81,7 @@ class OutageIT {
     broker.createTopic(name, 8);
     broker.createGroup(name, true);
     Programs programs = new Programs(folder, broker, name, name);
-    LedgerDatabase database = new LedgerDatabase(Engine.POSTGRESQL, folder);
+    LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
     TestLedger before = TestLedger.interleaved(100, OPERATIONS, 5);
     TestLedger duringOutage = before.withSuffix("-behind");
     TestLedger ledger = before.and(duringOutage);
@@ -146,12 +146,12 @@ class OutageIT {
     broker.createTopic(name, 2);
     broker.createGroup(name, true);
     Programs programs = new Programs(folder, broker, name, name);
-    LedgerDatabase database = new LedgerDatabase(Engine.H2, folder);
+    LedgerDatabase database = new LedgerDatabase(DatabaseProduct.H2, folder);
     Path clientLog = folder.resolve("client-log");
     TestLedger slow = new TestLedger().add("create", "A", "t1", 1, 100, "pause:3000");
     TestLedger later = TestLedger.interleaved(20, OPERATIONS, 6);
 
-    try (FaultProxy proxy = FaultProxy.before(broker.endpoints());
+    try (FaultProxy proxy = FaultProxy.forwardingTo(broker.endpoints());
         JavaProcess worker =
             programs
                 .through(proxy)
@@ -201,10 +201,10 @@ class OutageIT {
     String topic = "outage-silent";
     broker.createTopic(topic, 2);
     TestLedger ledger = TestLedger.interleaved(20, OPERATIONS, 7);
-    LedgerDatabase simple = new LedgerDatabase(Engine.H2, folder.resolve("simple"));
-    LedgerDatabase push = new LedgerDatabase(Engine.H2, folder.resolve("push"));
+    LedgerDatabase simple = new LedgerDatabase(DatabaseProduct.H2, folder.resolve("simple"));
+    LedgerDatabase push = new LedgerDatabase(DatabaseProduct.H2, folder.resolve("push"));
 
-    try (FaultProxy proxy = FaultProxy.before(broker.endpoints());
+    try (FaultProxy proxy = FaultProxy.forwardingTo(broker.endpoints());
         JavaProcess simpleWorker = startWorkerInNewGroup(broker, proxy, topic, "simple", simple);
         JavaProcess pushWorker = startWorkerInNewGroup(broker, proxy, topic, "push", push);
         HealthWatch simpleHealth = HealthWatch.of(simpleWorker);

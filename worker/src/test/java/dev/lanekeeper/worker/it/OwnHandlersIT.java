@@ -2,7 +2,7 @@ package dev.lanekeeper.worker.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.testing.BrokerExtension;
 import dev.lanekeeper.worker.testing.Jars;
 import dev.lanekeeper.worker.testing.JavaProcess;
@@ -33,13 +33,13 @@ class OwnHandlersIT {
     ManualPage page = new ManualPage("api/README.md");
     broker.createTopic("shop", 2);
     broker.createGroup("points", true);
-    LedgerDatabase database = new LedgerDatabase(Engine.POSTGRESQL, folder);
-    database.tamper(
+    LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
+    database.execute(
         """
         create table customer (id varchar(250) primary key, city varchar(250) not null);
         insert into customer values ('c-7', 'Hamburg'), ('c-8', 'Osaka');
         """);
-    database.tamper(Files.readString(Path.of("samples/points/points.sql")));
+    database.execute(Files.readString(Path.of("samples/points/points.sql")));
 
     try (ShopProducer producer = new ShopProducer(folder, broker, page.examples("java"))) {
       producer.sendPlain(new ShopEvent("p-1", "c-7", COMPLETED, "40.50", 1));
@@ -93,7 +93,7 @@ class OwnHandlersIT {
 
   @Test
   void unknownHandlerIsReportedBeforeTheDatabaseIsOpened(TestBroker broker) {
-    LedgerDatabase database = new LedgerDatabase(Engine.H2, folder.resolve("data"));
+    LedgerDatabase database = new LedgerDatabase(DatabaseProduct.H2, folder.resolve("data"));
     JavaProcess.Result result =
         new Programs(folder, broker, "shop", "points").run(database, "--handler", "poinst");
     assertThat(result.exitCode()).isEqualTo(78);

@@ -54,7 +54,7 @@ class PauseIT {
         int applied = database.applied();
 
         programs.replay(during);
-        server.stopWhenNobodyIsConnected();
+        server.stopGracefully();
         try (JavaProcess late = programs.worker(database)) {
           assertThat(late.await(TIMEOUT).exitCode()).as("started without a database").isEqualTo(69);
         }

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.testing.BrokerExtension;
 import dev.lanekeeper.worker.testing.ClosedPort;
-import dev.lanekeeper.worker.testing.CommandsHere;
+import dev.lanekeeper.worker.testing.InProcessCommands;
 import dev.lanekeeper.worker.testing.Jars;
 import dev.lanekeeper.worker.testing.JavaProcess;
 import dev.lanekeeper.worker.testing.LedgerDatabase;
@@ -44,7 +44,7 @@ class PlainErrorsIT {
     Programs programs = new Programs(folder, broker, "no-such-topic", "errors");
 
     assertOneLineError(
-        programs.run(new LedgerDatabase(Engine.H2, folder)),
+        programs.run(new LedgerDatabase(DatabaseProduct.H2, folder)),
         69,
         "topic 'no-such-topic' does not exist",
         "mqadmin updateTopic");
@@ -72,7 +72,7 @@ class PlainErrorsIT {
 
     try (JavaProcess worker =
         new Programs(folder, broker, "errors-topic", "late-group")
-            .worker(new LedgerDatabase(Engine.H2, folder))) {
+            .worker(new LedgerDatabase(DatabaseProduct.H2, folder))) {
       await()
           .atMost(TIMEOUT)
           .until(
@@ -131,7 +131,7 @@ class PlainErrorsIT {
   @Test
   void outdatedSchemaIsReported(TestBroker broker) {
     assertOneLineError(
-        worker(broker, "--db", TestDatabases.newUrl(Engine.POSTGRESQL)),
+        worker(broker, "--db", TestDatabases.newUrl(DatabaseProduct.POSTGRESQL)),
         78,
         "the schema lacks",
         "worker.jar migrate");
@@ -157,7 +157,7 @@ class PlainErrorsIT {
   void occupiedPortIsReported(TestBroker broker) throws IOException {
     try (ServerSocket occupied = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       String port = String.valueOf(occupied.getLocalPort());
-      String url = new LedgerDatabase(Engine.H2, folder).url();
+      String url = new LedgerDatabase(DatabaseProduct.H2, folder).url();
       assertOneLineError(
           worker(broker, "--preflight", "off", "--http-port", port, "--db", url),
           69,
@@ -172,7 +172,7 @@ class PlainErrorsIT {
     broker.createTopic("errors-h2", 1);
     broker.createGroup("errors-h2", true);
     Programs programs = new Programs(folder, broker, "errors-h2", "errors-h2");
-    LedgerDatabase database = new LedgerDatabase(Engine.H2, folder);
+    LedgerDatabase database = new LedgerDatabase(DatabaseProduct.H2, folder);
 
     try (JavaProcess first = programs.worker(database)) {
       await().atMost(TIMEOUT).until(() -> first.stderr().contains("receiving:"));
@@ -193,7 +193,7 @@ class PlainErrorsIT {
   private static JavaProcess.Result worker(TestBroker broker, String... arguments) {
     List<String> all = new ArrayList<>(List.of("run", "--endpoints", broker.endpoints()));
     all.addAll(List.of(arguments));
-    return CommandsHere.worker(all);
+    return InProcessCommands.worker(all);
   }
 
   private JavaProcess.Result packagedWorker(String... arguments) throws InterruptedException {

@@ -2,7 +2,7 @@ package dev.lanekeeper.worker.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.testing.BrokerExtension;
 import dev.lanekeeper.worker.testing.JavaProcess;
 import dev.lanekeeper.worker.testing.LedgerDatabase;
@@ -47,7 +47,7 @@ class PoisonIT {
       "--max-attempts", String.valueOf(MAX_ATTEMPTS),
       "--until-idle", "14s"
     };
-    LedgerDatabase database = new LedgerDatabase(Engine.POSTGRESQL, folder);
+    LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
     TestLedger ledger = new TestLedger();
     for (int number = 1; number <= HEALTHY_MESSAGES; number++) {
       if (number == HEALTHY_MESSAGES / 2) {

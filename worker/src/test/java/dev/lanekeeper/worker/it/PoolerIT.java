@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.program.database.Database;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.testing.BrokerExtension;
 import dev.lanekeeper.worker.testing.JavaProcess;
 import dev.lanekeeper.worker.testing.LedgerDatabase;
@@ -47,7 +47,7 @@ class PoolerIT {
     broker.createTopic(NAME, 2);
     broker.createTopic("pooler-out", 1);
     broker.createGroup(NAME, true);
-    LedgerDatabase direct = new LedgerDatabase(Engine.POSTGRESQL, folder);
+    LedgerDatabase direct = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
     createApplicationTables(Jdbi.create(direct.url()));
     List<String> ids = IntStream.rangeClosed(1, MESSAGES).mapToObj(Integer::toString).toList();
     try (Sender sender = new Sender(broker.endpoints(), NAME)) {
@@ -101,8 +101,8 @@ class PoolerIT {
 
   /** Takes the name of each of Lanekeeper's tables, so that an unqualified statement fails. */
   private static void createApplicationTables(Jdbi application) {
-    StepsJar.createTables(Engine.POSTGRESQL, application);
-    try (Database migrated = TestDatabases.create(Engine.POSTGRESQL)) {
+    StepsJar.createTables(DatabaseProduct.POSTGRESQL, application);
+    try (Database migrated = TestDatabases.create(DatabaseProduct.POSTGRESQL)) {
       String names =
           "select tablename from pg_tables where schemaname = 'public' and tablename <> 'outbox'";
       for (String table : TestDatabases.query(migrated.reading(), names)) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.program.database.Database;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.testing.BrokerExtension;
 import dev.lanekeeper.worker.testing.JavaProcess;
 import dev.lanekeeper.worker.testing.LedgerDatabase;
@@ -44,7 +44,7 @@ class RelayIT {
     broker.createTopic("relay", 8);
     broker.createGroup("relay", true);
     Programs programs = new Programs(folder, broker, "relay", "relay");
-    LedgerDatabase database = new LedgerDatabase(Engine.POSTGRESQL, folder);
+    LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
     database.migrate();
     TestLedger ledger = TestLedger.interleaved(30, 30, 13);
     ExecutorService application = Executors.newFixedThreadPool(WRITERS);
@@ -71,11 +71,11 @@ class RelayIT {
       awaitLine(successor, "another relay of topic relay is active; waiting");
       permits.release(ledger.size() / 4);
       awaitSent(database, 245, zombie);
-      zombie.standStill();
+      zombie.suspend();
       awaitLine(successor, "relaying topic relay, epoch 3");
       permits.release(ledger.size() / 4);
       awaitSent(database, 470, successor);
-      zombie.goOn();
+      zombie.resume();
       awaitLine(zombie, "another relay of topic relay has taken over");
       successor.kill();
       permits.release(ledger.size());

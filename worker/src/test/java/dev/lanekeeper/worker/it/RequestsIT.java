@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.testing.BrokerExtension;
 import dev.lanekeeper.worker.testing.Endpoint;
 import dev.lanekeeper.worker.testing.JavaProcess;
@@ -52,7 +52,7 @@ class RequestsIT {
     broker.createGroup(name, true);
     this.folder = folder;
     this.programs = new Programs(folder, broker, name, name);
-    this.database = new LedgerDatabase(Engine.POSTGRESQL, folder);
+    this.database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
     this.sender = new Sender(broker.endpoints(), name);
     database.migrate();
   }
@@ -162,7 +162,7 @@ class RequestsIT {
   }
 
   private String stepsHandler() throws IOException {
-    StepsJar.createTables(database.engine(), Jdbi.create(database.url()));
+    StepsJar.createTables(database.product(), Jdbi.create(database.url()));
     return "--handler steps --handlers-path " + StepsJar.build(folder).getFileName();
   }
 

@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.example.steps.ArrivalsHandler;
 import dev.lanekeeper.worker.testing.BrokerExtension;
-import dev.lanekeeper.worker.testing.CommandsHere;
 import dev.lanekeeper.worker.testing.HealthWatch;
+import dev.lanekeeper.worker.testing.InProcessCommands;
 import dev.lanekeeper.worker.testing.Incident;
 import dev.lanekeeper.worker.testing.Jars;
 import dev.lanekeeper.worker.testing.JavaProcess;
@@ -76,7 +76,7 @@ class RestoreIT {
     programs = new Programs(folder, broker, name, name);
     sender = new Sender(broker.endpoints(), name);
     database.migrate();
-    database.tamper(ArrivalsHandler.CREATE_TABLE);
+    database.execute(ArrivalsHandler.CREATE_TABLE);
   }
 
   @AfterEach
@@ -111,7 +111,7 @@ class RestoreIT {
   void runbookWorksWithAConsoleAndASecondConsumerGroup() throws Exception {
     String other = name + "-other";
     broker.createGroup(other, true);
-    database.tamper("create role lanekeeper");
+    database.execute("create role lanekeeper");
     List<String> consoleArguments =
         List.of(
             "-jar", Jars.worker().toString(), "console", "--db", database.url(), "--http-port=0");
@@ -161,7 +161,7 @@ class RestoreIT {
       assertThat(worker.await(TIMEOUT).exitCode()).isZero();
     }
     runTool("pg_restore", "--clean", "--create", "-d", "postgres", "backup.dump");
-    database.tamper(AGE_BACKUP);
+    database.execute(AGE_BACKUP);
     send(5);
 
     try (JavaProcess worker = startWorker(programs);
@@ -197,14 +197,14 @@ class RestoreIT {
   private void assertUnsafeRewindsAreRefused() {
     assertThat(rewind(65, "--to=2020-01-01T00:00Z").stderr()).contains("applied twice", "--force");
     assertThat(rewind(65, "--to=" + Instant.now()).stderr()).contains("do not come again");
-    database.tamper(
+    database.execute(
         "insert into known_broker (consumer_group, topic, broker) values ('"
             + name
             + "', '"
             + name
             + "', 'down')");
     assertThat(rewind(69, "--to-restore").stderr()).contains("broker down is missing");
-    database.tamper("delete from known_broker where broker = 'down'");
+    database.execute("delete from known_broker where broker = 'down'");
   }
 
   private static List<String> runbookCommands() throws IOException {
@@ -242,7 +242,7 @@ class RestoreIT {
     if (!arguments.contains("--db")) {
       arguments.addAll(List.of("--db", database.url()));
     }
-    JavaProcess.Result result = CommandsHere.worker(arguments);
+    JavaProcess.Result result = InProcessCommands.worker(arguments);
     assertThat(result.exitCode()).as(command + ": " + result.stderr()).isZero();
   }
 

@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.testing.BrokerExtension;
 import dev.lanekeeper.worker.testing.HealthWatch;
 import dev.lanekeeper.worker.testing.Jars;
@@ -46,7 +46,7 @@ class SideBySideIT {
     broker.createTopic(name, 8);
     broker.createGroup(name, true);
     Programs programs = new Programs(folder, broker, name, name);
-    LedgerDatabase database = new LedgerDatabase(Engine.POSTGRESQL, folder);
+    LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
     Path other = Path.of(System.getProperty(OTHER_JAR));
 
     JavaProcess older = ready(programs, other, database, mode);
@@ -84,7 +84,7 @@ class SideBySideIT {
   @ValueSource(strings = {"simple", "push"})
   void slowGroupsWithoutSequenceNumbersKeepTheirOrder(String mode, TestBroker broker)
       throws Exception {
-    LedgerDatabase database = new LedgerDatabase(Engine.POSTGRESQL, folder);
+    LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
     Random random = new Random(1);
     try (PlainStream stream =
             new PlainStream(folder, broker, "plain-versions-" + mode, 4, database);

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.testing.BrokerExtension;
 import dev.lanekeeper.worker.testing.JavaProcess;
 import dev.lanekeeper.worker.testing.LedgerDatabase;
@@ -36,7 +36,7 @@ class SplitIT {
   @DisplayName("split is stopped and killed half way; every operation is applied once and in order")
   void killedSplitResumesOnceAndInOrder(TestBroker broker) throws Exception {
     Programs programs = programs(broker, "split");
-    LedgerDatabase database = new LedgerDatabase(Engine.POSTGRESQL, folder);
+    LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
     database.migrate();
     TestLedger ledger = TestLedger.interleaved(40, 40, 11);
     Path file = ledger.write(folder.resolve("ledger.csv"));

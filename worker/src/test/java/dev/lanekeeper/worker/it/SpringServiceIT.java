@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.console.FormClient;
 import dev.lanekeeper.worker.testing.BrokerExtension;
 import dev.lanekeeper.worker.testing.Jars;
@@ -44,14 +44,14 @@ class SpringServiceIT {
 
   @TempDir Path folder = Path.of("");
 
-  record Combination(int bootVersion, Engine engine) {}
+  record Combination(int bootVersion, DatabaseProduct product) {}
 
   static Stream<Combination> combinations() {
     return Stream.of(
-            new Combination(3, Engine.MARIADB),
-            new Combination(4, Engine.POSTGRESQL),
-            new Combination(3, Engine.POSTGRESQL),
-            new Combination(4, Engine.MARIADB))
+            new Combination(3, DatabaseProduct.MARIADB),
+            new Combination(4, DatabaseProduct.POSTGRESQL),
+            new Combination(3, DatabaseProduct.POSTGRESQL),
+            new Combination(4, DatabaseProduct.MARIADB))
         .limit(ALL ? 4 : 2);
   }
 
@@ -59,7 +59,7 @@ class SpringServiceIT {
   @MethodSource("combinations")
   void rowsOfAllWritersAreThereOnceAndInOrder(Combination combination, TestBroker broker)
       throws Exception {
-    String url = TestDatabases.newUrl(combination.engine());
+    String url = TestDatabases.newUrl(combination.product());
     try (SpringService service =
             new SpringService(folder, combination.bootVersion(), broker, 4, url);
         Handle database = Jdbi.open(url)) {
@@ -91,7 +91,7 @@ class SpringServiceIT {
   @Test
   @EnabledIfSystemProperty(named = "service.all", matches = "true")
   void listenerContinuesAtThePositionOfTheOldOne(TestBroker broker) throws Exception {
-    String url = TestDatabases.newUrl(Engine.POSTGRESQL);
+    String url = TestDatabases.newUrl(DatabaseProduct.POSTGRESQL);
     try (SpringService service = new SpringService(folder, 3, broker, 4, url);
         Handle database = Jdbi.open(url)) {
       createEchoTopic(broker, service);

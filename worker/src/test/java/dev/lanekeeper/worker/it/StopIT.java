@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.testing.BrokerExtension;
 import dev.lanekeeper.worker.testing.HealthWatch;
 import dev.lanekeeper.worker.testing.JavaProcess;
@@ -57,7 +57,7 @@ class StopIT {
   void sigtermFinishesRunningMessagesAndReleasesWaitingOnes(String mode, TestBroker broker)
       throws Exception {
     Programs programs = programs(broker, "stop-" + mode, 2);
-    LedgerDatabase database = new LedgerDatabase(Engine.POSTGRESQL, folder);
+    LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
     TestLedger ledger = new TestLedger();
     // The first message is slow, so the others wait in the client's cache.
     TestLedger.interleaved(ORDERS, OPERATIONS, 6)
@@ -122,7 +122,7 @@ class StopIT {
   @DisplayName("a handler rolls back at --drain-timeout (exit 75) or a second SIGTERM (exit 143)")
   void longHandlerRollsBack(TestBroker broker) throws Exception {
     Programs programs = programs(broker, "stop-long", 1);
-    LedgerDatabase database = new LedgerDatabase(Engine.POSTGRESQL, folder);
+    LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
     TestLedger ledger = new TestLedger().add("create", "A", "t1", 1, 100, "pause:15000");
     database.migrate();
     programs.replay(ledger);
@@ -161,7 +161,7 @@ class StopIT {
   @Test
   void secondSigtermRollsBackAndExitsImmediatelyInPushMode(TestBroker broker) throws Exception {
     Programs programs = programs(broker, "stop-push-twice", 1);
-    LedgerDatabase database = new LedgerDatabase(Engine.POSTGRESQL, folder);
+    LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
     database.migrate();
     programs.replay(new TestLedger().add("create", "A", "t1", 1, 100, "pause:15000"));
 
@@ -187,7 +187,7 @@ class StopIT {
       disabledReason = "the least --drain-timeout of push mode is 26 s: set -Dstop.push=true")
   void longHandlerRollsBackInPushMode(TestBroker broker) throws Exception {
     Programs programs = programs(broker, "stop-push-long", 1);
-    LedgerDatabase database = new LedgerDatabase(Engine.POSTGRESQL, folder);
+    LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
     TestLedger ledger = new TestLedger().add("create", "A", "t1", 1, 100, "pause-once:50000");
     database.migrate();
     programs.replay(ledger);
@@ -227,7 +227,7 @@ class StopIT {
   @Test
   void abortedHandlerDoesNotDelayClosingH2(TestBroker broker) throws Exception {
     Programs programs = programs(broker, "stop-h2", 1);
-    LedgerDatabase database = new LedgerDatabase(Engine.H2, folder);
+    LedgerDatabase database = new LedgerDatabase(DatabaseProduct.H2, folder);
     programs.replay(new TestLedger().add("create", "A", "t1", 1, 100, "pause:20000"));
 
     try (JavaProcess worker =

@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.testing.BrokerExtension;
 import dev.lanekeeper.worker.testing.Endpoint;
 import dev.lanekeeper.worker.testing.HealthWatch;
@@ -40,7 +40,7 @@ class StoppedCallerIT {
         JavaProcess other = scenario.suspendFirstAndStartOther();
         HealthWatch watch = HealthWatch.of(other)) {
       awaitMetric(watch, "lanekeeper_attempts_failed_total{kind=\"environment");
-      scenario.first.goOn();
+      scenario.first.resume();
       await().atMost(TIMEOUT).until(() -> scenario.inbox().size() == 1);
       awaitMetric(watch, "lanekeeper_messages_total{fate=\"duplicate");
 
@@ -65,7 +65,7 @@ class StoppedCallerIT {
       assertThat(other.stderr()).contains("effect taken over: ");
       assertThat(watch.metric("lanekeeper_effects_total{outcome=\"called again")).isEqualTo(1);
 
-      scenario.first.goOn();
+      scenario.first.resume();
       await().atMost(TIMEOUT).until(() -> scenario.first.stderr().contains("effect claim lost: "));
 
       assertThat(scenario.endpoint.waiting()).isEqualTo(2);
@@ -94,7 +94,7 @@ class StoppedCallerIT {
     Scenario(Path folder, TestBroker broker, String name, Duration longestCall) throws Exception {
       broker.createTopic(name, 1);
       broker.createGroup(name, true);
-      database = new LedgerDatabase(Engine.POSTGRESQL, folder);
+      database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
       database.migrate();
       this.programs = new Programs(folder, broker, name, name);
       this.longestCall = longestCall;
@@ -106,13 +106,13 @@ class StoppedCallerIT {
 
     JavaProcess suspendFirstAndStartOther() throws InterruptedException {
       await().atMost(TIMEOUT).until(() -> endpoint.waiting() == 1);
-      first.standStill();
+      first.suspend();
       endpoint.release();
       return worker();
     }
 
     private JavaProcess worker() {
-      return programs.askingWorker(
+      return programs.reconcilingWorker(
           database,
           endpoint.url().resolve("/wait"),
           longestCall,

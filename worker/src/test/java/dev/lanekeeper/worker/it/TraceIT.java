@@ -2,7 +2,7 @@ package dev.lanekeeper.worker.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.testing.BrokerExtension;
 import dev.lanekeeper.worker.testing.Jars;
 import dev.lanekeeper.worker.testing.JavaProcess;
@@ -28,7 +28,7 @@ class TraceIT {
     broker.createTopic("trace", 2);
     broker.createGroup("trace", true);
     Programs programs = new Programs(folder, broker, "trace", "trace");
-    LedgerDatabase database = new LedgerDatabase(Engine.H2, folder);
+    LedgerDatabase database = new LedgerDatabase(DatabaseProduct.H2, folder);
     TestLedger ledger = TestLedger.interleaved(2, 2, 2);
     try (SpanCollector collector = new SpanCollector()) {
       replay(broker, ledger, collector);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.program.broker.NameServers;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.backlog.RetryTopicReader;
 import dev.lanekeeper.worker.receive.SimpleReceiver;
 import dev.lanekeeper.worker.testing.BrokerExtension;
@@ -72,7 +72,7 @@ class UnusualDeliveriesIT {
   UnusualDeliveriesIT(TestBroker broker, @TempDir Path folder) {
     this.broker = broker;
     this.folder = folder;
-    this.database = new LedgerDatabase(Engine.POSTGRESQL, folder);
+    this.database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
     this.programs = new Programs(folder, broker, name, name);
     this.handler =
         new HandlerJar(folder)
@@ -81,7 +81,7 @@ class UnusualDeliveriesIT {
     broker.createTopic(name, 2);
     broker.createGroup(name, true);
     database.migrate();
-    database.tamper("create table done (number serial, body text)");
+    database.execute("create table done (number serial, body text)");
   }
 
   static List<String> modes() {

@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.testing.BrokerExtension;
 import dev.lanekeeper.worker.testing.HealthWatch;
 import dev.lanekeeper.worker.testing.Incident;
@@ -45,7 +45,7 @@ class ZombieIT {
     broker.createTopic("zombie", 4);
     broker.createGroup("zombie", true);
     Programs programs = new Programs(folder, broker, "zombie", "zombie");
-    LedgerDatabase database = new LedgerDatabase(Engine.POSTGRESQL, folder);
+    LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
     TestLedger ledger = TestLedger.interleaved(ORDERS, LAST, 5).withNote("pause:300");
     // No cautious start: a recorded start would look like a crash and count as an attempt.
     String[] arguments = {
@@ -77,7 +77,7 @@ class ZombieIT {
         await()
             .atMost(Duration.ofSeconds(30))
             .until(() -> System.nanoTime() - stopped > LEASE.plusSeconds(2).toNanos());
-        zombie.goOn();
+        zombie.resume();
         try (HealthWatch health = HealthWatch.of(zombie)) {
           await()
               .atMost(Duration.ofSeconds(30))
@@ -107,7 +107,7 @@ class ZombieIT {
   private static void suspendInHandler(JavaProcess zombie, LedgerDatabase database)
       throws InterruptedException {
     for (int attempt = 0; attempt < 5; attempt++) {
-      zombie.standStill();
+      zombie.suspend();
       try {
         await()
             .atMost(Duration.ofSeconds(3))
@@ -115,7 +115,7 @@ class ZombieIT {
         return;
       } catch (ConditionTimeoutException betweenTwoMessages) {
         int before = database.applied();
-        zombie.goOn();
+        zombie.resume();
         await().atMost(Duration.ofSeconds(30)).until(() -> database.applied() > before);
       }
     }

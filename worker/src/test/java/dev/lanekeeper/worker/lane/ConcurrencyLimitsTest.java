@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lanekeeper.api.EffectHandler;
 import dev.lanekeeper.api.IdempotencyKey;
 import dev.lanekeeper.api.Message;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.effect.EffectOutcome;
 import dev.lanekeeper.worker.effect.OnUnknownEffect;
 import dev.lanekeeper.worker.message.RawMessage;
@@ -26,7 +26,7 @@ class ConcurrencyLimitsTest {
   private static final int GROUPS = 12;
 
   private final ProcessingFixture fixture =
-      new ProcessingFixture(Engine.H2, OnExhausted.PARK, FirstSequence.ONE);
+      new ProcessingFixture(DatabaseProduct.H2, OnExhausted.PARK, FirstSequence.ONE);
 
   @AfterEach
   void close() {
@@ -36,7 +36,7 @@ class ConcurrencyLimitsTest {
   @Test
   void callsToAnotherServiceNeedNeitherAConnectionNorTheirOwnQueue() throws Exception {
     CountDownLatch calling = new CountDownLatch(GROUPS);
-    fixture.callsOutside(
+    fixture.useEffectHandler(
         new EffectHandler() {
           @Override
           public Duration longestCall(Message message) {

@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.api.EnvironmentException;
 import dev.lanekeeper.api.TryAgainException;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.message.RawMessage;
 import dev.lanekeeper.worker.process.OnExhausted;
 import dev.lanekeeper.worker.process.Outcome;
@@ -40,14 +40,14 @@ class DeferringTest {
 
   private final CountDownLatch started = new CountDownLatch(1);
   private final CountDownLatch release = new CountDownLatch(1);
-  private final Engine engine;
+  private final DatabaseProduct product;
   private final ProcessingFixture fixture;
   private final LaneWorker first;
   private final LaneWorker second;
 
-  DeferringTest(Engine engine) {
-    this.engine = engine;
-    fixture = new ProcessingFixture(engine, OnExhausted.PARK, FirstSequence.ONE);
+  DeferringTest(DatabaseProduct product) {
+    this.product = product;
+    fixture = new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE);
     first = new LaneWorker(fixture, 2);
     second = new LaneWorker(fixture, 2);
   }
@@ -73,7 +73,8 @@ class DeferringTest {
 
     assertThat(second.receive(unsequenced("A", "3"))).containsOnly(DEFERRED);
     second.awaitIdle();
-    assertThat(second.receive(Messages.again(unsequenced("A", "4"), 2))).containsOnly(DEFERRED);
+    assertThat(second.receive(Messages.redelivered(unsequenced("A", "4"), 2)))
+        .containsOnly(DEFERRED);
     second.awaitIdle();
     release.countDown();
 
@@ -227,7 +228,7 @@ class DeferringTest {
   @Test
   void deferredMessagesShareTransactions() throws Exception {
     blockOnSlow();
-    fixture.shares(4);
+    fixture.setMessagesPerTransaction(4);
     try (LaneWorker sharing = new LaneWorker(fixture, 2)) {
       first.receive(unsequenced("A", "slow"));
       started.await();
@@ -252,7 +253,7 @@ class DeferringTest {
   void totalLimitKeepsFurtherGroupsInTheBroker() throws Exception {
     fixture.handlerDoes(
         (message, handle) -> {
-          throw new TryAgainException("later", ProcessingFixture.LONGEST_ASKED_FOR);
+          throw new TryAgainException("later", ProcessingFixture.MAX_RETRY_AFTER);
         });
     first.receive(
         IntStream.range(0, 20 * LaneWorker.MAX_DEFERRED)
@@ -288,7 +289,7 @@ class DeferringTest {
   @Test
   void slowHandlerSuspendsSharing() throws Exception {
     blockOnSlow();
-    fixture.shares(4);
+    fixture.setMessagesPerTransaction(4);
     try (LaneWorker sharing = new LaneWorker(fixture, 1)) {
       Batch slow = sharing.submit(unsequenced("A", "slow"));
       started.await();
@@ -302,7 +303,7 @@ class DeferringTest {
   }
 
   private void blockOnSlow() {
-    assumeThat(engine).as("H2 runs one transaction at a time").isNotEqualTo(Engine.H2);
+    assumeThat(product).as("H2 runs one transaction at a time").isNotEqualTo(DatabaseProduct.H2);
     fixture.handlerDoes(
         (message, handle) -> {
           if (message.dedupKey().id().equals("retried") && message.attempt() == 1) {

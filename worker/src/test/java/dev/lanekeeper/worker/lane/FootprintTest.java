@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.management.ThreadMXBean;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.message.RawMessage;
 import dev.lanekeeper.worker.process.CrashDetection;
 import dev.lanekeeper.worker.process.OnExhausted;
@@ -43,7 +43,7 @@ class FootprintTest {
   private static final int MAX_ALLOCATED_BYTES_PER_MESSAGE = 42_000;
 
   private final ProcessingFixture fixture =
-      new ProcessingFixture(Engine.POSTGRESQL, OnExhausted.PARK, FirstSequence.ONE);
+      new ProcessingFixture(DatabaseProduct.POSTGRESQL, OnExhausted.PARK, FirstSequence.ONE);
   private final ThreadPoolExecutor threads =
       new ThreadPoolExecutor(THREADS, THREADS, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>());
   private final ScheduledExecutorService timer = Executors.newScheduledThreadPool(1);
@@ -101,7 +101,7 @@ class FootprintTest {
   private void processGroups(String name, int groups) {
     List<CompletableFuture<Outcome>> outcomes = new ArrayList<>();
     for (int i = 0; i < groups; i++) {
-      outcomes.add(lanes.submit(new Delivered(sequenced(name + i, 1), () -> true)));
+      outcomes.add(lanes.submit(new DeliveredMessage(sequenced(name + i, 1), () -> true)));
     }
     assertThat(outcomes)
         .allSatisfy(

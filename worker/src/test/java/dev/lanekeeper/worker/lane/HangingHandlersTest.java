@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.api.Message;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.process.HandlerWatchdog;
 import dev.lanekeeper.worker.process.OnExhausted;
 import dev.lanekeeper.worker.store.FirstSequence;
@@ -43,12 +43,12 @@ class HangingHandlersTest {
   private final LaneWorker worker;
   private final HandlerWatchdog watchdog;
 
-  HangingHandlersTest(Engine engine, @TempDir Path folder) {
+  HangingHandlersTest(DatabaseProduct product, @TempDir Path folder) {
     // An in-memory database would disappear with the aborted connection.
     fixture =
-        engine == Engine.H2
-            ? new ProcessingFixture(engine, TestDatabases.newUrl(engine, folder))
-            : new ProcessingFixture(engine, OnExhausted.PARK, FirstSequence.ONE);
+        product == DatabaseProduct.H2
+            ? new ProcessingFixture(product, TestDatabases.newUrl(product, folder))
+            : new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE);
     fixture.handlerDoes(this::hangOnFirstAttempt);
     worker = new LaneWorker(fixture, 1);
     watchdog = worker.processing.watchdog();

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.api.TryAgainException;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.process.CrashDetection;
 import dev.lanekeeper.worker.process.OnExhausted;
 import dev.lanekeeper.worker.process.Outcome;
@@ -35,7 +35,7 @@ class LaneSchedulerTest {
   private static final int THREADS = 4;
 
   private final ProcessingFixture fixture =
-      new ProcessingFixture(Engine.POSTGRESQL, OnExhausted.PARK, FirstSequence.ONE);
+      new ProcessingFixture(DatabaseProduct.POSTGRESQL, OnExhausted.PARK, FirstSequence.ONE);
   private final ThreadPoolExecutor threads =
       new ThreadPoolExecutor(THREADS, THREADS, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>());
   private final ScheduledExecutorService timer = Executors.newScheduledThreadPool(1);
@@ -67,8 +67,8 @@ class LaneSchedulerTest {
         });
     lanes.submit(
         List.of(
-            new Delivered(sequenced("A", 1), () -> true),
-            new Delivered(sequenced("A", 2), () -> true)));
+            new DeliveredMessage(sequenced("A", 1), () -> true),
+            new DeliveredMessage(sequenced("A", 2), () -> true)));
     await()
         .atMost(Duration.ofSeconds(30))
         .untilAsserted(
@@ -103,7 +103,7 @@ class LaneSchedulerTest {
     List<CompletableFuture<Outcome>> outcomes = new ArrayList<>();
     for (int sequence = 1; sequence <= 5; sequence++) {
       for (String group : List.of("A", "B", "C")) {
-        outcomes.add(lanes.submit(new Delivered(sequenced(group, sequence), () -> true)));
+        outcomes.add(lanes.submit(new DeliveredMessage(sequenced(group, sequence), () -> true)));
       }
     }
     assertThat(outcomes)
@@ -123,7 +123,8 @@ class LaneSchedulerTest {
           throw failure;
         });
 
-    CompletableFuture<Outcome> outcome = lanes.submit(new Delivered(sequenced("A", 1), () -> true));
+    CompletableFuture<Outcome> outcome =
+        lanes.submit(new DeliveredMessage(sequenced("A", 1), () -> true));
 
     await().until(() -> fatal.remove(failure));
     assertThat(outcome).isNotDone();
@@ -149,9 +150,9 @@ class LaneSchedulerTest {
       List<Future<Outcome>> waited = new ArrayList<>();
       List<CompletableFuture<Outcome>> submitted = new ArrayList<>();
       for (int group = 0; group < 10 * THREADS; group++) {
-        Delivered called = new Delivered(sequenced("C-" + group, 1), () -> true);
+        DeliveredMessage called = new DeliveredMessage(sequenced("C-" + group, 1), () -> true);
         waited.add(callers.submit(() -> lanes.submit(called).get()));
-        submitted.add(lanes.submit(new Delivered(sequenced("S-" + group, 1), () -> true)));
+        submitted.add(lanes.submit(new DeliveredMessage(sequenced("S-" + group, 1), () -> true)));
       }
       assertThat(Stream.concat(waited.stream(), submitted.stream()))
           .allSatisfy(
@@ -173,12 +174,14 @@ class LaneSchedulerTest {
           }
           return Optional.empty();
         });
-    CompletableFuture<Outcome> head = lanes.submit(new Delivered(sequenced("P", 1), () -> true));
-    CompletableFuture<Outcome> behind = lanes.submit(new Delivered(sequenced("P", 2), () -> true));
+    CompletableFuture<Outcome> head =
+        lanes.submit(new DeliveredMessage(sequenced("P", 1), () -> true));
+    CompletableFuture<Outcome> behind =
+        lanes.submit(new DeliveredMessage(sequenced("P", 2), () -> true));
     for (int sequence = 1; sequence <= 100; sequence++) {
       assertThat(
               lanes
-                  .submit(new Delivered(sequenced("Q", sequence), () -> true))
+                  .submit(new DeliveredMessage(sequenced("Q", sequence), () -> true))
                   .get(30, TimeUnit.SECONDS))
           .isInstanceOf(Outcome.Applied.class);
     }
@@ -188,9 +191,9 @@ class LaneSchedulerTest {
 
   @Test
   void gapThatClosesDrainsInTheSameLane() throws Exception {
-    lanes.submit(new Delivered(sequenced("A", 2), () -> true)).get(30, TimeUnit.SECONDS);
-    lanes.submit(new Delivered(sequenced("A", 3), () -> true)).get(30, TimeUnit.SECONDS);
-    lanes.submit(new Delivered(sequenced("A", 1), () -> true)).get(30, TimeUnit.SECONDS);
+    lanes.submit(new DeliveredMessage(sequenced("A", 2), () -> true)).get(30, TimeUnit.SECONDS);
+    lanes.submit(new DeliveredMessage(sequenced("A", 3), () -> true)).get(30, TimeUnit.SECONDS);
+    lanes.submit(new DeliveredMessage(sequenced("A", 1), () -> true)).get(30, TimeUnit.SECONDS);
     await()
         .atMost(Duration.ofSeconds(10))
         .untilAsserted(() -> assertThat(fixture.effects("A")).containsExactly("1", "2", "3"));
@@ -199,7 +202,9 @@ class LaneSchedulerTest {
   @Test
   void messageWhoseLeaseIsGoneIsNotStarted() throws Exception {
     assertThat(
-            lanes.submit(new Delivered(sequenced("A", 1), () -> false)).get(30, TimeUnit.SECONDS))
+            lanes
+                .submit(new DeliveredMessage(sequenced("A", 1), () -> false))
+                .get(30, TimeUnit.SECONDS))
         .isInstanceOf(Outcome.Nothing.class);
     assertThat(fixture.runs()).isZero();
   }
@@ -210,10 +215,10 @@ class LaneSchedulerTest {
         lanes
             .submit(
                 List.of(
-                    new Delivered(unsequenced("A", "1"), () -> false),
-                    new Delivered(unsequenced("A", "2"), () -> true),
-                    new Delivered(unsequenced("B", "1"), () -> true),
-                    new Delivered(unsequenced("A", "3"), () -> true)))
+                    new DeliveredMessage(unsequenced("A", "1"), () -> false),
+                    new DeliveredMessage(unsequenced("A", "2"), () -> true),
+                    new DeliveredMessage(unsequenced("B", "1"), () -> true),
+                    new DeliveredMessage(unsequenced("A", "3"), () -> true)))
             .outcomes();
     for (int i : new int[] {0, 1, 3}) {
       assertThat(outcomes.get(i).get(30, TimeUnit.SECONDS)).isInstanceOf(Outcome.Nothing.class);
@@ -238,7 +243,7 @@ class LaneSchedulerTest {
         lanes
             .submit(
                 Stream.of("0", "1", "2", "3")
-                    .map(id -> new Delivered(unsequenced("A", id), () -> true))
+                    .map(id -> new DeliveredMessage(unsequenced("A", id), () -> true))
                     .toList())
             .outcomes();
     CompletableFuture<Void> resumed = outcomes.get(1).thenRun(lanes::resume);
@@ -259,7 +264,7 @@ class LaneSchedulerTest {
     for (String id : List.of("1", "2", "3")) {
       assertThat(
               lanes
-                  .submit(new Delivered(unsequenced("A", id), () -> true))
+                  .submit(new DeliveredMessage(unsequenced("A", id), () -> true))
                   .get(30, TimeUnit.SECONDS))
           .isInstanceOf(Outcome.Applied.class);
     }
@@ -276,8 +281,10 @@ class LaneSchedulerTest {
           release.await();
           return Optional.empty();
         });
-    CompletableFuture<Outcome> running = lanes.submit(new Delivered(sequenced("A", 1), () -> true));
-    CompletableFuture<Outcome> waiting = lanes.submit(new Delivered(sequenced("A", 2), () -> true));
+    CompletableFuture<Outcome> running =
+        lanes.submit(new DeliveredMessage(sequenced("A", 1), () -> true));
+    CompletableFuture<Outcome> waiting =
+        lanes.submit(new DeliveredMessage(sequenced("A", 2), () -> true));
     assertThat(started.await(30, TimeUnit.SECONDS)).isTrue();
     lanes.stop();
     release.countDown();

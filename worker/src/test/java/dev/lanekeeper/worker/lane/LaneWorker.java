@@ -61,7 +61,8 @@ final class LaneWorker implements AutoCloseable {
   }
 
   Batch submit(RawMessage... messages) {
-    return lanes.submit(Stream.of(messages).map(raw -> new Delivered(raw, () -> true)).toList());
+    return lanes.submit(
+        Stream.of(messages).map(raw -> new DeliveredMessage(raw, () -> true)).toList());
   }
 
   /** Submits a batch, and waits until all of it may be acknowledged. */

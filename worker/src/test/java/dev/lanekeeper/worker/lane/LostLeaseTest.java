@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.lane;
 import static dev.lanekeeper.worker.testing.Messages.sequenced;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.process.CrashDetection;
 import dev.lanekeeper.worker.process.OnExhausted;
 import dev.lanekeeper.worker.process.Outcome;
@@ -37,8 +37,8 @@ class LostLeaseTest {
   private final CountDownLatch leaseChecked = new CountDownLatch(1);
   private final AtomicBoolean leaseHeld = new AtomicBoolean(true);
 
-  LostLeaseTest(Engine engine) {
-    fixture = new ProcessingFixture(engine, OnExhausted.PARK, FirstSequence.ONE);
+  LostLeaseTest(DatabaseProduct product) {
+    fixture = new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE);
   }
 
   @AfterEach
@@ -70,7 +70,7 @@ class LostLeaseTest {
                 holder -> {
                   holder.execute("update message_group set held_count = 0 where name = 'A'");
                   CompletableFuture<Outcome> waiting =
-                      lanes.submit(new Delivered(sequenced("A", 2), this::hasLease));
+                      lanes.submit(new DeliveredMessage(sequenced("A", 2), this::hasLease));
                   assertThat(leaseChecked.await(30, TimeUnit.SECONDS)).isTrue();
                   leaseHeld.set(false);
                   return waiting;
@@ -83,7 +83,10 @@ class LostLeaseTest {
     fixture.processing().pendingWrites().flush();
     assertThat(fixture.query("select started from attempt where started > 0")).isEmpty();
 
-    assertThat(lanes.submit(new Delivered(sequenced("A", 2), () -> true)).get(30, TimeUnit.SECONDS))
+    assertThat(
+            lanes
+                .submit(new DeliveredMessage(sequenced("A", 2), () -> true))
+                .get(30, TimeUnit.SECONDS))
         .isInstanceOf(Outcome.Applied.class);
     assertThat(fixture.effects("A")).containsExactly("1", "2");
     assertThat(fixture.query("select attempts from inbox where sequence = 2")).containsExactly("1");

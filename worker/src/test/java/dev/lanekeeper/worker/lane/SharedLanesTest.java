@@ -1,10 +1,10 @@
 package dev.lanekeeper.worker.lane;
 
-import static dev.lanekeeper.worker.testing.Messages.again;
+import static dev.lanekeeper.worker.testing.Messages.redelivered;
 import static dev.lanekeeper.worker.testing.Messages.sequenced;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.message.RawMessage;
 import dev.lanekeeper.worker.process.CrashDetection;
 import dev.lanekeeper.worker.process.OnExhausted;
@@ -32,7 +32,7 @@ class SharedLanesTest {
   private static final int MESSAGES_PER_TRANSACTION = 4;
 
   private final ProcessingFixture fixture =
-      new ProcessingFixture(Engine.POSTGRESQL, OnExhausted.PARK, FirstSequence.ONE);
+      new ProcessingFixture(DatabaseProduct.POSTGRESQL, OnExhausted.PARK, FirstSequence.ONE);
   private final ThreadPoolExecutor threads =
       new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>());
   private final ScheduledExecutorService timer = Executors.newScheduledThreadPool(1);
@@ -117,7 +117,9 @@ class SharedLanesTest {
       "a redelivered message runs in its own transaction, since it may have caused a crash")
   void redeliveredMessagesRunInTheirOwnTransactions() {
     List<CompletableFuture<Outcome>> outcomes =
-        submit(lanes(false), List.of(again(sequenced("A", 1), 2), again(sequenced("B", 1), 2)));
+        submit(
+            lanes(false),
+            List.of(redelivered(sequenced("A", 1), 2), redelivered(sequenced("B", 1), 2)));
     assertThat(outcomes).allSatisfy(outcome -> assertThat(isApplied(outcome)).isTrue());
     assertThat(fixture.shared()).isEmpty();
   }
@@ -139,9 +141,9 @@ class SharedLanesTest {
         lanes
             .submit(
                 List.of(
-                    new Delivered(sequenced("A", 1), () -> true),
-                    new Delivered(sequenced("B", 1), () -> false),
-                    new Delivered(sequenced("C", 1), () -> true)))
+                    new DeliveredMessage(sequenced("A", 1), () -> true),
+                    new DeliveredMessage(sequenced("B", 1), () -> false),
+                    new DeliveredMessage(sequenced("C", 1), () -> true)))
             .outcomes();
     release.countDown();
     assertThat(isApplied(outcomes.get(0))).isTrue();
@@ -151,7 +153,7 @@ class SharedLanesTest {
   }
 
   private LaneScheduler lanes(boolean afterACrash) {
-    fixture.shares(MESSAGES_PER_TRANSACTION);
+    fixture.setMessagesPerTransaction(MESSAGES_PER_TRANSACTION);
     return new LaneScheduler(
         ProcessingFixture.CONSUMER_GROUP,
         LaneSettings.STRICT,
@@ -168,7 +170,7 @@ class SharedLanesTest {
     threads.execute(this::awaitRelease);
     List<CompletableFuture<Outcome>> outcomes =
         lanes
-            .submit(messages.stream().map(raw -> new Delivered(raw, () -> true)).toList())
+            .submit(messages.stream().map(raw -> new DeliveredMessage(raw, () -> true)).toList())
             .outcomes();
     release.countDown();
     return outcomes;

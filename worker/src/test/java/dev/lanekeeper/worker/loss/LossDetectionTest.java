@@ -4,7 +4,7 @@ import static dev.lanekeeper.worker.testing.ProcessingFixture.CONSUMER_GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.consumer.Condition;
 import dev.lanekeeper.worker.consumer.WorkerRow;
 import dev.lanekeeper.worker.consumer.WorkerRows;
@@ -47,7 +47,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Workers share one queue and one message group. Deleted rows stand for lost commits. */
 @ParameterizedClass
 @EnumSource(
-    value = Engine.class,
+    value = DatabaseProduct.class,
     names = {"POSTGRESQL", "MARIADB"})
 class LossDetectionTest {
 
@@ -56,16 +56,16 @@ class LossDetectionTest {
   private static final Instant SENT = Instant.parse("2024-05-02T14:30:00Z");
   private static final Operator OPERATOR = new Operator("ada", "test");
 
-  private final Engine engine;
+  private final DatabaseProduct product;
   private final ProcessingFixture database;
   private final ConsumerOperations consumer;
   private final List<Worker> workers = new ArrayList<>();
   private boolean filtersTags;
   private long now;
 
-  LossDetectionTest(Engine engine) {
-    this.engine = engine;
-    this.database = new ProcessingFixture(engine, OnExhausted.PARK, FirstSequence.ONE);
+  LossDetectionTest(DatabaseProduct product) {
+    this.product = product;
+    this.database = new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE);
     this.consumer = new ConsumerOperations(database.database().jdbi());
   }
 
@@ -135,7 +135,7 @@ class LossDetectionTest {
     Worker worker = new Worker();
     worker.receive(0);
     worker.fixture.handlerFails();
-    worker.fixture.processToTheEnd(message("1", 1));
+    worker.fixture.processWithRetries(message("1", 1));
     loseFrom(1);
     worker.reconnect();
 
@@ -405,7 +405,7 @@ class LossDetectionTest {
   /** A started worker with its own connections, whose periodic task runs on demand. */
   private final class Worker {
     final ProcessingFixture fixture =
-        new ProcessingFixture(engine, TestDatabases.settings(database.url()));
+        new ProcessingFixture(product, TestDatabases.settings(database.url()));
     final MeterRegistry registry = new SimpleMeterRegistry();
     final LossGuard guard =
         new LossGuard(

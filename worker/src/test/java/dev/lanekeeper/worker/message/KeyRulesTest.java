@@ -1,8 +1,8 @@
 package dev.lanekeeper.worker.message;
 
+import static dev.lanekeeper.worker.testing.Messages.inGroup;
 import static dev.lanekeeper.worker.testing.Messages.last;
 import static dev.lanekeeper.worker.testing.Messages.sequenced;
-import static dev.lanekeeper.worker.testing.Messages.under;
 import static dev.lanekeeper.worker.testing.Messages.unsequenced;
 import static dev.lanekeeper.worker.testing.Messages.with;
 import static dev.lanekeeper.worker.testing.RecordedStream.plain;
@@ -84,7 +84,7 @@ class KeyRulesTest {
     Decoder decoder =
         new Decoder("tests", rules("--group-key json:/g --dedup-key json:/id").keys());
     RawMessage grouped =
-        decoder.grouped(under("", unsequenced("A", "1", "{\"id\":1.0,\"g\":\"A\"}")));
+        decoder.grouped(inGroup("", unsequenced("A", "1", "{\"id\":1.0,\"g\":\"A\"}")));
     String fingerprint = Fingerprint.of("application/json", grouped.body()).hex();
     Arrays.fill(grouped.body(), (byte) 'x'); // A second parse would fail.
 
@@ -140,7 +140,7 @@ class KeyRulesTest {
 
   @Test
   void sequenceOfOneEntityNeitherBlocksNorEndsItsQueue() {
-    Message message = decode("", under("", last("A", 7)));
+    Message message = decode("", inGroup("", last("A", 7)));
 
     assertThat(message.sequence()).isEmpty();
     assertThat(message.lastInSequence()).isFalse();

@@ -2,7 +2,7 @@ package dev.lanekeeper.worker.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.testing.LocalTestBroker;
 import dev.lanekeeper.worker.testing.RestartableServer;
 import java.nio.file.Files;
@@ -46,7 +46,7 @@ class ModelIT {
       disabledReason = "the long run draws seeds of its own")
   void historyMatchesTheModel(long seed) throws Exception {
     try (LocalTestBroker broker = LocalTestBroker.start();
-        RestartableServer server = RestartableServer.start(engine(seed))) {
+        RestartableServer server = RestartableServer.start(product(seed))) {
       run(seed, broker, server);
     }
   }
@@ -60,15 +60,15 @@ class ModelIT {
   void randomHistoriesMatchTheModel() throws Exception {
     long end = System.nanoTime() + Duration.ofMinutes(Long.getLong("model.minutes", 1)).toNanos();
     try (LocalTestBroker broker = LocalTestBroker.start();
-        RestartableServer postgres = RestartableServer.start(Engine.POSTGRESQL);
-        RestartableServer mariaDb = RestartableServer.start(Engine.MARIADB)) {
+        RestartableServer postgres = RestartableServer.start(DatabaseProduct.POSTGRESQL);
+        RestartableServer mariaDb = RestartableServer.start(DatabaseProduct.MARIADB)) {
       int histories = 0;
       List<Throwable> failures = new ArrayList<>();
       while (System.nanoTime() < end) {
         histories++;
         try {
           long seed = draw();
-          run(seed, broker, engine(seed) == Engine.MARIADB ? mariaDb : postgres);
+          run(seed, broker, product(seed) == DatabaseProduct.MARIADB ? mariaDb : postgres);
         } catch (AssertionError failure) {
           failure.printStackTrace();
           failures.add(failure);
@@ -101,16 +101,16 @@ class ModelIT {
   }
 
   /** Returns the configured database, or else chooses one by the parity of the seed. */
-  private static Engine engine(long seed) {
+  private static DatabaseProduct product(long seed) {
     if (!DATABASE.isEmpty()) {
-      return Engine.valueOf(DATABASE.toUpperCase(Locale.ROOT));
+      return DatabaseProduct.valueOf(DATABASE.toUpperCase(Locale.ROOT));
     }
-    return seed % 2 == 0 ? Engine.POSTGRESQL : Engine.MARIADB;
+    return seed % 2 == 0 ? DatabaseProduct.POSTGRESQL : DatabaseProduct.MARIADB;
   }
 
   private void run(long seed, LocalTestBroker broker, RestartableServer server) throws Exception {
     Scenario scenario = Scenario.draw(seed);
-    System.out.println("model check on " + server.engine() + ": " + scenario);
+    System.out.println("model check on " + server.product() + ": " + scenario);
     long start = System.nanoTime();
     Path runFolder = Files.createTempDirectory(folder, "seed");
     try {

@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.model;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.testing.BrokerExtension;
 import dev.lanekeeper.worker.testing.Jars;
 import dev.lanekeeper.worker.testing.LedgerDatabase;
@@ -55,7 +55,8 @@ class PlainModelIT {
     String name = "plain-model-" + seed;
     Path ownFolder = Files.createDirectory(folder.resolve(name));
     LedgerDatabase database =
-        new LedgerDatabase(seed % 2 == 0 ? Engine.POSTGRESQL : Engine.MARIADB, ownFolder);
+        new LedgerDatabase(
+            seed % 2 == 0 ? DatabaseProduct.POSTGRESQL : DatabaseProduct.MARIADB, ownFolder);
     database.migrate();
     boolean shares = random.nextInt(3) == 0;
     String[] options = {

@@ -45,11 +45,11 @@ final class Workers implements AutoCloseable {
   void freeze(int number, Runnable meanwhile) throws InterruptedException {
     JavaProcess worker = running.get(number % running.size());
     await().atMost(TIMEOUT).until(() -> isReceiving(worker));
-    worker.standStill();
+    worker.suspend();
     try {
       meanwhile.run();
     } finally {
-      worker.goOn();
+      worker.resume();
     }
   }
 

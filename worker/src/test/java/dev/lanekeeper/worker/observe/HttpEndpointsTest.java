@@ -9,7 +9,7 @@ import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.Program;
 import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.database.Database;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.cli.top.TopCommand;
 import dev.lanekeeper.worker.failure.FailureClassifier;
 import dev.lanekeeper.worker.lane.LaneView;
@@ -48,7 +48,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 class HttpEndpointsTest {
-  private final Database database = TestDatabases.create(Engine.H2);
+  private final Database database = TestDatabases.create(DatabaseProduct.H2);
   private final PrometheusMeterRegistry registry =
       Registry.create(database.dataSource(), "1.2.3", "simple");
   private final WorkerMetrics metrics =

@@ -1,7 +1,7 @@
 package dev.lanekeeper.worker.observe;
 
+import static dev.lanekeeper.worker.testing.Messages.inGroup;
 import static dev.lanekeeper.worker.testing.Messages.sequenced;
-import static dev.lanekeeper.worker.testing.Messages.under;
 import static dev.lanekeeper.worker.testing.Messages.with;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -189,7 +189,7 @@ class LogEventTest {
     Decoder decoder =
         new Decoder("tests", ConsumerRules.DEFAULT.with(Rule.GROUP_KEY, "message").keys());
     for (int i = 1; i <= 3; i++) {
-      log.settled(decoder.grouped(under("", sequenced("A", i))), 1, new Outcome.Applied(false));
+      log.settled(decoder.grouped(inGroup("", sequenced("A", i))), 1, new Outcome.Applied(false));
     }
 
     assertThat(onlyLine().path("event").asString()).isEqualTo("ungrouped");
@@ -252,7 +252,7 @@ class LogEventTest {
       now[0] = Duration.ofSeconds(second).toNanos();
       outage.failed(new IllegalStateException("nobody listens\nat all"));
     }
-    outage.worked();
+    outage.succeeded();
     assertThat(written.list)
         .extracting(this::event)
         .containsExactly("outage_began", "outage_ended");

@@ -4,7 +4,7 @@ import static dev.lanekeeper.worker.testing.Messages.sequenced;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.program.database.Database;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.backlog.BlockedQueues;
 import dev.lanekeeper.worker.backlog.QueueState;
 import dev.lanekeeper.worker.failure.FailureClassifier;
@@ -46,7 +46,7 @@ class MetricsTest {
   private static final Pattern LABEL = Pattern.compile("(\\w+)=\"[^\"]*\"");
 
   private final ProcessingFixture fixture =
-      new ProcessingFixture(Engine.H2, OnExhausted.PARK, FirstSequence.ONE);
+      new ProcessingFixture(DatabaseProduct.H2, OnExhausted.PARK, FirstSequence.ONE);
   private final Database database = fixture.database();
   private final PrometheusMeterRegistry registry =
       Registry.create(database.dataSource(), "1.2.3", "simple");
@@ -57,18 +57,19 @@ class MetricsTest {
   private final CircuitBreaker settling = outage(CircuitBreaker.Side.SETTLING);
 
   MetricsTest() {
-    metrics.showOutage(registry, settling.side(), settling::isOpen);
-    metrics.showOutage(registry, CircuitBreaker.Side.RECEIVING, () -> false);
-    metrics.showPause(registry, () -> false);
+    metrics.registerOutageGauge(registry, settling.side(), settling::isOpen);
+    metrics.registerOutageGauge(registry, CircuitBreaker.Side.RECEIVING, () -> false);
+    metrics.registerPauseGauge(registry, () -> false);
     new LossMonitor(registry, OnLostCommits.PAUSE);
-    metrics.showLanes(registry, () -> 1, () -> 1);
-    BacklogMetrics.show(registry, queues, () -> OptionalLong.of(0), () -> false, "group", "topic");
+    metrics.registerLaneGauges(registry, () -> 1, () -> 1);
+    BacklogMetrics.registerGauges(
+        registry, queues, () -> OptionalLong.of(0), () -> false, "group", "topic");
     new BrokerMonitor(registry, "topic");
     new GroupMetrics(registry);
-    new LaneMonitor(registry, UnaryOperator.identity()).show(fixture.processing());
+    new LaneMonitor(registry, UnaryOperator.identity()).registerGauges(fixture.processing());
     new PurgeMetrics(registry);
     OrderMonitor order = new OrderMonitor(registry, System::nanoTime);
-    order.show(new QueueOrder(database, "group", "topic", order));
+    order.registerGauges(new QueueOrder(database, "group", "topic", order));
   }
 
   @AfterEach

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lanekeeper.api.RejectedMessageException;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.operate.blocked.BlockedGroup;
 import dev.lanekeeper.worker.process.OnExhausted;
 import dev.lanekeeper.worker.store.FirstSequence;
@@ -31,14 +31,14 @@ class BlockedGroupsTest {
   private static final EnumSet<GroupState> BLOCKED_STATES =
       EnumSet.of(GroupState.WAITING, GroupState.PARKED, GroupState.PAUSED);
 
-  private final Engine engine;
+  private final DatabaseProduct product;
   private final ProcessingFixture fixture;
   private final BlockedGroups groups;
   private final SelectedGroups selected;
 
-  BlockedGroupsTest(Engine engine) {
-    this.engine = engine;
-    fixture = new ProcessingFixture(engine, OnExhausted.PARK, FirstSequence.ONE);
+  BlockedGroupsTest(DatabaseProduct product) {
+    this.product = product;
+    fixture = new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE);
     groups = new BlockedGroups(fixture.database().reading());
     selected = new SelectedGroups(fixture.database().jdbi(), CommandHints.PLAIN);
   }
@@ -68,7 +68,7 @@ class BlockedGroupsTest {
 
   @Test
   void thousandsOfGroupsAreOneRow() {
-    String numbers = TestDatabase.of(engine).numbersTo(20_000);
+    String numbers = TestDatabase.of(product).numbersTo(20_000);
     fixture
         .database()
         .jdbi()

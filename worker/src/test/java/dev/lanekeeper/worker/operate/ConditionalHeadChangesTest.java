@@ -6,7 +6,7 @@ import static dev.lanekeeper.worker.testing.ProcessingFixture.key;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.message.RawMessage;
 import dev.lanekeeper.worker.process.OnExhausted;
 import dev.lanekeeper.worker.store.FirstSequence;
@@ -25,8 +25,8 @@ class ConditionalHeadChangesTest {
   private final ProcessingFixture fixture;
   private final ConditionalHeadChanges heads;
 
-  ConditionalHeadChangesTest(Engine engine) {
-    fixture = new ProcessingFixture(engine, OnExhausted.PARK, FirstSequence.ONE);
+  ConditionalHeadChangesTest(DatabaseProduct product) {
+    fixture = new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE);
     heads = new ConditionalHeadChanges(fixture.database().jdbi(), CommandHints.PLAIN);
   }
 
@@ -69,7 +69,7 @@ class ConditionalHeadChangesTest {
 
   private void park(RawMessage message) {
     fixture.handlerFails();
-    fixture.processToTheEnd(message);
+    fixture.processWithRetries(message);
     fixture.handlerSucceeds();
   }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lanekeeper.program.database.Database;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.consumer.ConsumerPause;
 import dev.lanekeeper.worker.consumer.WorkerRow;
 import dev.lanekeeper.worker.consumer.WorkerRows;
@@ -30,8 +30,8 @@ class ConsumerOperationsTest {
   private final ConsumerOperations operations;
   private final WorkerRows workers = new WorkerRows();
 
-  ConsumerOperationsTest(Engine engine) {
-    database = TestDatabases.create(engine);
+  ConsumerOperationsTest(DatabaseProduct product) {
+    database = TestDatabases.create(product);
     operations = new ConsumerOperations(database.jdbi());
   }
 
@@ -97,7 +97,8 @@ class ConsumerOperationsTest {
         .jdbi()
         .useTransaction(
             handle ->
-                assertThat(workers.beat(handle, GROUP, "runs", WorkerState.PAUSED, 0)).isTrue());
+                assertThat(workers.heartbeat(handle, GROUP, "runs", WorkerState.PAUSED, 0))
+                    .isTrue());
     assertThat(operations.status(GROUP).stillBusy()).isEmpty();
   }
 

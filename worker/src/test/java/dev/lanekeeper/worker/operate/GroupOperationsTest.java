@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.api.RejectedMessageException;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.message.RawMessage;
 import dev.lanekeeper.worker.operate.blocked.GroupHeads;
 import dev.lanekeeper.worker.operate.request.ItemResult;
@@ -42,8 +42,8 @@ class GroupOperationsTest {
   private final GroupOperations operations;
   private final GroupReport report;
 
-  GroupOperationsTest(Engine engine) {
-    fixture = new ProcessingFixture(engine, OnExhausted.PARK, FirstSequence.ONE);
+  GroupOperationsTest(DatabaseProduct product) {
+    fixture = new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE);
     operations = new GroupOperations(fixture.database().jdbi());
     report = new GroupReport(fixture.database().jdbi());
   }
@@ -86,7 +86,7 @@ class GroupOperationsTest {
   @Test
   void skippedHeadThatIsTheLastEndsItsGroup() {
     fixture.handlerFails();
-    fixture.processToTheEnd(last("A", 1));
+    fixture.processWithRetries(last("A", 1));
     operations.skipHead(key("A"), OPERATOR);
     assertThat(state("A")).isEqualTo(GroupState.ENDED);
   }
@@ -94,7 +94,7 @@ class GroupOperationsTest {
   @Test
   void oneSkippedSequenceIsNamedOnce() {
     fixture.process(sequenced("A", 2));
-    fixture.hoursPass();
+    fixture.backdateGroups();
     fixture.processing().gapTimeout().parkOverdue();
 
     assertThat(operations.skipHead(key("A"), OPERATOR)).isEqualTo("skipped the missing sequence 1");
@@ -103,7 +103,7 @@ class GroupOperationsTest {
   @Test
   void skippingAGapReleasesTheHeldMessages() {
     fixture.process(sequenced("A", 3));
-    fixture.hoursPass();
+    fixture.backdateGroups();
     fixture.processing().gapTimeout().parkOverdue();
     assertThat(explain("A")).contains("Sequences 1 and 2 did not come");
 
@@ -125,7 +125,7 @@ class GroupOperationsTest {
     fixture.process(sequenced("A", 1));
     fixture.bodiesBelongTo("B");
     RawMessage stray = with(sequenced("B", 2), "sequence", "2");
-    RawMessage misrouted = Messages.under("A", stray);
+    RawMessage misrouted = Messages.inGroup("A", stray);
     assertThat(fixture.process(misrouted))
         .isEqualTo(new Outcome.Parked(Fate.REJECTED, Reason.MISROUTED));
     operations.skipHead(key("A"), OPERATOR);
@@ -170,7 +170,7 @@ class GroupOperationsTest {
   @Test
   void skippedMessageWithoutSequenceIsNotAppliedWhenResent() {
     fixture.handlerFails();
-    fixture.processToTheEnd(unsequenced("A", "x"));
+    fixture.processWithRetries(unsequenced("A", "x"));
     fixture.handlerSucceeds();
     operations.skipHead(key("A"), OPERATOR);
     assertThat(fixture.process(unsequenced("A", "y"))).isInstanceOf(Outcome.Applied.class);
@@ -403,7 +403,7 @@ class GroupOperationsTest {
 
   private void park(String group) {
     fixture.handlerFails();
-    fixture.processToTheEnd(sequenced(group, 1));
+    fixture.processWithRetries(sequenced(group, 1));
     fixture.handlerSucceeds();
     assertThat(state(group)).isEqualTo(GroupState.PARKED);
     assertThat(explain(group))

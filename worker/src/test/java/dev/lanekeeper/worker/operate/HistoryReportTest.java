@@ -1,13 +1,13 @@
 package dev.lanekeeper.worker.operate;
 
-import static dev.lanekeeper.worker.testing.Messages.again;
 import static dev.lanekeeper.worker.testing.Messages.inTopic;
+import static dev.lanekeeper.worker.testing.Messages.redelivered;
 import static dev.lanekeeper.worker.testing.Messages.sequenced;
 import static dev.lanekeeper.worker.testing.ProcessingFixture.CONSUMER_GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.message.RawMessage;
 import dev.lanekeeper.worker.process.OnExhausted;
 import dev.lanekeeper.worker.process.Outcome;
@@ -33,8 +33,8 @@ class HistoryReportTest {
   private final ProcessingFixture fixture;
   private final HistoryReport report;
 
-  HistoryReportTest(Engine engine) {
-    fixture = new ProcessingFixture(engine, OnExhausted.PARK, FirstSequence.ONE);
+  HistoryReportTest(DatabaseProduct product) {
+    fixture = new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE);
     report = new HistoryReport(fixture.database().reading());
   }
 
@@ -47,7 +47,7 @@ class HistoryReportTest {
   void historyIsCompleteAfterARedrive() throws Exception {
     fixture.process(sequenced("A", 1));
     fixture.handlerFails();
-    fixture.processToTheEnd(sequenced("A", 2));
+    fixture.processWithRetries(sequenced("A", 2));
     fixture.process(sequenced("A", 3));
     fixture.handlerSucceeds();
     TestRequests.redrive(fixture, "A", new Operator("ada", "repaired"));
@@ -80,7 +80,8 @@ class HistoryReportTest {
     RawMessage message = sequenced("A", 1);
     fixture.process(message);
     for (int delivery = 2; delivery < 20; delivery++) {
-      assertThat(fixture.process(again(message, delivery))).isInstanceOf(Outcome.Duplicate.class);
+      assertThat(fixture.process(redelivered(message, delivery)))
+          .isInstanceOf(Outcome.Duplicate.class);
     }
 
     assertThat(rows()).isEqualTo(1);
@@ -124,7 +125,7 @@ class HistoryReportTest {
   @Test
   void gapThatStaysOpenIsNamed() {
     fixture.process(sequenced("A", 3));
-    fixture.hoursPass();
+    fixture.backdateGroups();
     fixture.processing().gapTimeout().parkOverdue();
 
     assertThat(history("A")).last().isEqualTo("parked 1 (gap)");
@@ -144,7 +145,7 @@ class HistoryReportTest {
                         + " last_started_at) values (?, '/test/A', '1', 1, 'dead', timestamp"
                         + " '2020-01-01 00:00:00')",
                     CONSUMER_GROUP));
-    fixture.processToTheEnd(again(message, 2));
+    fixture.processWithRetries(redelivered(message, 2));
 
     assertThat(history("A"))
         .startsWith("received 1")

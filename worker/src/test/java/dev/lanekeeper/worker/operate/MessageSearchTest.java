@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.message.RawMessage;
 import dev.lanekeeper.worker.process.OnExhausted;
 import dev.lanekeeper.worker.store.FirstSequence;
@@ -26,12 +26,12 @@ import org.junit.jupiter.params.ParameterizedClass;
 @EachDatabase
 class MessageSearchTest {
   @AutoClose private final ProcessingFixture fixture;
-  private final Engine engine;
+  private final DatabaseProduct product;
   private final MessageSearch search;
 
-  MessageSearchTest(Engine engine) {
-    this.engine = engine;
-    fixture = new ProcessingFixture(engine, OnExhausted.PARK, FirstSequence.ONE);
+  MessageSearchTest(DatabaseProduct product) {
+    this.product = product;
+    fixture = new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE);
     search = new MessageSearch(fixture.database().reading());
   }
 
@@ -40,7 +40,7 @@ class MessageSearchTest {
     fixture.handlerDoes((message, handle) -> Optional.of("booked"));
     fixture.process(message("applied"));
     fixture.handlerFails();
-    fixture.processToTheEnd(message("dead"));
+    fixture.processWithRetries(message("dead"));
     fixture.process(message("head"));
     fixture.process(message("held"));
     new GroupOperations(fixture.database().jdbi())
@@ -78,7 +78,7 @@ class MessageSearchTest {
         select 'tests', 's', concat('e', x), 'test', 'B', 'f', 'applied',
                1, current_timestamp, current_timestamp, 'm', 1
           from\s"""
-            + TestDatabase.of(engine).numbersTo(MessageSearch.DEFAULT_SCANNED_ROWS));
+            + TestDatabase.of(product).numbersTo(MessageSearch.DEFAULT_SCANNED_ROWS));
 
     assertThat(find("M-old").messages()).isEmpty();
     assertThat(find("M-old").limitation().orElseThrow())
@@ -91,8 +91,8 @@ class MessageSearchTest {
         .examples("sql")
         .get(0)
         .lines()
-        .limit(engine == Engine.MARIADB ? 2 : 3)
-        .map(sql -> engine == Engine.POSTGRESQL ? sql : sql.replace("concurrently", ""))
+        .limit(product == DatabaseProduct.MARIADB ? 2 : 3)
+        .map(sql -> product == DatabaseProduct.POSTGRESQL ? sql : sql.replace("concurrently", ""))
         .forEach(this::execute);
 
     for (String text : List.of("M-old", "first-old", "old")) {

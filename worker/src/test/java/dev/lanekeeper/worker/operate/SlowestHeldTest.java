@@ -4,7 +4,7 @@ import static dev.lanekeeper.worker.testing.Messages.sequenced;
 import static dev.lanekeeper.worker.testing.ProcessingFixture.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.process.OnExhausted;
 import dev.lanekeeper.worker.store.FirstSequence;
 import dev.lanekeeper.worker.store.GroupState;
@@ -22,8 +22,8 @@ import org.junit.jupiter.params.ParameterizedClass;
 class SlowestHeldTest {
   private final ProcessingFixture fixture;
 
-  SlowestHeldTest(Engine engine) {
-    fixture = new ProcessingFixture(engine, OnExhausted.PARK, FirstSequence.ONE);
+  SlowestHeldTest(DatabaseProduct product) {
+    fixture = new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE);
   }
 
   @AfterEach
@@ -34,7 +34,7 @@ class SlowestHeldTest {
   @Test
   void longestHeldGroupComesFirstWithItsHeldCount() {
     fixture.handlerFails();
-    fixture.processToTheEnd(sequenced("parked", 1));
+    fixture.processWithRetries(sequenced("parked", 1));
     fixture.process(sequenced("parked", 2));
     fixture.process(sequenced("parked", 3));
     fixture.process(sequenced("waiting", 2));

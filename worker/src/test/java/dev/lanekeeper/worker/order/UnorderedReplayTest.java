@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.program.broker.ReceiptHandle;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.lane.LaneScheduler;
 import dev.lanekeeper.worker.lane.LaneSettings;
 import dev.lanekeeper.worker.message.Decoder;
@@ -48,12 +48,12 @@ class UnorderedReplayTest {
 
   @ParameterizedTest
   @EachDatabase
-  void shuffledDeliveriesAreAppliedOnceAndByOffset(Engine engine) throws Exception {
+  void shuffledDeliveriesAreAppliedOnceAndByOffset(DatabaseProduct product) throws Exception {
     Random random = new Random(34);
     List<Integer> offsets =
         new ArrayList<>(IntStream.range(0, 50).map(i -> i % 40).boxed().toList());
     Collections.shuffle(offsets, random);
-    try (Workers workers = new Workers(engine)) {
+    try (Workers workers = new Workers(product)) {
       for (int offset : offsets) {
         (random.nextBoolean() ? workers.first : workers.second).store(unordered(offset));
         workers.run(Duration.ofMillis(500));
@@ -68,8 +68,9 @@ class UnorderedReplayTest {
 
   @ParameterizedTest
   @EachDatabase
-  void orderedDeliveryWaitsForMessagesThatAnotherWorkerStored(Engine engine) throws Exception {
-    try (Workers workers = new Workers(engine)) {
+  void orderedDeliveryWaitsForMessagesThatAnotherWorkerStored(DatabaseProduct product)
+      throws Exception {
+    try (Workers workers = new Workers(product)) {
       workers.deliverOrdered(7);
       workers.first.store(unordered(8));
       assertThat(workers.second.admit(ordered(9))).containsExactly(QUEUE);
@@ -85,8 +86,8 @@ class UnorderedReplayTest {
 
   @ParameterizedTest
   @EachDatabase
-  void missingOffsetPausesOnceAndARewindRepairsIt(Engine engine) throws Exception {
-    try (Workers workers = new Workers(engine)) {
+  void missingOffsetPausesOnceAndARewindRepairsIt(DatabaseProduct product) throws Exception {
+    try (Workers workers = new Workers(product)) {
       workers.deliverOrdered(0);
       workers.first.store(unordered(2));
       workers.exceedGapTimeout();
@@ -108,7 +109,7 @@ class UnorderedReplayTest {
 
   @Test
   void overtakenMessageIsAppliedOnlyAfterTheRunbookReleasesIt() throws Exception {
-    try (Workers workers = new Workers(Engine.POSTGRESQL)) {
+    try (Workers workers = new Workers(DatabaseProduct.POSTGRESQL)) {
       workers.deliverOrdered(1);
       workers.first.store(unordered(0));
       workers.exceedGapTimeout();
@@ -125,7 +126,7 @@ class UnorderedReplayTest {
 
   @Test
   void offsetInTheRetryTopicProvesNoOrder() throws Exception {
-    try (Workers workers = new Workers(Engine.POSTGRESQL)) {
+    try (Workers workers = new Workers(DatabaseProduct.POSTGRESQL)) {
       workers.first.store(
           List.of(Entry.of(new ReceiptHandle("broker-a", 0, 0, false, true), message(5))));
       workers.exceedGapTimeout();
@@ -137,7 +138,7 @@ class UnorderedReplayTest {
 
   @Test
   void sequenceNumbersNeedNoOffsets() throws Exception {
-    try (Workers workers = new Workers(Engine.POSTGRESQL)) {
+    try (Workers workers = new Workers(DatabaseProduct.POSTGRESQL)) {
       workers.first.store(List.of(Entry.of(handle(70, false), Messages.sequenced("A", 1))));
       workers.drain();
 
@@ -147,7 +148,7 @@ class UnorderedReplayTest {
 
   @Test
   void storingOutlastsADatabaseFailure() throws Exception {
-    try (Workers workers = new Workers(Engine.POSTGRESQL)) {
+    try (Workers workers = new Workers(DatabaseProduct.POSTGRESQL)) {
       workers.execute("alter table unordered_message rename to hidden");
       Future<?> stored =
           workers.threads.submit(
@@ -167,7 +168,7 @@ class UnorderedReplayTest {
 
   @Test
   void receivingWaitsWhileTooManyMessagesAreStored() throws Exception {
-    try (Workers workers = new Workers(Engine.POSTGRESQL)) {
+    try (Workers workers = new Workers(DatabaseProduct.POSTGRESQL)) {
       workers.first.store(
           IntStream.rangeClosed(0, QueueOrder.MAX_STORED)
               .mapToObj(offset -> unordered(offset).get(0))
@@ -186,7 +187,7 @@ class UnorderedReplayTest {
 
   @Test
   void consecutiveOrderedBatchesNeedNoStatement() throws Exception {
-    try (Workers workers = new Workers(Engine.POSTGRESQL)) {
+    try (Workers workers = new Workers(DatabaseProduct.POSTGRESQL)) {
       workers.deliverOrdered(7);
       workers.execute("drop table queue_position");
 
@@ -221,8 +222,8 @@ class UnorderedReplayTest {
     private final QueueOrder first;
     private final QueueOrder second;
 
-    Workers(Engine engine) {
-      fixture = new ProcessingFixture(engine, OnExhausted.PARK, FirstSequence.ONE);
+    Workers(DatabaseProduct product) {
+      fixture = new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE);
       first = addWorker();
       second = addWorker();
     }
@@ -252,7 +253,7 @@ class UnorderedReplayTest {
     /** Lets the second worker process an ordered delivery. */
     void deliverOrdered(int offset) {
       assertThat(second.admit(ordered(offset))).isEmpty();
-      fixture.processToTheEnd(message(offset));
+      fixture.processWithRetries(message(offset));
       second.settled(handle(offset, true));
     }
 

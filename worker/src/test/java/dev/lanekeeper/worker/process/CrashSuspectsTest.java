@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.message.RawMessage;
 import dev.lanekeeper.worker.store.Dialect;
 import dev.lanekeeper.worker.store.FirstSequence;
@@ -25,8 +25,8 @@ import org.junit.jupiter.params.ParameterizedClass;
 class CrashSuspectsTest {
   private final ProcessingFixture fixture;
 
-  CrashSuspectsTest(Engine engine) {
-    fixture = new ProcessingFixture(engine, OnExhausted.PARK, FirstSequence.ONE);
+  CrashSuspectsTest(DatabaseProduct product) {
+    fixture = new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE);
   }
 
   @AfterEach
@@ -36,7 +36,7 @@ class CrashSuspectsTest {
 
   @Test
   void suspectsRunOneAfterTheOther() {
-    assumeThat(Dialect.of(fixture.database().engine()).hasOneTransactionAtATime()).isFalse();
+    assumeThat(Dialect.of(fixture.database().product()).hasOneTransactionAtATime()).isFalse();
     List<Outcome> besideA = new ArrayList<>();
     startedBySomebodyWhoDied("A", "B");
     ProcessingState runOfB = new ProcessingState(true);
@@ -85,7 +85,7 @@ class CrashSuspectsTest {
       assertThatThrownBy(() -> fixture.process(sequenced(group, 1), new ProcessingState(true)))
           .isInstanceOf(Death.class);
     }
-    fixture.processDies();
+    fixture.simulateCrash();
     fixture.handlerSucceeds();
   }
 

@@ -16,7 +16,7 @@ import static dev.lanekeeper.worker.testing.RecordedStream.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.api.Fingerprint;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.consumer.Rule;
 import dev.lanekeeper.worker.message.QueueGroup;
 import dev.lanekeeper.worker.message.RawMessage;
@@ -47,8 +47,8 @@ class ExistingStreamsTest {
 
   private final ProcessingFixture fixture;
 
-  ExistingStreamsTest(Engine engine) {
-    fixture = new ProcessingFixture(engine, OnExhausted.PARK, FirstSequence.ONE);
+  ExistingStreamsTest(DatabaseProduct product) {
+    fixture = new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE);
   }
 
   @AfterEach
@@ -78,7 +78,7 @@ class ExistingStreamsTest {
   @EnumSource
   void resendWithReorderedMembersIsADuplicate(InboxBody body) {
     use("--dedup-key key");
-    fixture.keeps(body);
+    fixture.setInboxBody(body);
 
     assertThat(deliver("reordered-json-members")).containsOnly(APPLIED, DUPLICATE);
     assertThat(fixture.runs()).isEqualTo(6);
@@ -126,7 +126,7 @@ class ExistingStreamsTest {
   @Test
   void eventThatIsNotHigherIsStaleAndKeepsItsBody() {
     use(RISING);
-    fixture.keeps(InboxBody.HASH);
+    fixture.setInboxBody(InboxBody.HASH);
 
     assertThat(
             deliver(
@@ -158,7 +158,7 @@ class ExistingStreamsTest {
     deliver(sequenced("A", 5), sequenced("A", 3), sequenced("B", 4));
     use(RISING);
     deliver(sequenced("A", 9));
-    fixture.hoursPass();
+    fixture.backdateGroups();
     fixture.processing().gapTimeout().parkOverdue();
     drainAll();
 
@@ -189,7 +189,7 @@ class ExistingStreamsTest {
     use("--first-sequence any");
     long first = 1L << 40;
     deliver(sequenced("A", first), sequenced("A", first + 2));
-    fixture.processToTheEnd(Messages.again(sequenced("B", first), 2));
+    fixture.processWithRetries(Messages.redelivered(sequenced("B", first), 2));
     deliver(sequenced("A", first + 1), sequenced("B", first + 1));
     drainAll();
 
@@ -304,7 +304,7 @@ class ExistingStreamsTest {
 
   private List<Fate> deliver(RawMessage... messages) {
     return Stream.of(messages)
-        .map(raw -> ((Outcome.Settled) fixture.processToTheEnd(fixture.grouped(raw))).fate())
+        .map(raw -> ((Outcome.Settled) fixture.processWithRetries(fixture.grouped(raw))).fate())
         .toList();
   }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.failure.FailureClassifier;
 import dev.lanekeeper.worker.store.FirstSequence;
 import dev.lanekeeper.worker.testing.EachDatabase;
@@ -34,8 +34,8 @@ class FailedStatementTest {
 
   private final ProcessingFixture fixture;
 
-  FailedStatementTest(Engine engine) {
-    fixture = new ProcessingFixture(engine, OnExhausted.PARK, FirstSequence.ONE);
+  FailedStatementTest(DatabaseProduct product) {
+    fixture = new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE);
   }
 
   @AfterEach
@@ -79,7 +79,7 @@ class FailedStatementTest {
           return Optional.empty();
         });
 
-    if (fixture.database().engine() == Engine.POSTGRESQL) {
+    if (fixture.database().product() == DatabaseProduct.POSTGRESQL) {
       assertNotApplied();
       assertThat(fixture.query("select last_error from held_message").get(0).lines())
           .first()
@@ -94,7 +94,7 @@ class FailedStatementTest {
   /** The handler uses the driver's own connection, whose statements the worker cannot see. */
   @Test
   void caughtDeadlockIsNotHiddenByALaterSavepoint() {
-    assumeThat(fixture.database().engine()).isEqualTo(Engine.MARIADB);
+    assumeThat(fixture.database().product()).isEqualTo(DatabaseProduct.MARIADB);
     fixture.process(sequenced("B", 1));
     String lock =
         "update message_group set held_count = 0 where consumer_group = 'tests' and topic = 'test' and name = ";
@@ -126,7 +126,7 @@ class FailedStatementTest {
 
   @Test
   void addedColumnCostsNoAttempt() {
-    assumeThat(fixture.database().engine()).isEqualTo(Engine.POSTGRESQL);
+    assumeThat(fixture.database().product()).isEqualTo(DatabaseProduct.POSTGRESQL);
     fixture.handlerDoes(
         (message, handle) -> {
           handle.select("select * from effect_log").mapToMap().list();
@@ -137,14 +137,14 @@ class FailedStatementTest {
     Jdbi.create(fixture.url())
         .useHandle(handle -> handle.execute("alter table effect_log add column note text"));
 
-    assertThat(fixture.processToTheEnd(sequenced("A", 10))).isInstanceOf(Outcome.Applied.class);
+    assertThat(fixture.processWithRetries(sequenced("A", 10))).isInstanceOf(Outcome.Applied.class);
 
     assertThat(fixture.failures()).containsExactly(FailureClassifier.Kind.ENVIRONMENT);
     assertThat(fixture.attempts()).containsOnly(1);
   }
 
   private void assertNotApplied() {
-    assertThat(fixture.processToTheEnd(sequenced("A", 1))).isInstanceOf(Outcome.Parked.class);
+    assertThat(fixture.processWithRetries(sequenced("A", 1))).isInstanceOf(Outcome.Parked.class);
     assertThat(fixture.query("select message_group from effect_log where event_id is null"))
         .isEmpty();
     assertThat(fixture.query("select fate from inbox")).doesNotContain("applied");
@@ -168,7 +168,7 @@ class FailedStatementTest {
   /** After a lock timeout MariaDB rolls back only the statement, so the rest would commit. */
   @Test
   void swallowedLockTimeoutCostsNoAttempt() {
-    assumeThat(fixture.database().engine()).isEqualTo(Engine.MARIADB);
+    assumeThat(fixture.database().product()).isEqualTo(DatabaseProduct.MARIADB);
     fixture.process(sequenced("B", 1));
     fixture.handlerDoes(
         (message, handle) -> {
@@ -189,7 +189,7 @@ class FailedStatementTest {
   /** The implicit commit would store the inbox row before the handler has finished. */
   @Test
   void ddlIsRefusedWhereItCommitsImplicitly() {
-    assumeThat(fixture.database().engine()).isEqualTo(Engine.MARIADB);
+    assumeThat(fixture.database().product()).isEqualTo(DatabaseProduct.MARIADB);
     fixture.handlerDoes(
         (message, handle) -> {
           handle.execute("create temporary table if not exists allowed (n int)");
@@ -205,6 +205,6 @@ class FailedStatementTest {
           handle.createBatch().add("create table t (n int)").execute();
           return Optional.empty();
         });
-    assertThat(fixture.processToTheEnd(sequenced("B", 1))).isInstanceOf(Outcome.Parked.class);
+    assertThat(fixture.processWithRetries(sequenced("B", 1))).isInstanceOf(Outcome.Parked.class);
   }
 }

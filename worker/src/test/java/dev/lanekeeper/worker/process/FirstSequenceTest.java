@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.process;
 import static dev.lanekeeper.worker.testing.Messages.sequenced;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.store.Fate;
 import dev.lanekeeper.worker.store.FirstSequence;
 import dev.lanekeeper.worker.store.Reason;
@@ -15,13 +15,13 @@ class FirstSequenceTest {
 
   @ParameterizedTest
   @EachDatabase
-  void groupStartsAtAnySequenceIfConfigured(Engine engine) {
+  void groupStartsAtAnySequenceIfConfigured(DatabaseProduct product) {
     try (ProcessingFixture fixture =
-        new ProcessingFixture(engine, OnExhausted.PARK, FirstSequence.ANY)) {
+        new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ANY)) {
       assertThat(fixture.process(sequenced("A", 41))).isInstanceOf(Outcome.Applied.class);
       assertThat(fixture.process(sequenced("A", 43))).isEqualTo(new Outcome.Held(Reason.EARLY));
       assertThat(fixture.process(sequenced("A", 42))).isEqualTo(new Outcome.Applied(true));
-      assertThat(fixture.processToTheEnd(sequenced("B", 7))).isInstanceOf(Outcome.Applied.class);
+      assertThat(fixture.processWithRetries(sequenced("B", 7))).isInstanceOf(Outcome.Applied.class);
       assertThat(fixture.process(sequenced("B", 6)))
           .isEqualTo(new Outcome.GivenUp(Fate.STALE, Reason.STALE, false));
     }
@@ -29,11 +29,11 @@ class FirstSequenceTest {
 
   @ParameterizedTest
   @EachDatabase
-  void groupWhoseFirstMessageFailsCanBeRedriven(Engine engine) {
+  void groupWhoseFirstMessageFailsCanBeRedriven(DatabaseProduct product) {
     try (ProcessingFixture fixture =
-        new ProcessingFixture(engine, OnExhausted.PARK, FirstSequence.ANY)) {
+        new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ANY)) {
       fixture.handlerFails();
-      fixture.processToTheEnd(sequenced("A", 5));
+      fixture.processWithRetries(sequenced("A", 5));
       fixture.handlerSucceeds();
       assertThat(fixture.process(sequenced("A", 6))).isEqualTo(new Outcome.Held(Reason.BEHIND));
       fixture.redrive("A");

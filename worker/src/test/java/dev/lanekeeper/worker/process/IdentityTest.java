@@ -1,15 +1,15 @@
 package dev.lanekeeper.worker.process;
 
-import static dev.lanekeeper.worker.testing.Messages.again;
+import static dev.lanekeeper.worker.testing.Messages.inGroup;
 import static dev.lanekeeper.worker.testing.Messages.inTopic;
+import static dev.lanekeeper.worker.testing.Messages.redelivered;
 import static dev.lanekeeper.worker.testing.Messages.sequenced;
-import static dev.lanekeeper.worker.testing.Messages.under;
 import static dev.lanekeeper.worker.testing.Messages.unsequenced;
 import static dev.lanekeeper.worker.testing.Messages.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.api.RejectedMessageException;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.consumer.ConsumerRules;
 import dev.lanekeeper.worker.consumer.Rule;
 import dev.lanekeeper.worker.message.RawMessage;
@@ -33,8 +33,8 @@ class IdentityTest {
   private static final Outcome DUPLICATE = new Outcome.Duplicate(Optional.empty());
   private final ProcessingFixture fixture;
 
-  IdentityTest(Engine engine) {
-    fixture = new ProcessingFixture(engine, OnExhausted.PARK, FirstSequence.ONE);
+  IdentityTest(DatabaseProduct product) {
+    fixture = new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE);
   }
 
   @AfterEach
@@ -93,7 +93,7 @@ class IdentityTest {
     RawMessage first = unsequenced("A", "7");
     fixture.process(first);
 
-    fixture.process(again(first, 2));
+    fixture.process(redelivered(first, 2));
     assertThat(fixture.resent()).isEmpty();
 
     RawMessage second = unsequenced("A", "7");
@@ -183,12 +183,12 @@ class IdentityTest {
           return Optional.empty();
         });
 
-    RawMessage bad = fixture.grouped(under("", unsequenced("A", "bad")));
-    RawMessage good = fixture.grouped(under("", with(sequenced("A", 5), "CE_id", "good")));
+    RawMessage bad = fixture.grouped(inGroup("", unsequenced("A", "bad")));
+    RawMessage good = fixture.grouped(inGroup("", with(sequenced("A", 5), "CE_id", "good")));
 
     assertThat(fixture.process(bad)).isEqualTo(new Outcome.Parked(Fate.REJECTED, Reason.REJECTED));
     assertThat(fixture.process(good)).isEqualTo(new Outcome.Applied(false));
-    assertThat(fixture.process(again(good, 2))).isEqualTo(DUPLICATE);
+    assertThat(fixture.process(redelivered(good, 2))).isEqualTo(DUPLICATE);
     assertThat(fixture.query("select name || ' ' || state from message_group"))
         .containsExactlyInAnyOrder(bad.messageId() + " parked", good.messageId() + " ended");
   }

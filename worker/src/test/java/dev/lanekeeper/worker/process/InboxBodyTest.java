@@ -5,7 +5,7 @@ import static dev.lanekeeper.worker.testing.Messages.unsequenced;
 import static dev.lanekeeper.worker.testing.ProcessingFixture.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.operate.GroupReport;
 import dev.lanekeeper.worker.store.FirstSequence;
 import dev.lanekeeper.worker.store.InboxBody;
@@ -23,8 +23,8 @@ import org.junit.jupiter.params.ParameterizedClass;
 class InboxBodyTest {
   private final ProcessingFixture fixture;
 
-  InboxBodyTest(Engine engine) {
-    fixture = new ProcessingFixture(engine, OnExhausted.PARK, FirstSequence.ONE);
+  InboxBodyTest(DatabaseProduct product) {
+    fixture = new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE);
   }
 
   @AfterEach
@@ -34,14 +34,14 @@ class InboxBodyTest {
 
   @Test
   void hashKeepsNoBodyOnAnyPath() {
-    fixture.keeps(InboxBody.HASH);
+    fixture.setInboxBody(InboxBody.HASH);
     fixture.process(sequenced("A", 1));
     fixture.process(sequenced("A", 2));
     fixture.process(unsequenced("B", "x"));
     fixture.process(sequenced("C", 2));
     fixture.process(sequenced("C", 1));
     fixture.drain("C");
-    fixture.shares(2);
+    fixture.setMessagesPerTransaction(2);
     fixture
         .processing()
         .shared()
@@ -58,7 +58,7 @@ class InboxBodyTest {
 
   @Test
   void duplicatesAndConflictsAreDetectedByHash() {
-    fixture.keeps(InboxBody.HASH);
+    fixture.setInboxBody(InboxBody.HASH);
     fixture.process(sequenced("A", 1));
 
     assertThat(fixture.process(sequenced("A", 1))).isInstanceOf(Outcome.Duplicate.class);

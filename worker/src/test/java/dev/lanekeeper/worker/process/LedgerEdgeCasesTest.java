@@ -2,7 +2,7 @@ package dev.lanekeeper.worker.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.handler.ledger.LedgerHandler;
 import dev.lanekeeper.worker.message.RawMessage;
 import dev.lanekeeper.worker.store.Fate;
@@ -31,8 +31,8 @@ import tools.jackson.databind.json.JsonMapper;
 class LedgerEdgeCasesTest {
   private final ProcessingFixture fixture;
 
-  LedgerEdgeCasesTest(Engine engine) {
-    fixture = new ProcessingFixture(engine, OnExhausted.PARK, FirstSequence.ONE);
+  LedgerEdgeCasesTest(DatabaseProduct product) {
+    fixture = new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE);
     fixture.handlerDoes(new LedgerHandler());
   }
 
@@ -45,15 +45,15 @@ class LedgerEdgeCasesTest {
   void equivalentJsonIsADuplicateAndDifferentContentIsAConflict() {
     List<RawMessage> lines = messages("duplicates-and-conflicts.jsonl");
 
-    assertThat(lines.stream().limit(4).map(fixture::processToTheEnd))
+    assertThat(lines.stream().limit(4).map(fixture::processWithRetries))
         .containsExactly(
             new Outcome.Applied(false),
             new Outcome.Applied(false),
             new Outcome.Duplicate(Optional.empty()),
             new Outcome.Duplicate(Optional.empty()));
-    assertThat(fixture.processToTheEnd(lines.get(4)))
+    assertThat(fixture.processWithRetries(lines.get(4)))
         .isEqualTo(new Outcome.Parked(Fate.CONFLICT, Reason.CONFLICT));
-    assertThat(fixture.processToTheEnd(lines.get(5)))
+    assertThat(fixture.processWithRetries(lines.get(5)))
         .isEqualTo(new Outcome.Parked(Fate.CONFLICT, Reason.CONFLICT));
     assertThat(balance("H-1")).isEqualTo("11");
   }
@@ -65,7 +65,7 @@ class LedgerEdgeCasesTest {
     amounts.forEach(
         (id, amount) ->
             assertThat(
-                    fixture.processToTheEnd(
+                    fixture.processWithRetries(
                         message(
                             "{\"op\":\"create\",\"order_id\":\"%s\",\"txn_id\":\"t1\",\"seq\":1,\"amount\":%s,\"currency\":\"EUR\"}"
                                 .formatted(id, amount))))
@@ -79,7 +79,7 @@ class LedgerEdgeCasesTest {
   @Test
   void eachViolationHasItsOwnOutcome() {
     for (RawMessage line : messages("order-lifecycle-violations.jsonl")) {
-      Outcome outcome = fixture.processToTheEnd(line);
+      Outcome outcome = fixture.processWithRetries(line);
       if (outcome instanceof Outcome.Settled settled && settled.moreMayFollow()) {
         fixture.drain(line.messageGroup());
       }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.api.MessageHandler;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.failure.FailureClassifier;
 import dev.lanekeeper.worker.message.RawMessage;
 import dev.lanekeeper.worker.store.FirstSequence;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** One message keeps losing its connection although MariaDB or MySQL is available. */
 class LostConnectionTest {
   private final ProcessingFixture fixture =
-      new ProcessingFixture(Engine.MARIADB, OnExhausted.PARK, FirstSequence.ONE);
+      new ProcessingFixture(DatabaseProduct.MARIADB, OnExhausted.PARK, FirstSequence.ONE);
 
   @AfterEach
   void close() {

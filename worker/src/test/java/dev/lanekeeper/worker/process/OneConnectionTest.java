@@ -1,13 +1,13 @@
 package dev.lanekeeper.worker.process;
 
-import static dev.lanekeeper.worker.testing.Messages.again;
 import static dev.lanekeeper.worker.testing.Messages.last;
+import static dev.lanekeeper.worker.testing.Messages.redelivered;
 import static dev.lanekeeper.worker.testing.Messages.sequenced;
 import static dev.lanekeeper.worker.testing.ProcessingFixture.CONSUMER_GROUP;
 import static dev.lanekeeper.worker.testing.ProcessingFixture.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.failure.FailureClassifier;
 import dev.lanekeeper.worker.operate.GroupCounts;
 import dev.lanekeeper.worker.operate.GroupOperations;
@@ -38,8 +38,8 @@ class OneConnectionTest {
   /** Opened outside the pool, because in-memory H2 is dropped when its last connection closes. */
   private final Connection keptOpen;
 
-  OneConnectionTest(Engine engine) throws SQLException {
-    fixture = new ProcessingFixture(engine, OnExhausted.PARK, FirstSequence.ONE);
+  OneConnectionTest(DatabaseProduct product) throws SQLException {
+    fixture = new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE);
     var pool = fixture.database().dataSource();
     keptOpen =
         DriverManager.getConnection(pool.getJdbcUrl(), pool.getUsername(), pool.getPassword());
@@ -62,7 +62,7 @@ class OneConnectionTest {
     assertThat(fixture.process(sequenced("A", 1))).isInstanceOf(Outcome.Applied.class);
     assertThat(fixture.process(sequenced("A", 1))).isInstanceOf(Outcome.Duplicate.class);
     assertThat(fixture.process(sequenced("A", 3))).isInstanceOf(Outcome.Held.class);
-    assertThat(fixture.processToTheEnd(again(sequenced("A", 2), 2)))
+    assertThat(fixture.processWithRetries(redelivered(sequenced("A", 2), 2)))
         .isInstanceOf(Outcome.Applied.class);
     assertThat(fixture.drain("A")).hasSize(1);
     operations.pause(key("A"), OPERATOR);
@@ -70,12 +70,12 @@ class OneConnectionTest {
     fixture.process(last("A", 4));
 
     fixture.handlerFails();
-    assertThat(fixture.processToTheEnd(sequenced("B", 1))).isInstanceOf(Outcome.Parked.class);
+    assertThat(fixture.processWithRetries(sequenced("B", 1))).isInstanceOf(Outcome.Parked.class);
     fixture.handlerSucceeds();
     fixture.process(sequenced("B", 2));
     assertThat(TestRequests.redrive(fixture, "B", OPERATOR).processed()).isEqualTo(2);
     fixture.process(sequenced("C", 2));
-    fixture.hoursPass();
+    fixture.backdateGroups();
     fixture.processing().gapTimeout().parkOverdue();
     operations.skipHead(key("C"), OPERATOR);
     assertThat(new GroupReport(jdbi).show(key("C"))).isPresent();

@@ -1,7 +1,7 @@
 package dev.lanekeeper.worker.process;
 
-import static dev.lanekeeper.worker.testing.Messages.again;
 import static dev.lanekeeper.worker.testing.Messages.last;
+import static dev.lanekeeper.worker.testing.Messages.redelivered;
 import static dev.lanekeeper.worker.testing.Messages.sequenced;
 import static dev.lanekeeper.worker.testing.Messages.unsequenced;
 import static dev.lanekeeper.worker.testing.Messages.with;
@@ -9,7 +9,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.api.RejectedMessageException;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.store.Fate;
 import dev.lanekeeper.worker.store.FirstSequence;
 import dev.lanekeeper.worker.store.Reason;
@@ -28,8 +28,8 @@ import org.junit.jupiter.params.ParameterizedClass;
 class ParkingTest {
   private final ProcessingFixture fixture;
 
-  ParkingTest(Engine engine) {
-    fixture = new ProcessingFixture(engine, OnExhausted.PARK, FirstSequence.ONE);
+  ParkingTest(DatabaseProduct product) {
+    fixture = new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE);
   }
 
   @AfterEach
@@ -59,7 +59,7 @@ class ParkingTest {
     park("A");
     int runs = fixture.runs();
 
-    assertThat(fixture.processToTheEnd(again(sequenced("A", 1), 4)))
+    assertThat(fixture.processWithRetries(redelivered(sequenced("A", 1), 4)))
         .isInstanceOf(Outcome.Duplicate.class);
     assertThat(fixture.runs()).isEqualTo(runs);
     assertThat(groupRow("A")).isEqualTo("parked 0 1 attempts");
@@ -135,7 +135,7 @@ class ParkingTest {
           handle.execute("select * from no_such_table");
           return Optional.empty();
         });
-    assertThat(fixture.processToTheEnd(sequenced("A", 1)))
+    assertThat(fixture.processWithRetries(sequenced("A", 1)))
         .isEqualTo(new Outcome.Parked(Fate.HELD, Reason.ATTEMPTS));
     assertThat(groupRow("A")).isEqualTo("parked 0 1 attempts");
     assertThat(fixture.attempts()).containsExactly(ProcessingFixture.MAX_ATTEMPTS);
@@ -218,7 +218,7 @@ class ParkingTest {
     fixture.processing().gapTimeout().parkOverdue();
     assertThat(groupRow("A")).isEqualTo("waiting 1 1 null");
 
-    fixture.hoursPass();
+    fixture.backdateGroups();
     fixture.processing().gapTimeout().parkOverdue();
     assertThat(groupRow("A")).isEqualTo("parked 1 1 gap");
 
@@ -246,7 +246,7 @@ class ParkingTest {
   @Test
   void messagesWithoutSequenceAreHeldAndRedrivenInTheirArrivalOrder() {
     fixture.handlerFails();
-    fixture.processToTheEnd(unsequenced("A", "x"));
+    fixture.processWithRetries(unsequenced("A", "x"));
     fixture.handlerSucceeds();
     fixture.process(unsequenced("A", "y"));
     fixture.process(unsequenced("A", "a"));
@@ -275,7 +275,7 @@ class ParkingTest {
 
   private void park(String group) {
     fixture.handlerFails();
-    assertThat(fixture.processToTheEnd(sequenced(group, 1)))
+    assertThat(fixture.processWithRetries(sequenced(group, 1)))
         .isEqualTo(new Outcome.Parked(Fate.HELD, Reason.ATTEMPTS));
     fixture.handlerSucceeds();
   }

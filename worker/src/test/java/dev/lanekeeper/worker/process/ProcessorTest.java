@@ -1,7 +1,7 @@
 package dev.lanekeeper.worker.process;
 
-import static dev.lanekeeper.worker.testing.Messages.again;
 import static dev.lanekeeper.worker.testing.Messages.last;
+import static dev.lanekeeper.worker.testing.Messages.redelivered;
 import static dev.lanekeeper.worker.testing.Messages.sequenced;
 import static dev.lanekeeper.worker.testing.Messages.unsequenced;
 import static dev.lanekeeper.worker.testing.Messages.with;
@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.lanekeeper.api.EnvironmentException;
 import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.api.TryAgainException;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.failure.FailureClassifier;
 import dev.lanekeeper.worker.message.RawMessage;
 import dev.lanekeeper.worker.store.Fate;
@@ -38,8 +38,8 @@ import org.junit.jupiter.params.ParameterizedClass;
 class ProcessorTest {
   private final ProcessingFixture fixture;
 
-  ProcessorTest(Engine engine) {
-    fixture = new ProcessingFixture(engine, OnExhausted.SKIP, FirstSequence.ONE);
+  ProcessorTest(DatabaseProduct product) {
+    fixture = new ProcessingFixture(product, OnExhausted.SKIP, FirstSequence.ONE);
   }
 
   @AfterEach
@@ -54,7 +54,7 @@ class ProcessorTest {
     assertThat(fixture.process(sequenced("A", 1))).isEqualTo(new Outcome.Applied(false));
     assertThat(fixture.process(sequenced("A", 1)))
         .isEqualTo(new Outcome.Duplicate(Optional.of("result of 1")));
-    assertThat(fixture.process(again(sequenced("A", 1), 2)))
+    assertThat(fixture.process(redelivered(sequenced("A", 1), 2)))
         .isEqualTo(new Outcome.Duplicate(Optional.of("result of 1")));
 
     assertThat(fixture.effects("A")).containsExactly("1");
@@ -132,7 +132,7 @@ class ProcessorTest {
           return Optional.empty();
         });
 
-    assertThat(fixture.processToTheEnd(sequenced("A", 1))).isInstanceOf(Outcome.Applied.class);
+    assertThat(fixture.processWithRetries(sequenced("A", 1))).isInstanceOf(Outcome.Applied.class);
 
     assertThat(fixture.runs()).isEqualTo(3);
     assertThat(fixture.effects("A")).containsExactly("1");
@@ -145,9 +145,10 @@ class ProcessorTest {
     fixture.handlerFails();
     RawMessage poison = sequenced("A", 1);
 
-    assertThat(fixture.processToTheEnd(poison))
+    assertThat(fixture.processWithRetries(poison))
         .isEqualTo(new Outcome.GivenUp(Fate.DEAD_LETTERED, Reason.ATTEMPTS, false));
-    assertThat(fixture.processToTheEnd(again(poison, 2))).isInstanceOf(Outcome.Duplicate.class);
+    assertThat(fixture.processWithRetries(redelivered(poison, 2)))
+        .isInstanceOf(Outcome.Duplicate.class);
     assertThat(fixture.runs()).isEqualTo(ProcessingFixture.MAX_ATTEMPTS);
 
     fixture.handlerSucceeds();
@@ -162,7 +163,7 @@ class ProcessorTest {
 
   @Test
   void attemptsAreCountedAcrossCrashes() {
-    RawMessage poison = again(sequenced("A", 1), 2);
+    RawMessage poison = redelivered(sequenced("A", 1), 2);
     for (int crash = 1; crash <= ProcessingFixture.MAX_ATTEMPTS; crash++) {
       fixture.handlerDoes(
           (message, handle) -> {
@@ -173,7 +174,7 @@ class ProcessorTest {
           });
       assertThatThrownBy(() -> fixture.process(poison, new ProcessingState(true)))
           .isInstanceOf(SimulatedCrash.class);
-      fixture.processDies();
+      fixture.simulateCrash();
     }
     assertThat(fixture.process(poison, new ProcessingState(true)))
         .isEqualTo(new Outcome.GivenUp(Fate.DEAD_LETTERED, Reason.ATTEMPTS, false));
@@ -233,7 +234,7 @@ class ProcessorTest {
 
   @Test
   void environmentFailureIsNotCountedByTheNextProcess() {
-    RawMessage message = again(sequenced("A", 1), 2);
+    RawMessage message = redelivered(sequenced("A", 1), 2);
     for (int i = 0; i < 2 * ProcessingFixture.MAX_ATTEMPTS; i++) {
       fixture.handlerDoes(
           (handled, handle) -> {
@@ -273,7 +274,7 @@ class ProcessorTest {
           handle.rollback();
           return Optional.empty();
         });
-    assertThat(fixture.processToTheEnd(sequenced("A", 1))).isInstanceOf(Outcome.GivenUp.class);
+    assertThat(fixture.processWithRetries(sequenced("A", 1))).isInstanceOf(Outcome.GivenUp.class);
     assertThat(fixture.query("select last_error from held_message").toString())
         .contains("rollback() is not allowed");
   }
@@ -289,7 +290,7 @@ class ProcessorTest {
 
     assertThat(delayOf(fixture.process(sequenced("A", 1), state))).isEqualTo(Duration.ofSeconds(3));
     assertThat(delayOf(fixture.process(sequenced("A", 1), state)))
-        .isEqualTo(ProcessingFixture.LONGEST_ASKED_FOR);
+        .isEqualTo(ProcessingFixture.MAX_RETRY_AFTER);
     assertThat(fixture.process(sequenced("A", 1), state))
         .isEqualTo(new Outcome.GivenUp(Fate.DEAD_LETTERED, Reason.ATTEMPTS, false));
     assertThat(fixture.query("select last_error from held_message").get(0)).contains("not yet");
@@ -324,7 +325,7 @@ class ProcessorTest {
           throw new RejectedMessageException("no such order");
         });
 
-    assertThat(fixture.processToTheEnd(sequenced("A", 1)))
+    assertThat(fixture.processWithRetries(sequenced("A", 1)))
         .isEqualTo(new Outcome.GivenUp(Fate.REJECTED, Reason.REJECTED, false));
     assertThat(fixture.runs()).isEqualTo(1);
   }
@@ -335,7 +336,7 @@ class ProcessorTest {
 
     assertThat(fixture.process(broken))
         .isEqualTo(new Outcome.GivenUp(Fate.REJECTED, Reason.REJECTED, false));
-    assertThat(fixture.process(again(broken, 2))).isInstanceOf(Outcome.Duplicate.class);
+    assertThat(fixture.process(redelivered(broken, 2))).isInstanceOf(Outcome.Duplicate.class);
 
     assertThat(fixture.query("select last_error from held_message").get(0))
         .contains("sequence is \"0\"");
@@ -368,7 +369,7 @@ class ProcessorTest {
 
   private Outcome race(CyclicBarrier barrier) throws Exception {
     barrier.await(10, TimeUnit.SECONDS);
-    return fixture.processToTheEnd(sequenced("A", 1));
+    return fixture.processWithRetries(sequenced("A", 1));
   }
 
   @Test

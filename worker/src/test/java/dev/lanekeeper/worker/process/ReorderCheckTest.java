@@ -2,7 +2,7 @@ package dev.lanekeeper.worker.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.consumer.ConsumerRules;
 import dev.lanekeeper.worker.message.Decoder;
 import dev.lanekeeper.worker.message.KeyRules;
@@ -29,8 +29,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 class ReorderCheckTest {
   @ParameterizedTest
   @EachDatabase
-  void everyLateMessageIsAppliedAndReportedOnce(Engine engine) {
-    try (ProcessingFixture fixture = fixture(engine, OnReordered.APPLY)) {
+  void everyLateMessageIsAppliedAndReportedOnce(DatabaseProduct product) {
+    try (ProcessingFixture fixture = fixture(product, OnReordered.APPLY)) {
       deliver(fixture, "b4", "a2", "a3", "a2", "a6", "b5");
 
       assertThat(fixture.effects("A")).containsExactly("b4", "a2", "a3", "a6", "b5");
@@ -40,8 +40,9 @@ class ReorderCheckTest {
 
   @ParameterizedTest
   @EachDatabase
-  void orderedQueueChangesSkewWithinAQueueAndSequencedMessagesAreNotReported(Engine engine) {
-    try (ProcessingFixture fixture = fixture(engine, OnReordered.PARK)) {
+  void orderedQueueChangesSkewWithinAQueueAndSequencedMessagesAreNotReported(
+      DatabaseProduct product) {
+    try (ProcessingFixture fixture = fixture(product, OnReordered.PARK)) {
       deliver(fixture, "a2", "a1", "b3", "c3", "a1");
       fixture.process(Messages.sentTo("a", 9, Messages.sequenced("B", 1)));
       fixture.process(Messages.sentTo("b", 8, Messages.sequenced("B", 2)));
@@ -53,8 +54,8 @@ class ReorderCheckTest {
 
   @ParameterizedTest
   @EachDatabase
-  void parkedGroupAppliesItsLateMessagesWithOneRedrive(Engine engine) {
-    try (ProcessingFixture fixture = fixture(engine, OnReordered.PARK)) {
+  void parkedGroupAppliesItsLateMessagesWithOneRedrive(DatabaseProduct product) {
+    try (ProcessingFixture fixture = fixture(product, OnReordered.PARK)) {
       deliver(fixture, "a1", "b4", "a2", "b5", "a3");
       assertThat(fixture.effects("A")).containsExactly("a1", "b4");
       assertThat(fixture.changes()).containsExactly("open -> parked: reordered");
@@ -69,8 +70,8 @@ class ReorderCheckTest {
 
   @ParameterizedTest
   @EachDatabase
-  void redriveForAnotherReasonStopsAtALateMessage(Engine engine) {
-    try (ProcessingFixture fixture = fixture(engine, OnReordered.PARK)) {
+  void redriveForAnotherReasonStopsAtALateMessage(DatabaseProduct product) {
+    try (ProcessingFixture fixture = fixture(product, OnReordered.PARK)) {
       fixture.handlerFails();
       deliver(fixture, "b2", "a1");
       fixture.handlerSucceeds();
@@ -85,8 +86,8 @@ class ReorderCheckTest {
 
   @ParameterizedTest
   @EachDatabase
-  void deferredMessagesKeepTheirOrigin(Engine engine) {
-    try (ProcessingFixture fixture = fixture(engine, OnReordered.APPLY)) {
+  void deferredMessagesKeepTheirOrigin(DatabaseProduct product) {
+    try (ProcessingFixture fixture = fixture(product, OnReordered.APPLY)) {
       DeferredMessages deferred = new DeferredMessages();
       List<DeferredMessage> messages =
           Stream.of("b2", "a1")
@@ -111,14 +112,14 @@ class ReorderCheckTest {
 
   @ParameterizedTest
   @EachDatabase
-  void sharedTransactionRefusesALateMessage(Engine engine) {
-    try (ProcessingFixture fixture = fixture(engine, OnReordered.APPLY)) {
+  void sharedTransactionRefusesALateMessage(DatabaseProduct product) {
+    try (ProcessingFixture fixture = fixture(product, OnReordered.APPLY)) {
       Decoder decoder = new Decoder(ProcessingFixture.CONSUMER_GROUP, KeyRules.DEFAULT);
       List<IncomingMessage> messages =
           Stream.of("a1", "b3", "a2")
               .map(id -> IncomingMessage.of(decoder.decode(message(id)), Duration.ZERO))
               .toList();
-      FastPath fastPath = Dialect.of(engine).fastPath(ConsumerRules.DEFAULT.sequences());
+      FastPath fastPath = Dialect.of(product).fastPath(ConsumerRules.DEFAULT.sequences());
 
       List<IncomingMessage> refused =
           fixture.database().jdbi().inTransaction(handle -> fastPath.enterAll(handle, messages, 1));
@@ -127,14 +128,14 @@ class ReorderCheckTest {
     }
   }
 
-  private static ProcessingFixture fixture(Engine engine, OnReordered policy) {
-    ProcessingFixture fixture = new ProcessingFixture(engine, OnExhausted.PARK, FirstSequence.ONE);
+  private static ProcessingFixture fixture(DatabaseProduct product, OnReordered policy) {
+    ProcessingFixture fixture = new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE);
     fixture.uses(policy);
     return fixture;
   }
 
   private static void deliver(ProcessingFixture fixture, String... ids) {
-    Stream.of(ids).forEach(id -> fixture.processToTheEnd(message(id)));
+    Stream.of(ids).forEach(id -> fixture.processWithRetries(message(id)));
   }
 
   private static RawMessage message(String id) {

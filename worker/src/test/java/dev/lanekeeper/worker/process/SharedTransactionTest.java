@@ -9,7 +9,7 @@ import dev.lanekeeper.api.EffectHandler;
 import dev.lanekeeper.api.IdempotencyKey;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.MessageHandler;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.effect.OnUnknownEffect;
 import dev.lanekeeper.worker.message.RawMessage;
 import dev.lanekeeper.worker.store.FirstSequence;
@@ -29,9 +29,9 @@ import org.junit.jupiter.params.ParameterizedClass;
 class SharedTransactionTest {
   private final ProcessingFixture fixture;
 
-  SharedTransactionTest(Engine engine) {
-    fixture = new ProcessingFixture(engine, OnExhausted.PARK, FirstSequence.ONE);
-    fixture.shares(8);
+  SharedTransactionTest(DatabaseProduct product) {
+    fixture = new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE);
+    fixture.setMessagesPerTransaction(8);
   }
 
   @AfterEach
@@ -46,7 +46,7 @@ class SharedTransactionTest {
     assertThat(fixture.query("select event_id from effect_log")).hasSize(3);
     assertThat(fixture.query("select message_group from inbox where fate = 'applied'"))
         .containsExactlyInAnyOrder("A", "B", "C");
-    if (fixture.database().engine() != Engine.MARIADB) { // MariaDB stores statement time.
+    if (fixture.database().product() != DatabaseProduct.MARIADB) { // MariaDB stores statement time.
       assertThat(fixture.query("select distinct settled_at from inbox"))
           .as("the time of the transaction")
           .hasSize(1);
@@ -94,7 +94,7 @@ class SharedTransactionTest {
     assertNothingCommitted();
     assertThat(fixture.failures()).isEmpty();
     assertThat(fixture.process(sequenced("A", 1))).isEqualTo(new Outcome.Applied(false));
-    assertThat(fixture.processToTheEnd(sequenced("B", 1))).isInstanceOf(Outcome.Parked.class);
+    assertThat(fixture.processWithRetries(sequenced("B", 1))).isInstanceOf(Outcome.Parked.class);
     assertThat(fixture.failures()).hasSize(ProcessingFixture.MAX_ATTEMPTS);
   }
 
@@ -132,7 +132,7 @@ class SharedTransactionTest {
 
   @Test
   void errorInHasEffectFailsOnlyThatMessage() {
-    fixture.callsOutside(
+    fixture.useEffectHandler(
         new EffectHandler() {
           @Override
           public boolean hasEffect(Message message) {
@@ -157,7 +157,7 @@ class SharedTransactionTest {
 
     assertNothingCommitted();
     assertThat(fixture.process(sequenced("A", 1))).isEqualTo(new Outcome.Applied(false));
-    assertThat(fixture.processToTheEnd(sequenced("B", 1))).isInstanceOf(Outcome.Parked.class);
+    assertThat(fixture.processWithRetries(sequenced("B", 1))).isInstanceOf(Outcome.Parked.class);
   }
 
   @Test

@@ -4,7 +4,7 @@ import static dev.lanekeeper.worker.testing.Messages.sequenced;
 import static dev.lanekeeper.worker.testing.Messages.unsequenced;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.message.RawMessage;
 import dev.lanekeeper.worker.store.Dialect;
 import dev.lanekeeper.worker.store.FirstSequence;
@@ -26,13 +26,13 @@ import org.junit.jupiter.params.ParameterizedClass;
 class StatementsPerMessageTest {
   private static final int HANDLER_STATEMENTS = 1;
 
-  private final Engine engine;
+  private final DatabaseProduct product;
   private final ProcessingFixture fixture;
   private final AtomicInteger statements = new AtomicInteger();
 
-  StatementsPerMessageTest(Engine engine) {
-    this.engine = engine;
-    fixture = new ProcessingFixture(engine, OnExhausted.SKIP, FirstSequence.ONE);
+  StatementsPerMessageTest(DatabaseProduct product) {
+    this.product = product;
+    fixture = new ProcessingFixture(product, OnExhausted.SKIP, FirstSequence.ONE);
     fixture
         .database()
         .jdbi()
@@ -53,7 +53,7 @@ class StatementsPerMessageTest {
   @Test
   @DisplayName("the happy path takes one round trip to a server, and one more for a new group")
   void happyPath() {
-    int usual = TestDatabase.of(engine).statementsPerMessage();
+    int usual = TestDatabase.of(product).statementsPerMessage();
     assertThat(statementsOf(sequenced("A", 1))).isBetween(usual, usual + 1);
     assertThat(statementsOf(sequenced("A", 2))).isEqualTo(usual);
     assertThat(statementsOf(unsequenced("B", "x"))).isBetween(usual, usual + 1);
@@ -62,7 +62,7 @@ class StatementsPerMessageTest {
 
   @Test
   void checkForReorderedMessagesAddsNoStatement() {
-    int usual = TestDatabase.of(engine).statementsPerMessage();
+    int usual = TestDatabase.of(product).statementsPerMessage();
     fixture.process(Messages.sentTo("a/0", 1, unsequenced("A", "x")));
 
     assertThat(statementsOf(Messages.sentTo("a/0", 2, unsequenced("A", "y")))).isEqualTo(usual);
@@ -74,7 +74,7 @@ class StatementsPerMessageTest {
     assertThat(fixture.process(message)).isInstanceOf(Outcome.Applied.class);
     // Savepoints are plain JDBC statements, which Jdbi does not log.
     int checkStatements =
-        switch (Dialect.of(engine).transactionCheck()) {
+        switch (Dialect.of(product).transactionCheck()) {
           case SAVEPOINT -> 0;
           case INBOX_ROW -> 1;
           case TABLE_LOCK -> 2;

@@ -6,7 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.api.Message;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.message.Decoder;
 import dev.lanekeeper.worker.message.KeyRules;
 import dev.lanekeeper.worker.message.RawMessage;
@@ -39,14 +39,14 @@ import org.junit.jupiter.params.ParameterizedClass;
 @ParameterizedClass
 @EachDatabase
 class TwoProcessesTest {
-  private final Engine engine;
+  private final DatabaseProduct product;
   private final ProcessingFixture first;
   private final ProcessingFixture second;
 
-  TwoProcessesTest(Engine engine) {
-    this.engine = engine;
-    first = new ProcessingFixture(engine, OnExhausted.PARK, FirstSequence.ONE);
-    second = new ProcessingFixture(engine, TestDatabases.settings(first.url()));
+  TwoProcessesTest(DatabaseProduct product) {
+    this.product = product;
+    first = new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE);
+    second = new ProcessingFixture(product, TestDatabases.settings(first.url()));
   }
 
   @AfterEach
@@ -61,7 +61,7 @@ class TwoProcessesTest {
     first.process(sequenced("A", 1));
     betweenRecordAndRun(
         () -> {
-          second.aWhilePasses();
+          second.backdateAttempts();
           assertThat(second.drain("A")).hasSize(1);
           hold(sequenced("A", 4));
           second.process(sequenced("A", 3));
@@ -84,7 +84,7 @@ class TwoProcessesTest {
   void headReplacedDuringARedriveIsAppliedWithItsNewBody() {
     List<String> applied = new ArrayList<>();
     first.handlerFails();
-    first.processToTheEnd(sequenced("A", 1));
+    first.processWithRetries(sequenced("A", 1));
     first.handlerDoes(
         (message, handle) -> {
           applied.add(new String(message.body(), UTF_8));
@@ -145,9 +145,10 @@ class TwoProcessesTest {
     for (String group : List.of("A", "B", "C")) {
       assertThat(second.process(sequenced(group, 2))).isInstanceOf(Outcome.Held.class);
     }
-    second.hoursPass();
+    second.backdateGroups();
     try (ProcessingFixture third =
-        new ProcessingFixture(engine, TestDatabases.settings(first.url(), Duration.ofSeconds(1)))) {
+        new ProcessingFixture(
+            product, TestDatabases.settings(first.url(), Duration.ofSeconds(1)))) {
       second
           .database()
           .jdbi()
@@ -166,7 +167,7 @@ class TwoProcessesTest {
   void staleAttemptIsTreatedAsACrash() {
     betweenRecordAndRun(
         () -> {
-          second.aWhilePasses();
+          second.backdateAttempts();
           assertThat(second.process(sequenced("A", 1), new ProcessingState(true)))
               .isInstanceOf(Outcome.Applied.class);
         });

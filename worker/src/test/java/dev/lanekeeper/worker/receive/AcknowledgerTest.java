@@ -40,7 +40,7 @@ class AcknowledgerTest {
           timer,
           metrics::extended);
   private final Delivery delivery =
-      new Delivery(view, Views.raw(view), Optional.of(lease), DeliveryTrace.NONE);
+      new Delivery(view, MessageViews.raw(view), Optional.of(lease), DeliveryTrace.NONE);
   private final Acknowledger acknowledger =
       new Acknowledger(calls, this::sleep, Listeners.of(metrics));
 

@@ -32,12 +32,12 @@ class CircuitBreakerTest {
   @Test
   void transientFailuresDoNotOpenTheBreaker() {
     fail();
-    breaker.worked();
+    breaker.succeeded();
     advanceSeconds(20);
     fail();
     advanceSeconds(9);
     fail();
-    breaker.worked();
+    breaker.succeeded();
     assertThat(breaker.isOpen()).isFalse();
     assertThat(events).isEmpty();
   }
@@ -49,8 +49,8 @@ class CircuitBreakerTest {
       assertThat(breaker.isOpen()).isEqualTo(second >= 10);
       advanceSeconds(5);
     }
-    breaker.worked();
-    breaker.worked();
+    breaker.succeeded();
+    breaker.succeeded();
     assertThat(breaker.isOpen()).isFalse();
     assertThat(events).containsExactly("began after PT10S: away", "ended after PT35S");
   }
@@ -74,7 +74,7 @@ class CircuitBreakerTest {
       advanceSeconds(5);
     }
     assertThat(breaker.isOpen()).isTrue();
-    breaker.worked();
+    breaker.succeeded();
     assertThat(events).containsExactly("began after PT10S: away", "ended after PT15S");
 
     taskReporter.failed(new IllegalStateException("away"));
@@ -87,7 +87,7 @@ class CircuitBreakerTest {
     for (int i = 0; i < 5; i++) {
       taskReporter.failed(new IllegalStateException("away"));
       advanceSeconds(20);
-      taskReporter.worked();
+      taskReporter.succeeded();
       advanceSeconds(20);
     }
     assertThat(breaker.isOpen()).isFalse();
@@ -100,10 +100,10 @@ class CircuitBreakerTest {
     CircuitBreaker.TaskReporter taskReporter = breaker.taskReporter();
     fail();
     advanceSeconds(5);
-    taskReporter.worked();
+    taskReporter.succeeded();
     advanceSeconds(5);
     fail();
-    taskReporter.worked();
+    taskReporter.succeeded();
     assertThat(breaker.isOpen()).isTrue();
   }
 

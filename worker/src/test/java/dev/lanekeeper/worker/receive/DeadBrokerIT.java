@@ -39,7 +39,7 @@ class DeadBrokerIT {
         ReceiverFixture push = new ReceiverFixture(broker, "dead-broker-push");
         Sender toSimple = new Sender(broker.endpoints(), "dead-broker");
         Sender toPush = new Sender(broker.endpoints(), "dead-broker-push");
-        FaultProxy faultProxy = broker.disturbed()) {
+        FaultProxy faultProxy = broker.insertFaultProxy()) {
       Receiver simpleReceiver = simple.simple();
       Receiver pushReceiver = push.push();
       simpleReceiver.start();

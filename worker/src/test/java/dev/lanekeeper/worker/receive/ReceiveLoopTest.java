@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.program.Listeners;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.lane.LaneScheduler;
 import dev.lanekeeper.worker.lane.LaneSettings;
 import dev.lanekeeper.worker.message.RawMessage;
@@ -41,7 +41,7 @@ class ReceiveLoopTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final ProcessingFixture fixture =
-      new ProcessingFixture(Engine.POSTGRESQL, OnExhausted.PARK, FirstSequence.ONE);
+      new ProcessingFixture(DatabaseProduct.POSTGRESQL, OnExhausted.PARK, FirstSequence.ONE);
   private final ThreadPoolExecutor threads =
       new ThreadPoolExecutor(2, 2, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>());
   private final ManualTimer timer = new ManualTimer();

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 import dev.lanekeeper.program.Listeners;
 import dev.lanekeeper.program.broker.ClientStart;
 import dev.lanekeeper.program.broker.Endpoints;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.lane.LaneScheduler;
 import dev.lanekeeper.worker.lane.LaneSettings;
 import dev.lanekeeper.worker.observe.OrderMonitor;
@@ -63,7 +63,7 @@ final class ReceiverFixture implements AutoCloseable {
           new ReceiveOutage(outage),
           new WorkerMetrics(registry, Clock.systemUTC(), this::nanoTime));
   private final ProcessingFixture processing =
-      new ProcessingFixture(Engine.POSTGRESQL, OnExhausted.PARK, FirstSequence.ONE);
+      new ProcessingFixture(DatabaseProduct.POSTGRESQL, OnExhausted.PARK, FirstSequence.ONE);
   private final LaneScheduler lanes =
       new LaneScheduler(
           ProcessingFixture.CONSUMER_GROUP,
@@ -82,7 +82,7 @@ final class ReceiverFixture implements AutoCloseable {
   ReceiverFixture(TestBroker broker, String name) {
     broker.createTopic(name, QUEUES);
     broker.createGroup(name, true);
-    this.proxy = FaultProxy.before(broker.endpoints());
+    this.proxy = FaultProxy.forwardingTo(broker.endpoints());
     this.settings =
         new ReceiveSettings(
             name,

@@ -4,8 +4,8 @@ import static dev.lanekeeper.worker.testing.Messages.sequenced;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.lanekeeper.program.jdbc.Engine;
-import dev.lanekeeper.worker.lane.Delivered;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
+import dev.lanekeeper.worker.lane.DeliveredMessage;
 import dev.lanekeeper.worker.lane.LaneScheduler;
 import dev.lanekeeper.worker.lane.LaneSettings;
 import dev.lanekeeper.worker.observe.OutageLog;
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 
 class RecoveryTest {
   private final ProcessingFixture fixture =
-      new ProcessingFixture(Engine.H2, OnExhausted.PARK, FirstSequence.ONE);
+      new ProcessingFixture(DatabaseProduct.H2, OnExhausted.PARK, FirstSequence.ONE);
   private final ThreadPoolExecutor threads =
       new ThreadPoolExecutor(2, 2, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>());
   private final ScheduledExecutorService timer = Executors.newScheduledThreadPool(1);
@@ -101,7 +101,10 @@ class RecoveryTest {
     databaseDown = true;
     openBreaker();
     assertThat(receiver.open).isFalse();
-    assertThat(lanes.submit(new Delivered(sequenced("A", 1), () -> true)).get(30, TimeUnit.SECONDS))
+    assertThat(
+            lanes
+                .submit(new DeliveredMessage(sequenced("A", 1), () -> true))
+                .get(30, TimeUnit.SECONDS))
         .isInstanceOf(Outcome.Nothing.class);
     assertThat(fixture.runs()).isZero();
   }
@@ -126,14 +129,20 @@ class RecoveryTest {
     databaseDown = true;
     runFor(Duration.ofMinutes(5));
     assertThat(probes).as("the database may be stopped").isZero();
-    assertThat(lanes.submit(new Delivered(sequenced("A", 1), () -> true)).get(30, TimeUnit.SECONDS))
+    assertThat(
+            lanes
+                .submit(new DeliveredMessage(sequenced("A", 1), () -> true))
+                .get(30, TimeUnit.SECONDS))
         .isInstanceOf(Outcome.Nothing.class);
 
     databaseDown = false;
     paused.set(false);
     runFor(Duration.ofMillis(200));
     assertThat(receiver.open).isTrue();
-    assertThat(lanes.submit(new Delivered(sequenced("A", 1), () -> true)).get(30, TimeUnit.SECONDS))
+    assertThat(
+            lanes
+                .submit(new DeliveredMessage(sequenced("A", 1), () -> true))
+                .get(30, TimeUnit.SECONDS))
         .isInstanceOf(Outcome.Applied.class);
   }
 
@@ -143,7 +152,7 @@ class RecoveryTest {
     runFor(Duration.ofSeconds(2));
     assertThat(receiver.open).isTrue();
     assertThat(settling.isOpen()).isTrue();
-    settling.worked();
+    settling.succeeded();
     runFor(Duration.ofSeconds(1));
     assertThat(settling.isOpen()).isFalse();
     assertThat(receiver.open).isTrue();
@@ -175,7 +184,7 @@ class RecoveryTest {
   void messageSettledDuringThePauseTriggersAProbeButDoesNotEndTheOutage() {
     databaseDown = true;
     openBreaker();
-    settling.worked();
+    settling.succeeded();
     recovery.run();
     assertThat(probes).isEqualTo(1);
     runFor(Duration.ofMillis(400)); // The second pause is 500 ms at least.
@@ -186,7 +195,7 @@ class RecoveryTest {
     databaseDown = false;
     runFor(Duration.ofSeconds(15), () -> receiver.open);
     assertThat(settling.isOpen()).as("open during the trial").isTrue();
-    settling.worked();
+    settling.succeeded();
     assertThat(settling.isOpen()).isFalse();
   }
 
@@ -202,7 +211,8 @@ class RecoveryTest {
         });
     openBreaker();
     runFor(Duration.ofSeconds(15), () -> receiver.open);
-    CompletableFuture<Outcome> outcome = lanes.submit(new Delivered(sequenced("A", 1), () -> true));
+    CompletableFuture<Outcome> outcome =
+        lanes.submit(new DeliveredMessage(sequenced("A", 1), () -> true));
     assertThat(handlerStarted.await(30, TimeUnit.SECONDS)).isTrue();
     runFor(Duration.ofSeconds(100));
     assertThat(settling.isOpen()).as("the handler may still fail").isTrue();
@@ -219,7 +229,8 @@ class RecoveryTest {
       fixture.process(sequenced("A", sequence));
     }
     runFor(Duration.ofSeconds(15), () -> receiver.open);
-    CompletableFuture<Outcome> full = lanes.submit(new Delivered(sequenced("A", 99), () -> true));
+    CompletableFuture<Outcome> full =
+        lanes.submit(new DeliveredMessage(sequenced("A", 99), () -> true));
     await().atMost(Duration.ofSeconds(30)).until(() -> fixture.changes().contains("full"));
     runFor(Duration.ofMinutes(3));
     assertThat(settling.isOpen()).isFalse();

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.program.Listeners;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.program.tracing.SendSpan;
 import dev.lanekeeper.program.tracing.TracedMessage;
 import dev.lanekeeper.worker.lane.LaneScheduler;
@@ -47,7 +47,7 @@ class TraceTest {
   private final MessageTraces traces =
       new MessageTraces(recorded.spans(), ProcessingFixture.CONSUMER_GROUP);
   private final ProcessingFixture fixture =
-      new ProcessingFixture(Engine.H2, OnExhausted.PARK, FirstSequence.ONE);
+      new ProcessingFixture(DatabaseProduct.H2, OnExhausted.PARK, FirstSequence.ONE);
   private final ThreadPoolExecutor threads =
       new ThreadPoolExecutor(2, 2, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>());
   private final ManualTimer timer = new ManualTimer();
@@ -129,7 +129,7 @@ class TraceTest {
   void eachFailedAttemptHasASpanWithItsError() {
     fixture.traced(traces);
     fixture.handlerFails();
-    fixture.processToTheEnd(sequenced("A", 1));
+    fixture.processWithRetries(sequenced("A", 1));
     assertThat(recorded.ended()).hasSize(ProcessingFixture.MAX_ATTEMPTS);
     assertThat(recorded.ended())
         .allMatch(span -> span.getStatus().getStatusCode() == StatusCode.ERROR);

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.testing.TestDatabases;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -30,8 +30,8 @@ record ReleasedDatabase(String commit) {
   static final ReleasedDatabase SCHEMA_14 = new ReleasedDatabase("b63f8a72");
 
   /** Returns the URL of a new copy, which no later version has opened yet. */
-  String copy(Engine engine, Path folder) throws IOException, SQLException {
-    return switch (engine) {
+  String copy(DatabaseProduct product, Path folder) throws IOException, SQLException {
+    return switch (product) {
       case H2 -> {
         try (InputStream file = resource("h2.mv.db")) {
           Files.copy(file, folder.resolve("released.mv.db"));
@@ -39,12 +39,12 @@ record ReleasedDatabase(String commit) {
         yield "jdbc:h2:file:" + folder.resolve("released");
       }
       case POSTGRESQL -> {
-        String url = TestDatabases.newUrl(engine);
+        String url = TestDatabases.newUrl(product);
         restorePostgres(url);
         yield url;
       }
       case MARIADB -> {
-        String url = TestDatabases.newUrl(engine);
+        String url = TestDatabases.newUrl(product);
         restoreMariaDb(url);
         yield url;
       }

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.api.MessageHandler;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,8 +30,8 @@ class ReleasedDatabasesTest {
 
   @ParameterizedTest
   @EnumSource(names = {"H2", "POSTGRESQL"})
-  void migrationKeepsAllData(Engine engine) throws Exception {
-    url = ReleasedDatabase.SCHEMA_8.copy(engine, folder);
+  void migrationKeepsAllData(DatabaseProduct product) throws Exception {
+    url = ReleasedDatabase.SCHEMA_8.copy(product, folder);
     run(0, "migrate");
 
     try (var orders = ReleasedDatabase.SCHEMA_8.resource("orders.json")) {
@@ -55,8 +55,8 @@ class ReleasedDatabasesTest {
 
   @ParameterizedTest
   @EnumSource(names = {"H2", "POSTGRESQL"})
-  void receiptsOfItsMessagesAreFound(Engine engine) throws Exception {
-    url = ReleasedDatabase.SCHEMA_8.copy(engine, folder);
+  void receiptsOfItsMessagesAreFound(DatabaseProduct product) throws Exception {
+    url = ReleasedDatabase.SCHEMA_8.copy(product, folder);
     run(0, "migrate");
 
     assertReceiptsAreFound();
@@ -84,8 +84,8 @@ class ReleasedDatabasesTest {
 
   @ParameterizedTest
   @EnumSource(names = {"H2", "POSTGRESQL"})
-  void heldMessagesAreAppliedWithTheirOriginalContent(Engine engine) throws Exception {
-    url = ReleasedDatabase.SCHEMA_8.copy(engine, folder);
+  void heldMessagesAreAppliedWithTheirOriginalContent(DatabaseProduct product) throws Exception {
+    url = ReleasedDatabase.SCHEMA_8.copy(product, folder);
     run(0, "migrate");
 
     assertHeldMessagesAreApplied();
@@ -104,9 +104,10 @@ class ReleasedDatabasesTest {
 
   @ParameterizedTest
   @EnumSource
-  void pausedDatabaseOfSchema14OpensCompletelyAndContinues(Engine engine) throws Exception {
-    String name = engine.name().toLowerCase(Locale.ROOT);
-    url = ReleasedDatabase.SCHEMA_14.copy(engine, folder);
+  void pausedDatabaseOfSchema14OpensCompletelyAndContinues(DatabaseProduct product)
+      throws Exception {
+    String name = product.name().toLowerCase(Locale.ROOT);
+    url = ReleasedDatabase.SCHEMA_14.copy(product, folder);
     List<String> rowCounts = rowCounts();
 
     run(0, "migrate");

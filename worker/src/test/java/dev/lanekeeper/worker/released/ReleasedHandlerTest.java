@@ -2,7 +2,7 @@ package dev.lanekeeper.worker.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.process.OnExhausted;
 import dev.lanekeeper.worker.store.FirstSequence;
 import dev.lanekeeper.worker.testing.Messages;
@@ -25,7 +25,7 @@ class ReleasedHandlerTest {
       Files.copy(released, jar);
     }
     try (ProcessingFixture fixture =
-        new ProcessingFixture(Engine.H2, OnExhausted.PARK, FirstSequence.ONE)) {
+        new ProcessingFixture(DatabaseProduct.H2, OnExhausted.PARK, FirstSequence.ONE)) {
       fixture
           .database()
           .jdbi()
@@ -33,7 +33,7 @@ class ReleasedHandlerTest {
               handle -> handle.execute(Files.readString(Path.of("samples/points/points.sql"))));
       fixture.handlerFails();
       String purchase = "{\"customer\":\"c-7\",\"amount\":\"40.50\"}";
-      fixture.processToTheEnd(
+      fixture.processWithRetries(
           Messages.with(
               Messages.sequenced("c-7", 1, purchase), "CE_type", "shop.purchase.completed.v1"));
 

@@ -5,7 +5,7 @@ import static dev.lanekeeper.worker.testing.ProcessingFixture.CONSUMER_GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.api.EffectHandler;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.effect.OnUnknownEffect;
 import dev.lanekeeper.worker.process.OnExhausted;
 import dev.lanekeeper.worker.process.Outcome;
@@ -24,10 +24,10 @@ import org.junit.jupiter.params.ParameterizedClass;
 class OldEffectsTest {
   private final ProcessingFixture fixture;
 
-  OldEffectsTest(Engine engine) {
-    fixture = new ProcessingFixture(engine, OnExhausted.PARK, FirstSequence.ONE);
+  OldEffectsTest(DatabaseProduct product) {
+    fixture = new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE);
     EffectHandler handler = (message, key) -> Optional.of("called");
-    fixture.callsOutside(handler, OnUnknownEffect.PARK);
+    fixture.useEffectHandler(handler, OnUnknownEffect.PARK);
   }
 
   @AfterEach
@@ -48,8 +48,8 @@ class OldEffectsTest {
     Duration week = Duration.ofDays(7);
     Purge purge =
         new Purge(fixture.database().jdbi(), CONSUMER_GROUP, "this", new Retention(week, week));
-    assertThat(purge.next()).isEqualTo(new Purged(0, 0, 1, true));
-    assertThat(purge.next()).isEqualTo(Purged.NOTHING);
+    assertThat(purge.next()).isEqualTo(new PurgeResult(0, 0, 1, true));
+    assertThat(purge.next()).isEqualTo(PurgeResult.EMPTY);
     assertThat(fixture.query("select message_group from effect order by message_group"))
         .containsExactly("held", "in_progress", "unknown", "young");
   }

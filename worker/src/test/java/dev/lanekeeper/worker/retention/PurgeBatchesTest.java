@@ -4,7 +4,7 @@ import static dev.lanekeeper.worker.testing.Messages.sequenced;
 import static dev.lanekeeper.worker.testing.ProcessingFixture.CONSUMER_GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.process.OnExhausted;
 import dev.lanekeeper.worker.store.FirstSequence;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
@@ -24,8 +24,8 @@ class PurgeBatchesTest {
   private final ProcessingFixture fixture;
   private final Purge purge;
 
-  PurgeBatchesTest(Engine engine) {
-    fixture = new ProcessingFixture(engine, OnExhausted.PARK, FirstSequence.ONE);
+  PurgeBatchesTest(DatabaseProduct product) {
+    fixture = new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE);
     purge = purgeAs("this");
   }
 
@@ -62,16 +62,16 @@ class PurgeBatchesTest {
             (Handle handle) -> {
               assertThat(lock.tryAcquire(handle)).isPresent();
               // The purge uses another connection, like a second process, and does not wait.
-              assertThat(purge.next()).isEqualTo(Purged.NOTHING);
+              assertThat(purge.next()).isEqualTo(PurgeResult.EMPTY);
             });
     // The other process also keeps the lock between its batches.
-    assertThat(purge.next()).isEqualTo(Purged.NOTHING);
+    assertThat(purge.next()).isEqualTo(PurgeResult.EMPTY);
     assertThat(fixture.query("select event_id from inbox")).containsExactly("1");
 
     // The other process's lock expires.
     daysPass(1);
     assertThat(purge.next().inboxRows()).isEqualTo(1);
-    assertThat(purgeAs("other").next()).isEqualTo(Purged.NOTHING);
+    assertThat(purgeAs("other").next()).isEqualTo(PurgeResult.EMPTY);
     assertThat(fixture.query("select holder from purge_turn")).containsExactly("this");
   }
 

@@ -4,7 +4,7 @@ import static dev.lanekeeper.worker.testing.ProcessingFixture.CONSUMER_GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.program.database.Database;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.testing.EachDatabase;
 import dev.lanekeeper.worker.testing.TestDatabase;
 import dev.lanekeeper.worker.testing.TestDatabases;
@@ -21,14 +21,14 @@ class PurgePlanTest {
   private final Database database;
   private final String explain;
 
-  PurgePlanTest(Engine engine) {
-    this.database = TestDatabases.create(engine);
-    this.explain = engine == Engine.MARIADB ? "explain format = json " : "explain ";
+  PurgePlanTest(DatabaseProduct product) {
+    this.database = TestDatabases.create(product);
+    this.explain = product == DatabaseProduct.MARIADB ? "explain format = json " : "explain ";
     database
         .jdbi()
         .useHandle(
             handle -> {
-              String numbers = TestDatabase.of(engine).numbersTo(ROWS);
+              String numbers = TestDatabase.of(product).numbersTo(ROWS);
               OldRows.insert(handle, numbers);
               handle.execute(
                   """
@@ -41,7 +41,7 @@ class PurgePlanTest {
                     from %s
                   """
                       .formatted(CONSUMER_GROUP, numbers));
-              TestDatabase.of(engine).countRows(handle);
+              TestDatabase.of(product).analyze(handle);
             });
   }
 

@@ -1,7 +1,7 @@
 package dev.lanekeeper.worker.retention;
 
-import static dev.lanekeeper.worker.testing.Messages.again;
 import static dev.lanekeeper.worker.testing.Messages.last;
+import static dev.lanekeeper.worker.testing.Messages.redelivered;
 import static dev.lanekeeper.worker.testing.Messages.sequenced;
 import static dev.lanekeeper.worker.testing.Messages.unsequenced;
 import static dev.lanekeeper.worker.testing.ProcessingFixture.CONSUMER_GROUP;
@@ -9,7 +9,7 @@ import static dev.lanekeeper.worker.testing.ProcessingFixture.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.api.RejectedMessageException;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.operate.DeadLetters;
 import dev.lanekeeper.worker.operate.GroupOperations;
 import dev.lanekeeper.worker.operate.Operator;
@@ -38,8 +38,8 @@ class RetentionTest {
   private final ProcessingFixture fixture;
   private final Purge purge;
 
-  RetentionTest(Engine engine) {
-    fixture = new ProcessingFixture(engine, OnExhausted.PARK, FirstSequence.ONE);
+  RetentionTest(DatabaseProduct product) {
+    fixture = new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE);
     purge = new Purge(fixture.database().jdbi(), CONSUMER_GROUP, "this", RETENTION);
   }
 
@@ -56,8 +56,8 @@ class RetentionTest {
     fixture.process(sequenced("A", 3));
     daysPass(4);
 
-    assertThat(purge.next()).isEqualTo(new Purged(2, 0, true));
-    assertThat(purge.next()).isEqualTo(Purged.NOTHING);
+    assertThat(purge.next()).isEqualTo(new PurgeResult(2, 0, true));
+    assertThat(purge.next()).isEqualTo(PurgeResult.EMPTY);
     assertThat(fixture.query("select event_id from inbox")).containsExactly("3");
   }
 
@@ -66,10 +66,10 @@ class RetentionTest {
     fixture.uses(RecordedStream.rules("--sequence-rule rising --ignore-types unwanted"));
     fixture.process(Messages.with(sequenced("A", 5), "CE_type", "unwanted"));
     fixture.process(sequenced("A", 3));
-    assertThat(purge.next()).isEqualTo(Purged.NOTHING);
+    assertThat(purge.next()).isEqualTo(PurgeResult.EMPTY);
     daysPass(8);
 
-    assertThat(purge.next()).isEqualTo(new Purged(2, 0, true));
+    assertThat(purge.next()).isEqualTo(new PurgeResult(2, 0, true));
   }
 
   /** The process's clock may jump, so the purge ignores it. Only the database's is shifted here. */
@@ -79,11 +79,11 @@ class RetentionTest {
     fixture.process(last("B", 1));
     daysPass(8);
 
-    assertThat(purgeAt("- interval '8' day").next()).isEqualTo(Purged.NOTHING);
-    assertThat(purgeAt("- interval '2' day").next()).isEqualTo(Purged.NOTHING);
+    assertThat(purgeAt("- interval '8' day").next()).isEqualTo(PurgeResult.EMPTY);
+    assertThat(purgeAt("- interval '2' day").next()).isEqualTo(PurgeResult.EMPTY);
     Purge ahead = purgeAt("+ interval '91' day");
-    assertThat(ahead.next()).isEqualTo(new Purged(2, 0, true));
-    assertThat(ahead.next()).isEqualTo(new Purged(0, 1, true));
+    assertThat(ahead.next()).isEqualTo(new PurgeResult(2, 0, true));
+    assertThat(ahead.next()).isEqualTo(new PurgeResult(0, 1, true));
     assertThat(groups()).isEqualTo("A open 1");
   }
 
@@ -111,11 +111,11 @@ class RetentionTest {
     assertThat(fixture.query("select event_id from inbox")).isEmpty();
     int runs = fixture.runs();
 
-    assertThat(fixture.processToTheEnd(again(sequenced("A", 1), 2)))
+    assertThat(fixture.processWithRetries(redelivered(sequenced("A", 1), 2)))
         .isInstanceOf(Outcome.Duplicate.class);
     assertThat(fixture.process(sequenced("A", 2))).isInstanceOf(Outcome.Duplicate.class);
     assertThat(fixture.process(sequenced("B", 1))).isInstanceOf(Outcome.Duplicate.class);
-    assertThat(fixture.processToTheEnd(again(last("B", 2), 2)))
+    assertThat(fixture.processWithRetries(redelivered(last("B", 2), 2)))
         .isInstanceOf(Outcome.Duplicate.class);
 
     assertThat(fixture.runs()).isEqualTo(runs);
@@ -137,18 +137,18 @@ class RetentionTest {
   @Test
   void unsettledHeldAndDeadMessagesAreKept() {
     fixture.handlerFails();
-    fixture.processToTheEnd(sequenced("A", 1));
+    fixture.processWithRetries(sequenced("A", 1));
     fixture.process(sequenced("A", 2));
     fixture.process(sequenced("C", 1));
     fixture.handlerDoes(
         (message, handle) -> {
           throw new RejectedMessageException("never");
         });
-    fixture.processToTheEnd(sequenced("B", 1));
+    fixture.processWithRetries(sequenced("B", 1));
     new GroupOperations(fixture.database().jdbi()).skipHead(key("B"), OPERATOR);
     daysPass(400);
 
-    assertThat(purge.next()).isEqualTo(Purged.NOTHING);
+    assertThat(purge.next()).isEqualTo(PurgeResult.EMPTY);
     assertThat(fixture.query("select message_group || status || why from held_message order by 1"))
         .containsExactly("Aheldattempts", "Aheldbehind", "Bdeadrejected");
     assertThat(fixture.query("select message_group || fate from inbox"))
@@ -160,14 +160,14 @@ class RetentionTest {
   @Test
   void discardedDeadLetterIsPurgedWithItsInboxRowAfterTheRetention() {
     fixture.handlerFails();
-    fixture.processToTheEnd(sequenced("A", 1));
-    fixture.processToTheEnd(last("B", 1));
+    fixture.processWithRetries(sequenced("A", 1));
+    fixture.processWithRetries(last("B", 1));
     new GroupOperations(fixture.database().jdbi()).skipHead(key("A"), OPERATOR);
     new GroupOperations(fixture.database().jdbi()).skipHead(key("B"), OPERATOR);
     DeadLetters letters = new DeadLetters(fixture.database().jdbi());
     daysPass(400);
     letters.discard(letters.find(CONSUMER_GROUP, "test", "B/1").orElseThrow(), OPERATOR);
-    assertThat(purge.next()).isEqualTo(Purged.NOTHING);
+    assertThat(purge.next()).isEqualTo(PurgeResult.EMPTY);
     assertThat(letters.find(CONSUMER_GROUP, "test", "B/1")).isPresent();
 
     fixture
@@ -200,7 +200,7 @@ class RetentionTest {
   @Test
   void messageOfASkippedGapIsStillDistinguishedFromADuplicate() {
     fixture.process(sequenced("A", 2));
-    fixture.hoursPass();
+    fixture.backdateGroups();
     fixture.processing().gapTimeout().parkOverdue();
     new GroupOperations(fixture.database().jdbi()).skipHead(key("A"), OPERATOR);
     fixture.drain("A");
@@ -218,7 +218,7 @@ class RetentionTest {
     fixture.process(sequenced("waiting", 2));
     new GroupOperations(fixture.database().jdbi()).pause(key("open2"), OPERATOR);
     fixture.handlerFails();
-    fixture.processToTheEnd(sequenced("parked", 1));
+    fixture.processWithRetries(sequenced("parked", 1));
     fixture.handlerSucceeds();
     fixture.process(last("ended", 1));
     daysPass(89);

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.program.database.Database;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.process.OnExhausted;
 import dev.lanekeeper.worker.process.Outcome;
 import dev.lanekeeper.worker.store.FirstSequence;
@@ -37,14 +37,14 @@ class TwoPurgesTest {
   private static final int MESSAGES = 25;
   private static final Retention RETENTION = new Retention(Duration.ofDays(7), Duration.ofDays(90));
 
-  private final Engine engine;
+  private final DatabaseProduct product;
   private final ProcessingFixture fixture;
   private final Database other;
   private final ExecutorService threads = Executors.newFixedThreadPool(GROUPS + 2);
 
-  TwoPurgesTest(Engine engine) {
-    this.engine = engine;
-    fixture = new ProcessingFixture(engine, OnExhausted.PARK, FirstSequence.ONE);
+  TwoPurgesTest(DatabaseProduct product) {
+    this.product = product;
+    fixture = new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE);
     other = Database.open(TestDatabases.settings(fixture.url()));
   }
 
@@ -100,7 +100,7 @@ class TwoPurgesTest {
       batch.start();
       await()
           .atMost(TIMEOUT)
-          .until(() -> !fixture.query(TestDatabase.of(engine).blockedSessions()).isEmpty());
+          .until(() -> !fixture.query(TestDatabase.of(product).blockedSessions()).isEmpty());
       batch.interrupt();
       holder.rollback();
     }
@@ -126,7 +126,7 @@ class TwoPurgesTest {
   }
 
   private void insertOld() {
-    String numbers = TestDatabase.of(engine).numbersTo(OLD_ROWS);
+    String numbers = TestDatabase.of(product).numbersTo(OLD_ROWS);
     fixture.database().jdbi().useHandle(handle -> OldRows.insert(handle, numbers));
   }
 
@@ -138,7 +138,7 @@ class TwoPurgesTest {
     int removed = 0;
     int skipped = 0;
     while (skipped < 20) {
-      Purged purged = purge.next();
+      PurgeResult purged = purge.next();
       removed += purged.inboxRows();
       skipped = purged.moreMayFollow() ? 0 : skipped + 1;
     }

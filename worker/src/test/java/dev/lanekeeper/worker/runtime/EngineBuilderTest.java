@@ -12,9 +12,9 @@ import dev.lanekeeper.engine.LanekeeperException;
 import dev.lanekeeper.engine.LanekeeperException.Category;
 import dev.lanekeeper.engine.Operations;
 import dev.lanekeeper.program.database.DatabaseOptions;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.program.jdbc.SqlDatabase;
-import dev.lanekeeper.worker.config.LifeOptions;
+import dev.lanekeeper.worker.config.LifecycleOptions;
 import dev.lanekeeper.worker.config.PoolOptions;
 import dev.lanekeeper.worker.config.ProcessOptions;
 import dev.lanekeeper.worker.config.ReceiveOptions;
@@ -84,7 +84,7 @@ class EngineBuilderTest {
     try (ApplicationPool pool =
             ApplicationPool.open(
                 ApplicationPool.Kind.HIKARI_WITHOUT_AUTO_COMMIT,
-                TestDatabases.newUrl(Engine.H2),
+                TestDatabases.newUrl(DatabaseProduct.H2),
                 2);
         Lanekeeper keeper =
             Lanekeeper.builder(pool.dataSource())
@@ -105,7 +105,7 @@ class EngineBuilderTest {
   @Test
   void exhaustedDruidPoolIsNeitherAnAttemptNorAnOutage() {
     try (DruidDataSource pool = new DruidDataSource()) {
-      pool.setUrl(TestDatabases.newUrl(Engine.H2) + ";MODE=PostgreSQL");
+      pool.setUrl(TestDatabases.newUrl(DatabaseProduct.H2) + ";MODE=PostgreSQL");
       pool.setInitialSize(1);
       pool.setMaxActive(1);
       pool.setMaxWait(50);
@@ -127,7 +127,7 @@ class EngineBuilderTest {
             new ProcessOptions(),
             new RetentionOptions(),
             new PoolOptions(),
-            new LifeOptions(),
+            new LifecycleOptions(),
             new DatabaseOptions())
         .forEach(
             options ->

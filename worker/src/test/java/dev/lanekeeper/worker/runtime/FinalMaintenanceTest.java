@@ -4,7 +4,7 @@ import static dev.lanekeeper.worker.testing.Messages.sequenced;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.consumer.WorkerHealth;
 import dev.lanekeeper.worker.consumer.WorkerRow;
 import dev.lanekeeper.worker.process.OnExhausted;
@@ -29,7 +29,7 @@ class FinalMaintenanceTest {
   private static final String BRING_BACK = "alter table attempt_elsewhere rename to attempt";
 
   private final ProcessingFixture fixture =
-      new ProcessingFixture(Engine.H2, OnExhausted.PARK, FirstSequence.ONE);
+      new ProcessingFixture(DatabaseProduct.H2, OnExhausted.PARK, FirstSequence.ONE);
   private final ExecutorService maintenance = Executors.newSingleThreadExecutor();
   private final FinalMaintenance last =
       new FinalMaintenance(

@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.program.database.Database;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.consumer.Condition;
 import dev.lanekeeper.worker.consumer.WorkerHealth;
 import dev.lanekeeper.worker.consumer.WorkerRow;
@@ -30,8 +30,8 @@ class HeartbeatTest {
   private int running = 3;
   private WorkerHealth health = WorkerHealth.GOOD;
 
-  HeartbeatTest(Engine engine) {
-    database = TestDatabases.create(engine);
+  HeartbeatTest(DatabaseProduct product) {
+    database = TestDatabases.create(product);
     heartbeat =
         new Heartbeat(
             database.jdbi(),

@@ -5,7 +5,7 @@ import static dev.lanekeeper.worker.testing.Messages.sequenced;
 import static dev.lanekeeper.worker.testing.ProcessingFixture.CONSUMER_GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.observe.OutageLog;
 import dev.lanekeeper.worker.observe.PurgeMetrics;
 import dev.lanekeeper.worker.process.OnExhausted;
@@ -25,7 +25,7 @@ class PurgeTaskTest {
   private static final Duration DAY = Duration.ofDays(1);
 
   private final ProcessingFixture fixture =
-      new ProcessingFixture(Engine.H2, OnExhausted.PARK, FirstSequence.ONE);
+      new ProcessingFixture(DatabaseProduct.H2, OnExhausted.PARK, FirstSequence.ONE);
   private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
   private final List<Throwable> fatal = new ArrayList<>();
   private long now;
@@ -50,7 +50,7 @@ class PurgeTaskTest {
     fixture.process(sequenced("A", 1));
     fixture.process(sequenced("A", 2));
     fixture.process(last("B", 1));
-    fixture.hoursPass();
+    fixture.backdateGroups();
     execute("update inbox set settled_at = timestamp '2020-01-01 00:00:00'");
     runOften();
 
@@ -68,7 +68,7 @@ class PurgeTaskTest {
     runOften();
     assertThat(count("lanekeeper.inbox.purged")).isZero();
 
-    outage.worked();
+    outage.succeeded();
     now += Duration.ofMinutes(1).toNanos();
     runOften();
     assertThat(count("lanekeeper.inbox.purged")).isEqualTo(1);

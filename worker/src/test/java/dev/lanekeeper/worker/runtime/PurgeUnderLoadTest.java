@@ -4,13 +4,13 @@ import static dev.lanekeeper.worker.testing.ProcessingFixture.CONSUMER_GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.program.database.Database;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.observe.PurgeMetrics;
 import dev.lanekeeper.worker.receive.CircuitBreaker;
 import dev.lanekeeper.worker.retention.Purge;
 import dev.lanekeeper.worker.retention.Retention;
-import dev.lanekeeper.worker.testing.GroupsAtWork;
-import dev.lanekeeper.worker.testing.GroupsAtWork.Pace;
+import dev.lanekeeper.worker.testing.GroupLoad;
+import dev.lanekeeper.worker.testing.GroupLoad.Pace;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
 import dev.lanekeeper.worker.testing.RestartablePostgres;
 import dev.lanekeeper.worker.testing.TestDatabases;
@@ -49,21 +49,22 @@ class PurgeUnderLoadTest {
   void purgeNeitherLocksNorBloats() throws Exception {
     int rows = Integer.getInteger("retention.rows");
     try (RestartablePostgres server = RestartablePostgres.start();
-        ProcessingFixture fixture = new ProcessingFixture(Engine.POSTGRESQL, server.newUrl());
+        ProcessingFixture fixture =
+            new ProcessingFixture(DatabaseProduct.POSTGRESQL, server.newUrl());
         Database ofPurge = Database.open(TestDatabases.settings(fixture.url()))) {
       fill(ofPurge, rows);
       String before = size(fixture);
       PurgeTask purge = purge(ofPurge);
       List<Pace> alone = new ArrayList<>();
       List<Pace> beside = new ArrayList<>();
-      try (GroupsAtWork work = new GroupsAtWork(fixture, GROUPS)) {
-        work.pace(SLICE); // Warms up.
+      try (GroupLoad work = new GroupLoad(fixture, GROUPS)) {
+        work.measure(SLICE); // Warms up.
         while (purged() < rows) {
-          alone.add(work.pace(SLICE));
+          alone.add(work.measure(SLICE));
           ScheduledExecutorService maintenance = Executors.newSingleThreadScheduledExecutor();
           long pause = PurgeTask.PAUSE.toMillis();
           maintenance.scheduleWithFixedDelay(purge, 0, pause, TimeUnit.MILLISECONDS);
-          beside.add(work.pace(SLICE));
+          beside.add(work.measure(SLICE));
           maintenance.shutdown();
           assertThat(maintenance.awaitTermination(1, TimeUnit.MINUTES)).isTrue();
         }

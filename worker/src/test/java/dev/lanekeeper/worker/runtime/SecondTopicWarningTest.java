@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.process.OnExhausted;
 import dev.lanekeeper.worker.store.FirstSequence;
 import dev.lanekeeper.worker.testing.EachDatabase;
@@ -18,12 +18,12 @@ class SecondTopicWarningTest {
 
   @ParameterizedTest
   @EachDatabase
-  void anotherTopicOfTheConsumerGroupIsNamedAtTheStart(Engine engine) {
+  void anotherTopicOfTheConsumerGroupIsNamedAtTheStart(DatabaseProduct product) {
     Logger logger = (Logger) LoggerFactory.getLogger("dev.lanekeeper.events");
     ListAppender<ILoggingEvent> written = new ListAppender<>();
     written.start();
     try (ProcessingFixture fixture =
-        new ProcessingFixture(engine, OnExhausted.PARK, FirstSequence.ONE)) {
+        new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE)) {
       fixture.process(sequenced("A", 1));
       logger.addAppender(written);
 

@@ -3,9 +3,9 @@ package dev.lanekeeper.worker.runtime;
 import static dev.lanekeeper.worker.testing.Messages.sequenced;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.failure.FailureClassifier;
-import dev.lanekeeper.worker.lane.Delivered;
+import dev.lanekeeper.worker.lane.DeliveredMessage;
 import dev.lanekeeper.worker.lane.LaneScheduler;
 import dev.lanekeeper.worker.lane.LaneSettings;
 import dev.lanekeeper.worker.observe.OutageLog;
@@ -41,9 +41,9 @@ class SmallPoolTest {
   private static final Duration HANDLER = Duration.ofMillis(150);
 
   private final ProcessingFixture fixture =
-      new ProcessingFixture(Engine.POSTGRESQL, OnExhausted.PARK, FirstSequence.ONE);
+      new ProcessingFixture(DatabaseProduct.POSTGRESQL, OnExhausted.PARK, FirstSequence.ONE);
   private final ThreadPoolExecutor threads =
-      new Threads("").handlers(PoolSizes.handlers(Engine.POSTGRESQL, 16, CONNECTIONS));
+      new Threads("").handlers(PoolSizes.handlers(DatabaseProduct.POSTGRESQL, 16, CONNECTIONS));
   private final ScheduledExecutorService timer = Executors.newScheduledThreadPool(1);
   private final List<Throwable> fatal = new ArrayList<>();
   private final LaneScheduler lanes =
@@ -95,7 +95,8 @@ class SmallPoolTest {
         lanes
             .submit(
                 IntStream.range(0, ORDERS)
-                    .mapToObj(order -> new Delivered(sequenced("order-" + order, 1), () -> true))
+                    .mapToObj(
+                        order -> new DeliveredMessage(sequenced("order-" + order, 1), () -> true))
                     .toList())
             .outcomes();
     CompletableFuture<Void> all =

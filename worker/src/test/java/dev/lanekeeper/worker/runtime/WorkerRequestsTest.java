@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.api.UnknownOutcomeException;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.cli.CommandRun;
 import dev.lanekeeper.worker.consumer.WorkerRow;
 import dev.lanekeeper.worker.consumer.WorkerRows;
@@ -46,7 +46,7 @@ class WorkerRequestsTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final ProcessingFixture fixture =
-      new ProcessingFixture(Engine.POSTGRESQL, OnExhausted.PARK, FirstSequence.ONE);
+      new ProcessingFixture(DatabaseProduct.POSTGRESQL, OnExhausted.PARK, FirstSequence.ONE);
   private final Requests requests = new Requests(fixture.database(), CONSUMER_GROUP);
   private final List<RequestTasks> workers = new ArrayList<>();
   private final AtomicInteger localRuns = new AtomicInteger();
@@ -151,7 +151,7 @@ class WorkerRequestsTest {
   void stoppedGroupHasNoUnknownEffectAndTheSameCommandContinuesIt() {
     parkForUnknownEffect("A");
     parkForUnknownEffect("B");
-    fixture.callsOutside((message, key) -> Optional.empty(), OnUnknownEffect.AGAIN);
+    fixture.useEffectHandler((message, key) -> Optional.empty(), OnUnknownEffect.AGAIN);
     startWorker();
     Future<CommandRun> slow = startSlowRedrive("--all-parked");
     assertThat(run(0, "status", "--output", "json").out())
@@ -218,13 +218,13 @@ class WorkerRequestsTest {
 
   private void park(String group) {
     fixture.handlerFails();
-    fixture.processToTheEnd(sequenced(group, 1));
+    fixture.processWithRetries(sequenced(group, 1));
     fixture.process(sequenced(group, 2));
     fixture.handlerSucceeds();
   }
 
   private void parkForUnknownEffect(String group) {
-    fixture.callsOutside(
+    fixture.useEffectHandler(
         (message, key) -> {
           throw new UnknownOutcomeException("no answer", Duration.ZERO, null);
         },

@@ -7,7 +7,7 @@ import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.MessageBuilder;
 import dev.lanekeeper.program.database.Database;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.testing.EachDatabase;
 import dev.lanekeeper.worker.testing.TestDatabases;
 import java.sql.Timestamp;
@@ -26,8 +26,8 @@ class EffectClaimTimeTest {
 
   private final Database database;
 
-  EffectClaimTimeTest(Engine engine) {
-    database = TestDatabases.create(engine);
+  EffectClaimTimeTest(DatabaseProduct product) {
+    database = TestDatabases.create(product);
   }
 
   @AfterEach

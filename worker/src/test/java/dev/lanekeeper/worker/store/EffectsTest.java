@@ -8,7 +8,7 @@ import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.MessageBuilder;
 import dev.lanekeeper.program.database.Database;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.store.ClaimResult.Status;
 import dev.lanekeeper.worker.testing.EachDatabase;
 import dev.lanekeeper.worker.testing.TestDatabases;
@@ -39,8 +39,8 @@ class EffectsTest {
   private final Message message = message("1");
   private final EffectKey key = EffectKey.of(message);
 
-  EffectsTest(Engine engine) {
-    database = TestDatabases.create(engine);
+  EffectsTest(DatabaseProduct product) {
+    database = TestDatabases.create(product);
     jdbi = database.jdbi();
   }
 

@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.program.database.Database;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.testing.TestDatabases;
 import java.sql.SQLException;
 import java.util.List;
@@ -47,7 +47,7 @@ class MariaDbDialectTest {
 
   @Test
   void textsAreComparedByteForByteAndTimesKeepTheirFractions() {
-    try (Database database = TestDatabases.open(TestDatabases.newUrl(Engine.MARIADB))) {
+    try (Database database = TestDatabases.open(TestDatabases.newUrl(DatabaseProduct.MARIADB))) {
       List<String> inexact =
           database
               .jdbi()

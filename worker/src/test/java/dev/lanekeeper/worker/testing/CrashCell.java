@@ -2,7 +2,7 @@ package dev.lanekeeper.worker.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.fault.Step;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,7 +18,7 @@ import tools.jackson.databind.json.JsonMapper;
  * step, and restarts it. All cells use the same ledger, except where the step needs early, failing
  * or slow messages.
  */
-public record CrashCell(Step step, Mode mode, Engine engine) {
+public record CrashCell(Step step, Mode mode, DatabaseProduct product) {
 
   /** How the worker receives and commits messages. */
   public enum Mode {
@@ -82,7 +82,7 @@ public record CrashCell(Step step, Mode mode, Engine engine) {
     broker.createTopic(name, mode == Mode.SHARED ? 1 : 2);
     broker.createGroup(name, true);
     Programs programs = new Programs(folder, broker, name, name);
-    LedgerDatabase database = new LedgerDatabase(engine, folder);
+    LedgerDatabase database = new LedgerDatabase(product, folder);
     TestLedger ledger = ledger();
     send(programs, ledger);
 
@@ -218,6 +218,6 @@ public record CrashCell(Step step, Mode mode, Engine engine) {
   @Override
   public String toString() {
     return "crash-%s-%s-%s"
-        .formatted(step.label(), mode.label(), engine.name().toLowerCase(Locale.ROOT));
+        .formatted(step.label(), mode.label(), product.name().toLowerCase(Locale.ROOT));
   }
 }

@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.testing;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.fault.Step;
 import dev.lanekeeper.worker.testing.CrashCell.Mode;
 import java.io.IOException;
@@ -24,9 +24,9 @@ public final class CrashTable {
   public static List<CrashCell> cells(String part) {
     List<CrashCell> cells = new ArrayList<>();
     for (Mode mode : List.of(Mode.PUSH, Mode.SIMPLE, Mode.SHARED)) {
-      for (Engine engine : Engine.values()) {
+      for (DatabaseProduct product : DatabaseProduct.values()) {
         for (Step step : steps()) {
-          cells.add(new CrashCell(step, mode, engine));
+          cells.add(new CrashCell(step, mode, product));
         }
       }
     }
@@ -50,10 +50,10 @@ public final class CrashTable {
       List<String> columns = List.of(row.split("\\|", -1));
       int column = 2;
       for (Mode mode : Mode.values()) {
-        for (Engine engine : Engine.values()) {
+        for (DatabaseProduct product : DatabaseProduct.values()) {
           String label = columns.get(1).strip();
           String result = columns.get(column++).strip();
-          Step.of(label).ifPresent(step -> known.put(new CrashCell(step, mode, engine), result));
+          Step.of(label).ifPresent(step -> known.put(new CrashCell(step, mode, product), result));
         }
       }
     }
@@ -64,12 +64,12 @@ public final class CrashTable {
     StringBuilder table = new StringBuilder("| killed at |");
     StringBuilder line = new StringBuilder("|---|");
     for (Mode mode : Mode.values()) {
-      for (Engine engine : Engine.values()) {
+      for (DatabaseProduct product : DatabaseProduct.values()) {
         table
             .append(" ")
             .append(mode.label())
             .append(", ")
-            .append(TestDatabase.of(engine).title())
+            .append(TestDatabase.of(product).title())
             .append(" |");
         line.append("---|");
       }
@@ -78,8 +78,8 @@ public final class CrashTable {
     for (Step step : steps()) {
       table.append("| ").append(step.label()).append(" |");
       for (Mode mode : Mode.values()) {
-        for (Engine engine : Engine.values()) {
-          CrashCell cell = new CrashCell(step, mode, engine);
+        for (DatabaseProduct product : DatabaseProduct.values()) {
+          CrashCell cell = new CrashCell(step, mode, product);
           table
               .append(" ")
               .append(cell.skipReason().orElseGet(() -> results.getOrDefault(cell, "")))

@@ -18,12 +18,12 @@ public record DoctorReport(int exitCode, String text) {
   public static DoctorReport of(String... arguments) {
     List<String> all = new ArrayList<>(List.of("doctor", "--output", "json"));
     all.addAll(List.of(arguments));
-    JavaProcess.Result result = CommandsHere.worker(all);
+    JavaProcess.Result result = InProcessCommands.worker(all);
     return new DoctorReport(result.exitCode(), result.stdout() + result.stderr());
   }
 
   /** Asserts that the check has a finding with this result that contains all the parts. */
-  public void shows(String result, String check, String... parts) {
+  public void assertFinding(String result, String check, String... parts) {
     List<String> found = new ArrayList<>();
     for (JsonNode finding : JsonMapper.shared().readTree(text)) {
       if (finding.get("result").asString().equals(result)

@@ -79,8 +79,8 @@ public final class EffectWorkers {
   }
 
   /** Starts a worker whose handler reconciles calls with an unknown outcome. */
-  public JavaProcess asking(String path, Optional<Step> crashStep) {
-    return programs.askingWorker(
+  public JavaProcess reconciling(String path, Optional<Step> crashStep) {
+    return programs.reconcilingWorker(
         database,
         url(path),
         LONGEST_CALL,
@@ -105,7 +105,7 @@ public final class EffectWorkers {
   }
 
   /** Kills {@code during} once its call stalls, and waits for the others to kill themselves. */
-  public void awaitDeaths(JavaProcess before, JavaProcess during, JavaProcess after)
+  public void awaitCrashes(JavaProcess before, JavaProcess during, JavaProcess after)
       throws InterruptedException {
     await().atMost(TIMEOUT).until(() -> endpoint.stalled() >= 1);
     during.kill();

@@ -44,7 +44,7 @@ public final class Endpoint implements AutoCloseable {
   private final List<String> effects = new CopyOnWriteArrayList<>();
   private final AtomicInteger stalled = new AtomicInteger();
   private final AtomicInteger waiting = new AtomicInteger();
-  private final AtomicInteger questions = new AtomicInteger();
+  private final AtomicInteger lookups = new AtomicInteger();
   private final CountDownLatch released = new CountDownLatch(1);
   private final Map<String, String> record = new ConcurrentHashMap<>();
 
@@ -93,7 +93,7 @@ public final class Endpoint implements AutoCloseable {
 
   /** Responds with 200 and the original result if the key is recorded, otherwise with 404. */
   private void respondToLookup(HttpExchange exchange) throws IOException {
-    questions.incrementAndGet();
+    lookups.incrementAndGet();
     String known = record.get(exchange.getRequestHeaders().getFirst(KEY));
     byte[] body = (known == null ? "no" : known).getBytes(UTF_8);
     exchange.sendResponseHeaders(known == null ? 404 : 200, body.length);
@@ -125,8 +125,8 @@ public final class Endpoint implements AutoCloseable {
   }
 
   /** Returns the number of key lookups. */
-  public int questions() {
-    return questions.get();
+  public int lookups() {
+    return lookups.get();
   }
 
   /** Returns the requests received so far, excluding key lookups. */

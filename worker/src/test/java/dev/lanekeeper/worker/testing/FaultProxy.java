@@ -53,7 +53,7 @@ public final class FaultProxy implements AutoCloseable {
   }
 
   /** Starts a proxy in front of {@code HOST:PORT}. */
-  public static FaultProxy before(String endpoints) {
+  public static FaultProxy forwardingTo(String endpoints) {
     int colon = endpoints.lastIndexOf(':');
     return new FaultProxy(
         endpoints.substring(0, colon), Integer.parseInt(endpoints.substring(colon + 1)));

@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.testing;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.process.Outcome;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -16,7 +16,7 @@ public final class H2Writer {
   public static void main(String[] arguments) throws InterruptedException {
     int groups = Integer.parseInt(arguments[1]);
     ExecutorService threads = Executors.newFixedThreadPool(groups);
-    try (ProcessingFixture fixture = new ProcessingFixture(Engine.H2, arguments[0])) {
+    try (ProcessingFixture fixture = new ProcessingFixture(DatabaseProduct.H2, arguments[0])) {
       for (int i = 0; i < groups; i++) {
         int number = i;
         threads.execute(() -> write(fixture, group(number), number == 0));
@@ -38,7 +38,7 @@ public final class H2Writer {
         System.out.println(sequence);
       }
       sequence++;
-      requireApplied(fixture.processToTheEnd(Messages.sequenced(group, sequence)));
+      requireApplied(fixture.processWithRetries(Messages.sequenced(group, sequence)));
     }
   }
 

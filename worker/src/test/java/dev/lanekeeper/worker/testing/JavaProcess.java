@@ -68,13 +68,13 @@ public final class JavaProcess implements AutoCloseable {
     process.destroy();
   }
 
-  /** Sends SIGSTOP, which suspends all threads until {@link #goOn}. */
-  public void standStill() throws InterruptedException {
+  /** Sends SIGSTOP, which suspends all threads until {@link #resume}. */
+  public void suspend() throws InterruptedException {
     signal("STOP");
   }
 
   /** Sends SIGCONT. */
-  public void goOn() throws InterruptedException {
+  public void resume() throws InterruptedException {
     signal("CONT");
   }
 

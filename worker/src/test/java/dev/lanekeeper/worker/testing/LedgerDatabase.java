@@ -1,7 +1,7 @@
 package dev.lanekeeper.worker.testing;
 
 import dev.lanekeeper.program.database.Database;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.net.URI;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * open.
  */
 public final class LedgerDatabase {
-  private final Engine engine;
+  private final DatabaseProduct product;
   private final String url;
 
   /** Whether the server outlives the test and never waits for clients to disconnect. */
@@ -29,17 +29,17 @@ public final class LedgerDatabase {
 
   private @Nullable Jdbi connected;
 
-  public LedgerDatabase(Engine engine, Path folder) {
-    this(engine, TestDatabases.newUrl(engine, folder), true);
+  public LedgerDatabase(DatabaseProduct product, Path folder) {
+    this(product, TestDatabases.newUrl(product, folder), true);
   }
 
   /** Creates a database on a server that the test owns. */
   public LedgerDatabase(RestartableServer server) {
-    this(server.engine(), server.newUrl(), false);
+    this(server.product(), server.newUrl(), false);
   }
 
-  private LedgerDatabase(Engine engine, String url, boolean reusesConnection) {
-    this.engine = engine;
+  private LedgerDatabase(DatabaseProduct product, String url, boolean reusesConnection) {
+    this.product = product;
     this.url = url;
     this.reusesConnection = reusesConnection;
   }
@@ -53,16 +53,16 @@ public final class LedgerDatabase {
   /** Returns the same database, reached through a proxy. */
   public LedgerDatabase through(FaultProxy proxy) {
     String authority = URI.create(url.substring("jdbc:".length())).getAuthority();
-    return new LedgerDatabase(engine, url.replace(authority, proxy.endpoints()), false);
+    return new LedgerDatabase(product, url.replace(authority, proxy.endpoints()), false);
   }
 
   /** Returns the same database, reached through a pooler. */
   public LedgerDatabase through(PgBouncer pooler) {
-    return new LedgerDatabase(engine, pooler.url(), false);
+    return new LedgerDatabase(product, pooler.url(), false);
   }
 
-  public Engine engine() {
-    return engine;
+  public DatabaseProduct product() {
+    return product;
   }
 
   public String url() {
@@ -115,7 +115,7 @@ public final class LedgerDatabase {
   }
 
   /** Executes a statement directly, bypassing the worker. */
-  public void tamper(String sql) {
+  public void execute(String sql) {
     use(jdbi -> jdbi.useHandle(handle -> handle.execute(sql)));
   }
 
@@ -128,7 +128,7 @@ public final class LedgerDatabase {
 
   /** Returns the first column of a query. */
   public synchronized List<String> query(String sql) {
-    if (engine == Engine.POSTGRESQL) {
+    if (product == DatabaseProduct.POSTGRESQL) {
       return TestDatabases.query(jdbi(), sql);
     }
     try (Database database = open()) {

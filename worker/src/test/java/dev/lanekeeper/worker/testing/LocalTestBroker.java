@@ -146,8 +146,8 @@ public final class LocalTestBroker implements TestBroker {
    * in one process. Use only with a dedicated broker: reverting the route would lose the next
    * acknowledgement, which goes to the previous address.
    */
-  public FaultProxy disturbed() {
-    FaultProxy proxy = FaultProxy.before(readyField("broker"));
+  public FaultProxy insertFaultProxy() {
+    FaultProxy proxy = FaultProxy.forwardingTo(readyField("broker"));
     command("announce " + proxy.port());
     return proxy;
   }

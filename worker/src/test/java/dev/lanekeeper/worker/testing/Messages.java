@@ -42,7 +42,7 @@ public final class Messages {
   }
 
   /** Returns the same message, delivered again. */
-  public static RawMessage again(RawMessage message, int deliveryAttempt) {
+  public static RawMessage redelivered(RawMessage message, int deliveryAttempt) {
     return new RawMessage(
         message.topic(),
         message.messageGroup(),
@@ -70,7 +70,7 @@ public final class Messages {
   }
 
   /** Returns the same message, sent under another group. */
-  public static RawMessage under(String group, RawMessage message) {
+  public static RawMessage inGroup(String group, RawMessage message) {
     return raw(group, new HashMap<>(message.properties()), new String(message.body(), UTF_8), 1);
   }
 

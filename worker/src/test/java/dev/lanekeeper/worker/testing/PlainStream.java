@@ -31,7 +31,7 @@ public final class PlainStream implements AutoCloseable {
       throws IOException, ClientException {
     broker.createTopic(name, queues);
     broker.createGroup(name, true);
-    StepsJar.createTables(database.engine(), Jdbi.create(database.url()));
+    StepsJar.createTables(database.product(), Jdbi.create(database.url()));
     this.database = database;
     this.handlerJar = StepsJar.build(folder);
     this.programs = new Programs(folder, broker, name, name);

@@ -6,7 +6,7 @@ import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.program.Listeners;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.DatabaseSettings;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.program.jdbc.SqlDatabase;
 import dev.lanekeeper.worker.consumer.ConsumerRules;
 import dev.lanekeeper.worker.effect.EffectOutcome;
@@ -47,7 +47,7 @@ public final class ProcessingFixture implements AutoCloseable {
   public static final String CONSUMER_GROUP = "tests";
   public static final int MAX_ATTEMPTS = 3;
   public static final int MAX_HELD = 5;
-  public static final Duration LONGEST_ASKED_FOR = Duration.ofSeconds(5);
+  public static final Duration MAX_RETRY_AFTER = Duration.ofSeconds(5);
   private static final int MAX_DRAIN_CALLS = 100;
   public static final Duration GAP_TIMEOUT = Duration.ofHours(1);
 
@@ -58,7 +58,7 @@ public final class ProcessingFixture implements AutoCloseable {
   private Jdbi jdbi;
   private Jdbi handlerJdbi;
   private final List<ApplicationPool> pools = new ArrayList<>();
-  private final Engine engine;
+  private final DatabaseProduct product;
   private final OnExhausted onExhausted;
   private final List<String> reordered = new CopyOnWriteArrayList<>();
   private OnReordered onReordered = OnReordered.APPLY;
@@ -82,33 +82,34 @@ public final class ProcessingFixture implements AutoCloseable {
   private volatile Optional<String> groupOfBodies = Optional.empty();
   private volatile MessageHandler lastStep = (message, handle) -> Optional.empty();
 
-  public ProcessingFixture(Engine engine, OnExhausted onExhausted, FirstSequence firstSequence) {
-    this(engine, TestDatabases.newUrlToOpen(engine), onExhausted, firstSequence);
+  public ProcessingFixture(
+      DatabaseProduct product, OnExhausted onExhausted, FirstSequence firstSequence) {
+    this(product, TestDatabases.newUrlToOpen(product), onExhausted, firstSequence);
   }
 
   /** Uses the given database, which may already contain data. */
-  public ProcessingFixture(Engine engine, String url) {
-    this(engine, url, OnExhausted.PARK, FirstSequence.ONE);
+  public ProcessingFixture(DatabaseProduct product, String url) {
+    this(product, url, OnExhausted.PARK, FirstSequence.ONE);
   }
 
   /** Uses a database that already has the current schema, as a second process would. */
-  public ProcessingFixture(Engine engine, DatabaseSettings settings) {
-    this(engine, settings.url(), Database.open(settings), OnExhausted.PARK, FirstSequence.ONE);
+  public ProcessingFixture(DatabaseProduct product, DatabaseSettings settings) {
+    this(product, settings.url(), Database.open(settings), OnExhausted.PARK, FirstSequence.ONE);
   }
 
   private ProcessingFixture(
-      Engine engine, String url, OnExhausted onExhausted, FirstSequence firstSequence) {
-    this(engine, url, TestDatabases.open(url), onExhausted, firstSequence);
+      DatabaseProduct product, String url, OnExhausted onExhausted, FirstSequence firstSequence) {
+    this(product, url, TestDatabases.open(url), onExhausted, firstSequence);
   }
 
   private ProcessingFixture(
-      Engine engine,
+      DatabaseProduct product,
       String url,
       Database database,
       OnExhausted onExhausted,
       FirstSequence firstSequence) {
     this.url = url;
-    this.engine = engine;
+    this.product = product;
     this.onExhausted = onExhausted;
     this.sequences = new SequencePolicy(SequenceRule.CONSECUTIVE, firstSequence);
     this.database = database;
@@ -156,7 +157,7 @@ public final class ProcessingFixture implements AutoCloseable {
     return Processing.of(
         jdbi,
         handlerJdbi,
-        Dialect.of(engine),
+        Dialect.of(product),
         new Decoder(CONSUMER_GROUP, keyRules),
         effectHandler.<MessageHandler>map(handler -> handler).orElseGet(Handler::new),
         new Processing.Rules(
@@ -166,7 +167,7 @@ public final class ProcessingFixture implements AutoCloseable {
             onReordered,
             onUnknownEffect,
             new RetryPolicy(
-                MAX_ATTEMPTS, Duration.ofMillis(1), Duration.ofMillis(5), LONGEST_ASKED_FOR),
+                MAX_ATTEMPTS, Duration.ofMillis(1), Duration.ofMillis(5), MAX_RETRY_AFTER),
             MAX_HELD,
             messagesPerTransaction,
             GAP_TIMEOUT,
@@ -199,20 +200,20 @@ public final class ProcessingFixture implements AutoCloseable {
   }
 
   /** Simulates a process that crashed long ago, and a new process on the same database. */
-  public void processDies() {
+  public void simulateCrash() {
     processing = wire();
-    aWhilePasses();
+    backdateAttempts();
   }
 
   /** Switches to a handler with effects outside the database. */
-  public void callsOutside(EffectHandler handler, OnUnknownEffect policy) {
+  public void useEffectHandler(EffectHandler handler, OnUnknownEffect policy) {
     effectHandler = Optional.of(handler);
     onUnknownEffect = policy;
     processing = wire();
   }
 
   /** Switches back to the transactional handler. */
-  public void callsNothingOutside() {
+  public void useTransactionalHandler() {
     effectHandler = Optional.empty();
     processing = wire();
   }
@@ -229,13 +230,13 @@ public final class ProcessingFixture implements AutoCloseable {
   }
 
   /** Sets the number of messages per transaction. */
-  public void shares(int messages) {
+  public void setMessagesPerTransaction(int messages) {
     messagesPerTransaction = messages;
     processing = wire();
   }
 
   /** Sets how much of an applied message's content the inbox keeps. */
-  public void keeps(InboxBody body) {
+  public void setInboxBody(InboxBody body) {
     inboxBody = body;
     processing = wire();
   }
@@ -279,7 +280,7 @@ public final class ProcessingFixture implements AutoCloseable {
   }
 
   /** Backdates recorded attempts, so that unfinished ones count as abandoned. */
-  public void aWhilePasses() {
+  public void backdateAttempts() {
     database
         .jdbi()
         .useHandle(
@@ -332,7 +333,7 @@ public final class ProcessingFixture implements AutoCloseable {
   }
 
   /** Processes and retries a message as a lane would, and returns the final outcome. */
-  public Outcome processToTheEnd(RawMessage message) {
+  public Outcome processWithRetries(RawMessage message) {
     ProcessingState state = new ProcessingState(message.deliveryAttempt() > 1);
     Outcome outcome = process(message, state);
     for (int tries = 1; outcome instanceof Outcome.TryAgain again; tries++) {
@@ -418,7 +419,7 @@ public final class ProcessingFixture implements AutoCloseable {
   }
 
   /** Backdates held messages and groups, and records two hours of receiving. */
-  public void hoursPass() {
+  public void backdateGroups() {
     database
         .jdbi()
         .useHandle(

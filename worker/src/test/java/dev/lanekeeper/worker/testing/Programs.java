@@ -69,7 +69,7 @@ public final class Programs {
     all.addAll(List.of("--endpoints", endpoints, "--topic", topic));
     all.addAll(List.of(arguments));
     if (environment.isEmpty()) {
-      return CommandsHere.producerTool(all);
+      return InProcessCommands.producerTool(all);
     }
     all.addAll(0, List.of("-jar", Jars.producerTool().toString()));
     return JavaProcess.start(folder, environment, all).await(TIMEOUT);
@@ -96,7 +96,7 @@ public final class Programs {
   public JavaProcess.Result producerTool(String... arguments) {
     List<String> all = new ArrayList<>(List.of(arguments));
     all.addAll(List.of("--endpoints", endpoints));
-    return CommandsHere.producerTool(all);
+    return InProcessCommands.producerTool(all);
   }
 
   /** Runs a {@code groups} subcommand, asserts success, and returns its output. */
@@ -110,7 +110,7 @@ public final class Programs {
 
   /** Runs an operator's command in this JVM. */
   public JavaProcess.Result operate(LedgerDatabase database, String... arguments) {
-    return CommandsHere.worker(operatorArguments(database, arguments));
+    return InProcessCommands.worker(operatorArguments(database, arguments));
   }
 
   /** Runs an operator's command as a {@code worker.jar} process with environment variables. */
@@ -166,17 +166,17 @@ public final class Programs {
    * @param longestCall the maximum call duration that the handler declares
    * @param fault the fault point at which the worker kills itself, if any
    */
-  public JavaProcess askingWorker(
+  public JavaProcess reconcilingWorker(
       LedgerDatabase database,
       URI endpoint,
       Duration longestCall,
       Optional<String> fault,
       String... arguments) {
     List<String> options = new ArrayList<>();
-    options.add("-D%s=%s".formatted(AskingWorker.ENDPOINT, endpoint));
-    options.add("-D%s=%s".formatted(AskingWorker.LONGEST_CALL, longestCall));
+    options.add("-D%s=%s".formatted(ReconcilingWorker.ENDPOINT, endpoint));
+    options.add("-D%s=%s".formatted(ReconcilingWorker.LONGEST_CALL, longestCall));
     fault.ifPresent(at -> options.add(fault(at)));
-    return start(options, AskingWorker.class.getName(), runArguments(database, arguments));
+    return start(options, ReconcilingWorker.class.getName(), runArguments(database, arguments));
   }
 
   /** Starts a redrive, with a repaired handler, that kills itself at a fault point. */
@@ -213,7 +213,7 @@ public final class Programs {
 
   /** Runs a {@link FaultyWorker} to completion in this JVM. */
   public JavaProcess.Result run(LedgerDatabase database, String... arguments) {
-    return CommandsHere.worker(FaultyWorker.line(), runArguments(database, arguments));
+    return InProcessCommands.worker(FaultyWorker.line(), runArguments(database, arguments));
   }
 
   /** Runs a {@link FaultyWorker} in this JVM until it is idle, and asserts success. */

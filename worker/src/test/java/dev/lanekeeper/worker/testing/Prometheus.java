@@ -50,7 +50,7 @@ public final class Prometheus implements AutoCloseable {
   }
 
   /** Returns the current series of an expression, or an empty list while Prometheus is starting. */
-  public JsonNode ask(String expression) {
+  public JsonNode query(String expression) {
     assertThat(process.isAlive()).isTrue();
     URI uri =
         URI.create(

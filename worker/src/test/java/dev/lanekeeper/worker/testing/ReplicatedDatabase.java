@@ -2,7 +2,7 @@ package dev.lanekeeper.worker.testing;
 
 import static org.awaitility.Awaitility.await;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -20,8 +20,8 @@ public final class ReplicatedDatabase implements AutoCloseable {
   private final LedgerDatabase database;
   private final String replicaUrl;
 
-  public ReplicatedDatabase(Engine engine) throws IOException, InterruptedException {
-    if (engine == Engine.POSTGRESQL) {
+  public ReplicatedDatabase(DatabaseProduct product) throws IOException, InterruptedException {
+    if (product == DatabaseProduct.POSTGRESQL) {
       RestartablePostgres postgres = RestartablePostgres.start();
       primary = postgres;
       replica = postgres.startReplica();
@@ -64,7 +64,7 @@ public final class ReplicatedDatabase implements AutoCloseable {
 
   /** Cuts the replication, so that the replica falls behind. */
   public void stopReplication() {
-    if (primary.engine() == Engine.POSTGRESQL) {
+    if (primary.product() == DatabaseProduct.POSTGRESQL) {
       execute(replicaUrl, "alter system set primary_conninfo = ''", "select pg_reload_conf()");
     } else {
       execute(replicaUrl, "stop slave io_thread");
@@ -75,7 +75,8 @@ public final class ReplicatedDatabase implements AutoCloseable {
   public void failOver() throws IOException, InterruptedException {
     primary.kill();
     execute(
-        replicaUrl, primary.engine() == Engine.POSTGRESQL ? "select pg_promote()" : "stop slave");
+        replicaUrl,
+        primary.product() == DatabaseProduct.POSTGRESQL ? "select pg_promote()" : "stop slave");
     address.redirect(uri(replicaUrl).getPort());
   }
 

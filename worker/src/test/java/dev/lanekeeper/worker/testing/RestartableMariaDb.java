@@ -1,7 +1,7 @@
 package dev.lanekeeper.worker.testing;
 
 import ch.vorburger.exec.ManagedProcessException;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.program.testing.MariaDbProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -27,8 +27,8 @@ final class RestartableMariaDb implements RestartableServer {
   }
 
   @Override
-  public Engine engine() {
-    return Engine.MARIADB;
+  public DatabaseProduct product() {
+    return DatabaseProduct.MARIADB;
   }
 
   @Override

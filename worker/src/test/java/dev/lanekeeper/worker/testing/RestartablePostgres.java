@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.testing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -85,7 +85,7 @@ public final class RestartablePostgres implements RestartableServer {
   /** Starts a streaming replica from a copy of this server's files. This server restarts. */
   RestartablePostgres startReplica() throws IOException, InterruptedException {
     Path copy = Files.createTempDirectory("lanekeeper-postgres");
-    stopWhenNobodyIsConnected();
+    stopGracefully();
     FileUtils.copyDirectory(data.toFile(), copy.toFile());
     startAgain();
     Files.createFile(copy.resolve("standby.signal"));
@@ -99,8 +99,8 @@ public final class RestartablePostgres implements RestartableServer {
   }
 
   @Override
-  public Engine engine() {
-    return Engine.POSTGRESQL;
+  public DatabaseProduct product() {
+    return DatabaseProduct.POSTGRESQL;
   }
 
   public int port() {
@@ -135,7 +135,7 @@ public final class RestartablePostgres implements RestartableServer {
   }
 
   /** A smart shutdown (SIGTERM): it waits until the last client has disconnected. */
-  public void stopWhenNobodyIsConnected() throws IOException, InterruptedException {
+  public void stopGracefully() throws IOException, InterruptedException {
     new ProcessBuilder("kill", "-TERM", Long.toString(process.pid())).start().waitFor();
     assertThat(process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS))
         .as("all clients have disconnected")

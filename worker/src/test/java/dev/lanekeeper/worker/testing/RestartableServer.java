@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.testing;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import java.io.IOException;
 
 /**
@@ -10,15 +10,15 @@ import java.io.IOException;
 public interface RestartableServer extends AutoCloseable {
 
   /** Starts a server on a free port, with a new data folder. */
-  static RestartableServer start(Engine engine) {
-    return switch (engine) {
+  static RestartableServer start(DatabaseProduct product) {
+    return switch (product) {
       case POSTGRESQL -> RestartablePostgres.start();
       case MARIADB -> new RestartableMariaDb();
       case H2 -> throw new IllegalArgumentException("H2 has no server");
     };
   }
 
-  Engine engine();
+  DatabaseProduct product();
 
   /** Creates an empty database and returns its JDBC URL. */
   String newUrl();

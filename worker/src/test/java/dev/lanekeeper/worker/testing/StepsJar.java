@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.example.steps.StepsHandler;
 import dev.lanekeeper.api.HandlerProvider;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,13 +51,13 @@ public final class StepsJar {
     return jar;
   }
 
-  public static void createTables(Engine engine, Jdbi application) {
+  public static void createTables(DatabaseProduct product, Jdbi application) {
     application.useHandle(
         handle -> {
           TABLES.forEach(handle::execute);
-          if (engine == Engine.MARIADB) {
+          if (product == DatabaseProduct.MARIADB) {
             PROCEDURES.forEach(handle::execute);
-          } else if (engine == Engine.POSTGRESQL) {
+          } else if (product == DatabaseProduct.POSTGRESQL) {
             handle.execute(
                 "create procedure rolls_back() language plpgsql as 'begin rollback; end'");
             handle.execute("create procedure commits() language plpgsql as 'begin commit; end'");

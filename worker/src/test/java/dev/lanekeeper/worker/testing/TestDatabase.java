@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.testing;
 import static java.util.stream.Collectors.joining;
 
 import dev.lanekeeper.program.database.Database;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.program.testing.PostgresProcess;
 import dev.lanekeeper.worker.database.Schema;
 import java.nio.file.Path;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * is added here is tested like all others.
  */
 public enum TestDatabase {
-  H2(Engine.H2, "H2") {
+  H2(DatabaseProduct.H2, "H2") {
     private String script = "";
 
     @Override
@@ -90,7 +90,7 @@ public enum TestDatabase {
     }
   },
 
-  POSTGRESQL(Engine.POSTGRESQL, "PostgreSQL") {
+  POSTGRESQL(DatabaseProduct.POSTGRESQL, "PostgreSQL") {
     private static final String MIGRATED = "migrated";
     private @Nullable PostgresProcess server;
     private boolean isMigrated;
@@ -153,7 +153,7 @@ public enum TestDatabase {
     }
   },
 
-  MARIADB(Engine.MARIADB, "MariaDB") {
+  MARIADB(DatabaseProduct.MARIADB, "MariaDB") {
     private @Nullable MariaDbServer server;
 
     private synchronized MariaDbServer server() {
@@ -198,7 +198,7 @@ public enum TestDatabase {
     }
 
     @Override
-    public void countRows(Handle handle) {
+    public void analyze(Handle handle) {
       handle.execute("analyze table inbox, message_group, held_message, effect");
     }
 
@@ -223,11 +223,11 @@ public enum TestDatabase {
     }
   };
 
-  private final Engine engine;
+  private final DatabaseProduct product;
   private final String title;
 
-  TestDatabase(Engine engine, String title) {
-    this.engine = engine;
+  TestDatabase(DatabaseProduct product, String title) {
+    this.product = product;
     this.title = title;
   }
 
@@ -237,22 +237,24 @@ public enum TestDatabase {
   }
 
   /** Returns the arguments for {@link EachDatabase}. */
-  static List<Engine> engines() {
-    return Arrays.stream(values()).map(database -> database.engine).toList();
+  static List<DatabaseProduct> engines() {
+    return Arrays.stream(values()).map(database -> database.product).toList();
   }
 
   /** Returns the arguments for {@link UsualDatabases}. */
-  static List<Engine> usualEngines() {
+  static List<DatabaseProduct> usualEngines() {
     return engines().stream()
-        .filter(engine -> engine != Engine.MARIADB || Boolean.getBoolean("lanekeeper.mariadb"))
+        .filter(
+            product ->
+                product != DatabaseProduct.MARIADB || Boolean.getBoolean("lanekeeper.mariadb"))
         .toList();
   }
 
-  public static TestDatabase of(Engine engine) {
+  public static TestDatabase of(DatabaseProduct product) {
     return Arrays.stream(values())
-        .filter(database -> database.engine == engine)
+        .filter(database -> database.product == product)
         .findFirst()
-        .orElseThrow(() -> new IllegalStateException("no test database for " + engine));
+        .orElseThrow(() -> new IllegalStateException("no test database for " + product));
   }
 
   /** Creates an empty database and returns its JDBC URL. Starts a server if necessary. */
@@ -292,7 +294,7 @@ public enum TestDatabase {
   void setPipesAsConcat(Handle handle, boolean on) {}
 
   /** Updates the planner's statistics. */
-  public void countRows(Handle handle) {
+  public void analyze(Handle handle) {
     handle.execute("analyze");
   }
 

@@ -4,7 +4,7 @@ import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.DatabaseOptions;
 import dev.lanekeeper.program.database.DatabaseSettings;
 import dev.lanekeeper.program.database.SessionSharing;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.program.jdbc.SessionTimeZone;
 import dev.lanekeeper.worker.database.Schema;
 import java.nio.file.Path;
@@ -29,15 +29,15 @@ public final class TestDatabases {
   private TestDatabases() {}
 
   /** Creates a database with the current schema. */
-  public static Database create(Engine engine) {
-    return open(newUrlToOpen(engine));
+  public static Database create(DatabaseProduct product) {
+    return open(newUrlToOpen(product));
   }
 
   /** Opens a database and brings its schema up to date. */
   public static Database open(String url) {
     Database database = Database.open(settings(url));
     if (PREPARED.remove(url)) {
-      TestDatabase.of(database.engine()).copySchema(database);
+      TestDatabase.of(database.product()).copySchema(database);
     } else {
       new Schema(database).migrate();
     }
@@ -48,20 +48,20 @@ public final class TestDatabases {
    * Returns the JDBC URL of a new database into which {@link #open} copies the schema. Running all
    * migrations would take longer than most tests.
    */
-  static String newUrlToOpen(Engine engine) {
-    String url = TestDatabase.of(engine).createToCopy(newName());
+  static String newUrlToOpen(DatabaseProduct product) {
+    String url = TestDatabase.of(product).createToCopy(newName());
     PREPARED.add(url);
     return url;
   }
 
   /** Creates an empty database and returns its JDBC URL. */
-  public static String newUrl(Engine engine) {
-    return TestDatabase.of(engine).create(newName());
+  public static String newUrl(DatabaseProduct product) {
+    return TestDatabase.of(product).create(newName());
   }
 
   /** Returns the JDBC URL of a database that persists without open connections. */
-  public static String newUrl(Engine engine, Path folder) {
-    return TestDatabase.of(engine).createIn(folder, newName());
+  public static String newUrl(DatabaseProduct product, Path folder) {
+    return TestDatabase.of(product).createIn(folder, newName());
   }
 
   /** Returns the first column of a query, which may concatenate with {@code ||} on any database. */
@@ -70,7 +70,7 @@ public final class TestDatabases {
       return jdbi.withHandle(
           handle -> {
             String url = handle.getConnection().getMetaData().getURL();
-            TestDatabase database = TestDatabase.of(Engine.ofUrl(url).orElseThrow());
+            TestDatabase database = TestDatabase.of(DatabaseProduct.ofUrl(url).orElseThrow());
             database.setPipesAsConcat(handle, true);
             List<String> rows = handle.createQuery(sql).mapTo(String.class).list();
             database.setPipesAsConcat(handle, false);

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lanekeeper.api.EffectHandler;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.DatabaseSettings;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.program.jdbc.SchemaName;
 import dev.lanekeeper.worker.database.Schema;
 import dev.lanekeeper.worker.effect.OnUnknownEffect;
@@ -97,8 +97,8 @@ class MisbehavingHandlersTest {
 
   @ParameterizedTest(name = "{0}, own schema: {1}")
   @CsvSource({"H2,false", "POSTGRESQL,false", "POSTGRESQL,true", "MARIADB,false", "MARIADB,true"})
-  void eachMessageIsAppliedOnceOrHeld(Engine engine, boolean ownSchema) throws Exception {
-    check(engine, ownSchema, worker -> {});
+  void eachMessageIsAppliedOnceOrHeld(DatabaseProduct product, boolean ownSchema) throws Exception {
+    check(product, ownSchema, worker -> {});
   }
 
   /** Each pool has one connection, so a leak would stop the next message. */
@@ -110,20 +110,20 @@ class MisbehavingHandlersTest {
     "MARIADB,HIKARI,true"
   })
   void eachMessageIsAppliedOnceOrHeldOnAnApplicationsPool(
-      Engine engine, ApplicationPool.Kind pool, boolean provided) throws Exception {
-    check(engine, false, worker -> worker.borrowFrom(pool, provided));
+      DatabaseProduct product, ApplicationPool.Kind pool, boolean provided) throws Exception {
+    check(product, false, worker -> worker.borrowFrom(pool, provided));
   }
 
-  private void check(Engine engine, boolean ownSchema, Consumer<ProcessingFixture> setUp)
+  private void check(DatabaseProduct product, boolean ownSchema, Consumer<ProcessingFixture> setUp)
       throws Exception {
-    String url = TestDatabases.newUrl(engine);
+    String url = TestDatabases.newUrl(product);
     try (Handlers handlers =
             new Handlers(List.of(), List.of(StepsJar.build(folder)), List.of("steps"));
         Database application = Database.open(TestDatabases.settings(url));
-        ProcessingFixture worker = worker(engine, url, ownSchema)) {
-      StepsJar.createTables(engine, application.jdbi());
+        ProcessingFixture worker = worker(product, url, ownSchema)) {
+      StepsJar.createTables(product, application.jdbi());
       setUp.accept(worker);
-      worker.callsOutside((EffectHandler) handlers.handler(), OnUnknownEffect.AUTO);
+      worker.useEffectHandler((EffectHandler) handlers.handler(), OnUnknownEffect.AUTO);
       for (int i = 0; i < 2 * ROUNDS * HARMFUL.size(); i++) {
         boolean shared = i % 2 == 1;
         List<RawMessage> batch =
@@ -133,7 +133,7 @@ class MisbehavingHandlersTest {
                 message("a" + i, "after", "finish"),
                 message("b" + i, "neighbour", "finish\n" + pick(HARMLESS)));
         if (!shared || !applyTogether(worker, batch)) {
-          batch.forEach(worker::processToTheEnd);
+          batch.forEach(worker::processWithRetries);
         }
         assertAppliedOrHeld(application, worker, batch, shared);
       }
@@ -143,7 +143,7 @@ class MisbehavingHandlersTest {
   /**
    * Returns a worker with one connection, so that each message gets the session of the last one.
    */
-  private static ProcessingFixture worker(Engine engine, String url, boolean ownSchema) {
+  private static ProcessingFixture worker(DatabaseProduct product, String url, boolean ownSchema) {
     Duration timeout = Duration.ofSeconds(30);
     Optional<SchemaName> schema =
         Optional.of(new SchemaName("misbehaving")).filter(name -> ownSchema);
@@ -156,7 +156,7 @@ class MisbehavingHandlersTest {
                 url, schema, Optional.empty(), Optional::empty, 3, timeout, timeout, timeout))) {
       new Schema(database).migrate();
     }
-    ProcessingFixture worker = new ProcessingFixture(engine, settings);
+    ProcessingFixture worker = new ProcessingFixture(product, settings);
     new Schema(worker.database()).requireCurrent();
     return worker;
   }

@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.transaction;
 import static dev.lanekeeper.worker.testing.Messages.unsequenced;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.message.RawMessage;
 import dev.lanekeeper.worker.process.OnExhausted;
 import dev.lanekeeper.worker.process.Outcome;
@@ -28,8 +28,8 @@ class PartialCommitTest {
 
   private final ProcessingFixture fixture;
 
-  PartialCommitTest(Engine engine) {
-    fixture = new ProcessingFixture(engine, OnExhausted.SKIP, FirstSequence.ONE);
+  PartialCommitTest(DatabaseProduct product) {
+    fixture = new ProcessingFixture(product, OnExhausted.SKIP, FirstSequence.ONE);
     fixture.handlerDoes(
         (message, handle) -> {
           handle.getConnection().unwrap(Connection.class).commit();
@@ -44,7 +44,7 @@ class PartialCommitTest {
 
   @Test
   void groupIsParkedWithoutARetryAlthoughItsLastMessageEndedIt() {
-    assertThat(fixture.processToTheEnd(Messages.last("A", 1))).isEqualTo(PARKED);
+    assertThat(fixture.processWithRetries(Messages.last("A", 1))).isEqualTo(PARKED);
 
     assertThat(fixture.runs()).isOne();
     assertThat(fixture.query("select state || ' ' || last_sequence from message_group"))
@@ -70,10 +70,10 @@ class PartialCommitTest {
 
   @Test
   void commitOfAnotherWorkerIsNotPartial() {
-    Engine engine = fixture.database().engine();
+    DatabaseProduct product = fixture.database().product();
     RawMessage raw = unsequenced("A", "x");
     try (ProcessingFixture other =
-        new ProcessingFixture(engine, TestDatabases.settings(fixture.url()))) {
+        new ProcessingFixture(product, TestDatabases.settings(fixture.url()))) {
       fixture.handlerDoes(
           (message, handle) -> {
             handle.execute("rollback");
@@ -81,7 +81,7 @@ class PartialCommitTest {
             return Optional.empty();
           });
 
-      assertThat(fixture.processToTheEnd(raw)).isInstanceOf(Outcome.Duplicate.class);
+      assertThat(fixture.processWithRetries(raw)).isInstanceOf(Outcome.Duplicate.class);
     }
     assertThat(fixture.effects("A")).containsExactly("x");
   }

@@ -7,7 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.api.Receipt;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.message.RawMessage;
 import dev.lanekeeper.worker.operate.DeadLetters;
 import dev.lanekeeper.worker.operate.GroupOperations;
@@ -40,8 +40,8 @@ class VerificationTest {
   private final ProcessingFixture fixture;
   private final List<Finding> findings = new ArrayList<>();
 
-  VerificationTest(Engine engine) {
-    fixture = new ProcessingFixture(engine, OnExhausted.PARK, FirstSequence.ONE);
+  VerificationTest(DatabaseProduct product) {
+    fixture = new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE);
   }
 
   @AfterEach
@@ -60,10 +60,10 @@ class VerificationTest {
     sent.forEach(fixture::process);
     sent.add(499, sent.get(498));
 
-    Tally tally = verify(sent.toArray(RawMessage[]::new));
+    VerificationTotals totals = verify(sent.toArray(RawMessage[]::new));
     assertThat(findings).isEmpty();
-    assertThat(tally).isEqualTo(new Tally(521, 520, 520, Map.of()));
-    assertThat(tally.isRight()).isTrue();
+    assertThat(totals).isEqualTo(new VerificationTotals(521, 520, 520, Map.of()));
+    assertThat(totals.isSuccessful()).isTrue();
   }
 
   @Test
@@ -74,22 +74,22 @@ class VerificationTest {
     DeferredRows.add(fixture, applied, waiting);
 
     assertThat(verify(applied, waiting))
-        .isEqualTo(new Tally(2, 2, 1, Map.of(Finding.Kind.DEFERRED, 1L)));
+        .isEqualTo(new VerificationTotals(2, 2, 1, Map.of(Finding.Kind.DEFERRED, 1L)));
   }
 
   @Test
   void verificationWithoutReceiptsDoesNotPass() {
-    assertThat(verify()).isEqualTo(new Tally(0, 0, 0, Map.of()));
-    assertThat(verify().isRight()).isFalse();
+    assertThat(verify()).isEqualTo(new VerificationTotals(0, 0, 0, Map.of()));
+    assertThat(verify().isSuccessful()).isFalse();
   }
 
   @Test
   void unrecordedMessageIsMissing() {
     fixture.process(sequenced("A", 1));
 
-    Tally tally = verify(sequenced("A", 1), sequenced("A", 2), sequenced("B", 1));
-    assertThat(tally).isEqualTo(new Tally(3, 3, 1, Map.of(Kind.MISSING, 2L)));
-    assertThat(tally.isRight()).isFalse();
+    VerificationTotals totals = verify(sequenced("A", 1), sequenced("A", 2), sequenced("B", 1));
+    assertThat(totals).isEqualTo(new VerificationTotals(3, 3, 1, Map.of(Kind.MISSING, 2L)));
+    assertThat(totals.isSuccessful()).isFalse();
     assertThat(findings)
         .extracting(Finding::toString)
         .containsExactly(
@@ -102,8 +102,8 @@ class VerificationTest {
   void messagesWithoutSequenceAreMatchedById() {
     fixture.process(unsequenced("A", "x"));
 
-    Tally tally = verify(unsequenced("A", "x"), unsequenced("A", "y"));
-    assertThat(tally).isEqualTo(new Tally(2, 2, 1, Map.of(Kind.MISSING, 1L)));
+    VerificationTotals totals = verify(unsequenced("A", "x"), unsequenced("A", "y"));
+    assertThat(totals).isEqualTo(new VerificationTotals(2, 2, 1, Map.of(Kind.MISSING, 1L)));
     assertThat(findings)
         .extracting(Finding::toString)
         .containsExactly(
@@ -124,7 +124,7 @@ class VerificationTest {
   @Test
   void deadLetterThatWasReplayedLaterIsOutOfOrder() throws Exception {
     fixture.handlerFails();
-    fixture.processToTheEnd(sequenced("A", 1));
+    fixture.processWithRetries(sequenced("A", 1));
     fixture.handlerSucceeds();
     new GroupOperations(fixture.database().jdbi()).skipHead(ProcessingFixture.key("A"), OPERATOR);
     fixture.process(sequenced("A", 2));
@@ -140,7 +140,7 @@ class VerificationTest {
     fixture.processing().deadLetters().apply(letter.key(), letter.row(), handle -> {});
     findings.clear();
     assertThat(verify(sequenced("A", 1), sequenced("A", 2), sequenced("A", 3)))
-        .isEqualTo(new Tally(3, 3, 2, Map.of(Kind.OUT_OF_ORDER, 1L)));
+        .isEqualTo(new VerificationTotals(3, 3, 2, Map.of(Kind.OUT_OF_ORDER, 1L)));
     assertThat(findings.get(0))
         .hasToString("A 2: out of order: applied before sequence 1 of its group");
   }
@@ -148,7 +148,7 @@ class VerificationTest {
   @Test
   void discardedDeadLetterIsCountedButPasses() {
     fixture.handlerFails();
-    fixture.processToTheEnd(sequenced("A", 1));
+    fixture.processWithRetries(sequenced("A", 1));
     fixture.handlerSucceeds();
     new GroupOperations(fixture.database().jdbi()).skipHead(ProcessingFixture.key("A"), OPERATOR);
     fixture.process(sequenced("A", 2));
@@ -156,9 +156,9 @@ class VerificationTest {
     letters.discard(
         letters.find(ProcessingFixture.CONSUMER_GROUP, "test", "A/1").orElseThrow(), OPERATOR);
 
-    Tally tally = verify(sequenced("A", 1), sequenced("A", 2));
-    assertThat(tally).isEqualTo(new Tally(2, 2, 1, Map.of(Kind.DISCARDED, 1L)));
-    assertThat(tally.isRight()).isTrue();
+    VerificationTotals totals = verify(sequenced("A", 1), sequenced("A", 2));
+    assertThat(totals).isEqualTo(new VerificationTotals(2, 2, 1, Map.of(Kind.DISCARDED, 1L)));
+    assertThat(totals.isSuccessful()).isTrue();
     assertThat(findings.get(0).detail()).contains("handler is broken");
   }
 
@@ -168,9 +168,10 @@ class VerificationTest {
     fixture.process(sequenced("A", 2));
     execute("update inbox set sequence = 9, event_id = '9' where event_id = '1'");
 
-    assertThat(verify(sequenced("A", 2)).isRight()).isTrue();
-    Tally tally = verify(sequenced("A", 9, new String(sequenced("A", 1).body(), UTF_8)));
-    assertThat(tally.discrepancies()).containsOnlyKeys(Kind.OUT_OF_ORDER);
+    assertThat(verify(sequenced("A", 2)).isSuccessful()).isTrue();
+    VerificationTotals totals =
+        verify(sequenced("A", 9, new String(sequenced("A", 1).body(), UTF_8)));
+    assertThat(totals.discrepancies()).containsOnlyKeys(Kind.OUT_OF_ORDER);
   }
 
   @Test
@@ -206,14 +207,14 @@ class VerificationTest {
   @Test
   void equivalentJsonCountsAsTheSameContent() {
     fixture.process(sequenced("A", 1, "{\"n\":1.50,\"m\":2}"));
-    assertThat(verify(sequenced("A", 1, "{ \"m\": 2, \"n\": 15e-1 }")).isRight()).isTrue();
+    assertThat(verify(sequenced("A", 1, "{ \"m\": 2, \"n\": 15e-1 }")).isSuccessful()).isTrue();
   }
 
   @Test
   void waitingAndParkedMessagesAreReportedAsHeld() {
     fixture.process(sequenced("A", 2));
     fixture.handlerFails();
-    fixture.processToTheEnd(sequenced("B", 1));
+    fixture.processWithRetries(sequenced("B", 1));
     fixture.process(sequenced("B", 2));
 
     assertThat(verify(sequenced("A", 2), sequenced("B", 1), sequenced("B", 2)).discrepancies())
@@ -240,14 +241,14 @@ class VerificationTest {
     RawMessage other = sequenced("A", 1, "{\"other\":true}");
     fixture.process(other);
 
-    assertThat(verify(sequenced("A", 1)).isRight()).isTrue();
+    assertThat(verify(sequenced("A", 1)).isSuccessful()).isTrue();
     assertThat(verify(other).discrepancies()).containsOnlyKeys(Kind.OTHER_CONTENT);
   }
 
   @Test
   void correctedMessagePassesWithTheOriginalOrTheCorrectedReceipt() {
     fixture.handlerFails();
-    fixture.processToTheEnd(sequenced("A", 1));
+    fixture.processWithRetries(sequenced("A", 1));
     fixture.handlerSucceeds();
     new GroupOperations(fixture.database().jdbi())
         .replaceHead(
@@ -258,8 +259,8 @@ class VerificationTest {
     assertThat(findings.get(0).detail()).isEqualTo("corrected, and not processed since");
 
     fixture.redrive("A");
-    assertThat(verify(sequenced("A", 1)).isRight()).isTrue();
-    assertThat(verify(sequenced("A", 1, "{\"corrected\":true}")).isRight()).isTrue();
+    assertThat(verify(sequenced("A", 1)).isSuccessful()).isTrue();
+    assertThat(verify(sequenced("A", 1, "{\"corrected\":true}")).isSuccessful()).isTrue();
     assertThat(verify(sequenced("A", 1, "{\"other\":true}")).discrepancies())
         .containsOnlyKeys(Kind.OTHER_CONTENT);
   }
@@ -272,11 +273,11 @@ class VerificationTest {
     fixture.process(ignored);
     fixture.process(stale);
 
-    assertThat(verify(ignored).isRight()).isTrue();
+    assertThat(verify(ignored).isSuccessful()).isTrue();
     assertThat(verify(stale).of(Finding.Kind.STALE)).isOne();
   }
 
-  private Tally verify(RawMessage... sent) {
+  private VerificationTotals verify(RawMessage... sent) {
     Iterator<Receipt> receipts = Arrays.stream(sent).map(Receipts::of).iterator();
     return new Verification(
             fixture.database().jdbi(), ProcessingFixture.CONSUMER_GROUP, "test", findings::add)

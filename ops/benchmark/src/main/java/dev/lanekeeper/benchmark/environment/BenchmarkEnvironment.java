@@ -1,6 +1,6 @@
 package dev.lanekeeper.benchmark.environment;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -56,8 +56,8 @@ public final class BenchmarkEnvironment implements AutoCloseable {
   }
 
   /** Returns the server for an engine, or empty for H2. Starts MariaDB on first use. */
-  public Optional<DatabaseServer> server(Engine engine) {
-    return switch (engine) {
+  public Optional<DatabaseServer> server(DatabaseProduct product) {
+    return switch (product) {
       case H2 -> Optional.empty();
       case POSTGRESQL -> Optional.of(postgres);
       case MARIADB -> Optional.of(mariaDb());
@@ -83,9 +83,9 @@ public final class BenchmarkEnvironment implements AutoCloseable {
   }
 
   /** Creates a database with Lanekeeper's tables and returns its JDBC URL. */
-  public String createDatabase(Engine engine, String name) {
+  public String createDatabase(DatabaseProduct product, String name) {
     String url =
-        server(engine)
+        server(product)
             .map(server -> server.create(name))
             .orElseGet(() -> "jdbc:h2:file:" + file(name));
     LedgerDatabase.createTables(url);

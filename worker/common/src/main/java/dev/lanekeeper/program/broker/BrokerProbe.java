@@ -55,23 +55,23 @@ public final class BrokerProbe {
     this.timeout = timeout;
   }
 
-  public Answer<TopicRoute> route(String address, String topic) {
+  public ProbeResult<TopicRoute> route(String address, String topic) {
     return execute(address, client -> route(client, endpoints(address).toProtobuf(), topic));
   }
 
   /** Returns the names of the brokers that serve a topic; empty if the proxy does not answer. */
   public Optional<Set<String>> brokers(String topic) {
-    Answer<TopicRoute> route = route(configuration.getEndpoints(), topic);
-    if (route instanceof Answer.Given<TopicRoute> given) {
+    ProbeResult<TopicRoute> route = route(configuration.getEndpoints(), topic);
+    if (route instanceof ProbeResult.Given<TopicRoute> given) {
       return Optional.of(given.value().brokers().keySet());
     }
     // A NameServer forgets a topic together with its last broker.
-    return ((Answer.Failed<TopicRoute>) route).kind() == ClientFailure.TOPIC_NOT_FOUND
+    return ((ProbeResult.Failed<TopicRoute>) route).kind() == ClientFailure.TOPIC_NOT_FOUND
         ? Optional.of(Set.of())
         : Optional.empty();
   }
 
-  public Answer<GroupSettings> settings(String address, String topic, String group) {
+  public ProbeResult<GroupSettings> settings(String address, String topic, String group) {
     return execute(address, client -> settings(client, topic, group));
   }
 
@@ -132,27 +132,27 @@ public final class BrokerProbe {
         .build();
   }
 
-  private <T> Answer<T> execute(String address, Request<T> request) {
+  private <T> ProbeResult<T> execute(String address, Request<T> request) {
     ConnectRetries retries = new ConnectRetries(Endpoints.parse(address), RETRY_TIMEOUT, false);
     try {
-      Answer<T> answer = null;
+      ProbeResult<T> answer = null;
       while (answer == null) {
         answer = tryOnce(address, request, retries);
       }
       return answer;
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
-      return new Answer.Failed<>(ClientFailure.UNKNOWN, "interrupted");
+      return new ProbeResult.Failed<>(ClientFailure.UNKNOWN, "interrupted");
     }
   }
 
   /** Makes one attempt. Returns null if the request should be retried. */
-  private <T> @Nullable Answer<T> tryOnce(
+  private <T> @Nullable ProbeResult<T> tryOnce(
       String address, Request<T> request, ConnectRetries retries) throws InterruptedException {
     try {
       RpcClient client = new RpcClientImpl(endpoints(address), configuration.isSslEnabled());
       try {
-        return new Answer.Given<>(request.send(client));
+        return new ProbeResult.Given<>(request.send(client));
       } finally {
         BoundedClose.close(client::shutdown, CLOSE_TIMEOUT);
       }
@@ -161,7 +161,7 @@ public final class BrokerProbe {
     } catch (Exception failure) { // The client declares no narrower type.
       return retries.awaitNextTry(failure)
           ? null
-          : new Answer.Failed<>(ClientFailure.of(failure), reason(failure));
+          : new ProbeResult.Failed<>(ClientFailure.of(failure), reason(failure));
     }
   }
 

@@ -57,7 +57,7 @@ public enum ClientFailure {
   }
 
   /** Returns whether the same request may succeed later without a fix. */
-  public boolean isPassing() {
+  public boolean isTransient() {
     return retryable;
   }
 

@@ -10,7 +10,7 @@ import org.apache.rocketmq.client.apis.message.MessageView;
  */
 public interface DeliveryCalls {
   /** Acknowledges the message. */
-  CompletableFuture<Void> acknowledging(MessageView message);
+  CompletableFuture<Void> acknowledgeAsync(MessageView message);
 
   /** Sets how long from now the broker waits before it delivers the message again. */
   CompletableFuture<Void> changeInvisibleTime(MessageView message, Duration invisibleTime);

@@ -69,7 +69,7 @@ public final class Lease {
   }
 
   /** Returns whether the broker still reserves the message for this process. */
-  public boolean isOurs() {
+  public boolean isValid() {
     return nanoTime.getAsLong() - endsAt < 0;
   }
 
@@ -91,7 +91,7 @@ public final class Lease {
   }
 
   synchronized void extend() {
-    if (released || !isOurs()) {
+    if (released || !isValid()) {
       return;
     }
     long requestedAt = nanoTime.getAsLong();

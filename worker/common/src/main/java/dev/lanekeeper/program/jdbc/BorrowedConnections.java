@@ -27,9 +27,12 @@ final class BorrowedConnections implements ConnectionFactory {
    * @param isShared false if the sessions already have the settings, and are passed on directly
    */
   BorrowedConnections(
-      DataSource dataSource, Engine engine, SessionSettings settings, BooleanSupplier isShared) {
+      DataSource dataSource,
+      DatabaseProduct product,
+      SessionSettings settings,
+      BooleanSupplier isShared) {
     this.dataSource = dataSource;
-    this.setup = SessionSetup.of(engine, settings);
+    this.setup = SessionSetup.of(product, settings);
     this.socketTimeout = settings.socketTimeout();
     this.isShared = isShared;
   }

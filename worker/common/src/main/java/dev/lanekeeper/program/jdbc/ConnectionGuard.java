@@ -30,7 +30,7 @@ final class ConnectionGuard implements InvocationHandler {
       Pattern.compile("\\brollback\\s+(work\\s+)?to\\b", Pattern.CASE_INSENSITIVE);
 
   private final Connection connection;
-  private final Engine engine;
+  private final DatabaseProduct product;
   private boolean active;
 
   /** The first failure that no savepoint can undo. */
@@ -38,13 +38,13 @@ final class ConnectionGuard implements InvocationHandler {
 
   private @Nullable SQLException statementFailure;
 
-  private ConnectionGuard(Connection connection, Engine engine) {
+  private ConnectionGuard(Connection connection, DatabaseProduct product) {
     this.connection = connection;
-    this.engine = engine;
+    this.product = product;
   }
 
-  static GuardedConnection wrap(Connection connection, Engine engine) {
-    return proxy(GuardedConnection.class, new ConnectionGuard(connection, engine));
+  static GuardedConnection wrap(Connection connection, DatabaseProduct product) {
+    return proxy(GuardedConnection.class, new ConnectionGuard(connection, product));
   }
 
   @Override
@@ -86,7 +86,7 @@ final class ConnectionGuard implements InvocationHandler {
       }
       case "close" -> refuse("the handler closed the connection, which belongs to the worker");
       case "createStatement", "prepareStatement", "prepareCall" -> {
-        if (engine != Engine.POSTGRESQL) {
+        if (product != DatabaseProduct.POSTGRESQL) {
           return guardedStatement(proxy, method, arguments);
         }
       }
@@ -123,7 +123,7 @@ final class ConnectionGuard implements InvocationHandler {
   private @Nullable Object callWithSql(Object target, Method method, Object @Nullable [] arguments)
       throws Throwable {
     if (firstOf(arguments) instanceof String sql
-        && engine == Engine.MARIADB
+        && product == DatabaseProduct.MARIADB
         && ImplicitCommit.isCausedBy(sql)) {
       throw refuse(
           "the statement would commit the transaction, and with it a message that is not applied"

@@ -5,11 +5,11 @@ import java.sql.SQLException;
 import org.jdbi.v3.core.ConnectionFactory;
 
 /** Opens {@link GuardedConnection}s. Thread-safe. */
-record GuardedConnections(ConnectionFactory connections, Engine engine)
+record GuardedConnections(ConnectionFactory connections, DatabaseProduct product)
     implements ConnectionFactory {
   @Override
   public Connection openConnection() throws SQLException {
-    return ConnectionGuard.wrap(connections.openConnection(), engine);
+    return ConnectionGuard.wrap(connections.openConnection(), product);
   }
 
   @Override

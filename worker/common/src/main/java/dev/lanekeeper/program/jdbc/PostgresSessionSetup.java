@@ -55,7 +55,7 @@ final class PostgresSessionSetup implements SessionSetup {
     settings.timeZone().id().ifPresent(id -> sql.add(set + "time zone " + zone(id)));
     settings
         .schema()
-        .map(schema -> schema.expression(Engine.POSTGRESQL))
+        .map(schema -> schema.expression(DatabaseProduct.POSTGRESQL))
         .ifPresent(name -> sql.add(String.format(Locale.ROOT, APPEND_TO_SEARCH_PATH, name, local)));
     return sql.toString();
   }

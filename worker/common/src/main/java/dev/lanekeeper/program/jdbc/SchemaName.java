@@ -28,9 +28,9 @@ public record SchemaName(String name) {
   }
 
   /** Returns the name as an SQL expression that does not depend on the session's escape rules. */
-  String expression(Engine engine) {
+  String expression(DatabaseProduct product) {
     String hex = HexFormat.of().formatHex(name.getBytes(UTF_8));
-    return switch (engine) {
+    return switch (product) {
       case H2 -> "utf8tostring(x'" + hex + "')";
       case POSTGRESQL -> "convert_from(decode('" + hex + "', 'hex'), 'UTF8')";
       case MARIADB -> "_utf8mb4 x'" + hex + "'";

@@ -9,8 +9,8 @@ import java.sql.SQLException;
  */
 public sealed interface SessionSetup
     permits H2SessionSetup, MariaDbSessionSetup, PostgresSessionSetup {
-  static SessionSetup of(Engine engine, SessionSettings settings) {
-    return switch (engine) {
+  static SessionSetup of(DatabaseProduct product, SessionSettings settings) {
+    return switch (product) {
       case H2 -> new H2SessionSetup(settings);
       case POSTGRESQL -> new PostgresSessionSetup(settings);
       case MARIADB -> new MariaDbSessionSetup(settings);

@@ -20,7 +20,7 @@ public class SqlDatabase {
   /** Shared for its cache, because parsing can take longer than executing a statement. */
   private static final SqlParser PARSER = new ColonPrefixSqlParser();
 
-  private final Engine engine;
+  private final DatabaseProduct product;
   private final DataSource dataSource;
   private final SessionSettings settings;
   private final BooleanSupplier isShared;
@@ -35,18 +35,19 @@ public class SqlDatabase {
    * @param transactions the source of connections for {@link #jdbi}, if it is not the data source
    */
   protected SqlDatabase(
-      Engine engine,
+      DatabaseProduct product,
       DataSource dataSource,
       SessionSettings settings,
       BooleanSupplier isShared,
       Optional<ConnectionFactory> transactions) {
-    this.engine = engine;
+    this.product = product;
     this.dataSource = dataSource;
     this.settings = settings;
     this.isShared = isShared;
-    ConnectionFactory connections = new BorrowedConnections(dataSource, engine, settings, isShared);
+    ConnectionFactory connections =
+        new BorrowedConnections(dataSource, product, settings, isShared);
     this.reading = createJdbi(connections);
-    this.jdbi = createJdbi(new GuardedConnections(transactions.orElse(connections), engine));
+    this.jdbi = createJdbi(new GuardedConnections(transactions.orElse(connections), product));
   }
 
   /**
@@ -62,15 +63,15 @@ public class SqlDatabase {
     try (Connection connection = dataSource.getConnection()) {
       DatabaseMetaData metaData = connection.getMetaData();
       String productName = metaData.getDatabaseProductName();
-      Engine engine =
-          Engine.ofUrl(metaData.getURL())
+      DatabaseProduct product =
+          DatabaseProduct.ofUrl(metaData.getURL())
               .orElseThrow(
                   () ->
                       new IllegalArgumentException(
                           "the data source connects to "
                               + productName
                               + "; use a driver of H2, PostgreSQL, MariaDB or MySQL"));
-      return new SqlDatabase(engine, dataSource, settings, () -> true, Optional.empty());
+      return new SqlDatabase(product, dataSource, settings, () -> true, Optional.empty());
     }
   }
 
@@ -78,21 +79,21 @@ public class SqlDatabase {
     Jdbi created =
         Jdbi.create(connections)
             .setSqlParser(PARSER)
-            .setTemplateEngine(new StatementTranslator(engine, settings.schema()));
-    if (engine == Engine.MARIADB) {
+            .setTemplateEngine(new StatementTranslator(product, settings.schema()));
+    if (product == DatabaseProduct.MARIADB) {
       created.registerArgument(new TimeArguments());
       created.setStatementBuilderFactory(connection -> new UtcStatementBuilder());
     }
     return created;
   }
 
-  public final Engine engine() {
-    return engine;
+  public final DatabaseProduct product() {
+    return product;
   }
 
   /** Returns whether the database runs inside this or another Lanekeeper process. */
   public final boolean isEmbedded() {
-    return engine == Engine.H2;
+    return product == DatabaseProduct.H2;
   }
 
   /** Returns access for transactions. Its connections are {@link GuardedConnection}s. */
@@ -102,7 +103,7 @@ public class SqlDatabase {
 
   /** Returns access for transactions on connections that have passed {@link #join}. */
   public final Jdbi jdbi(ConnectionFactory connections) {
-    return createJdbi(new GuardedConnections(connections, engine));
+    return createJdbi(new GuardedConnections(connections, product));
   }
 
   /**
@@ -113,11 +114,11 @@ public class SqlDatabase {
    */
   public final Connection join(Connection connection, ConnectionChanges changes)
       throws SQLException {
-    if (engine == Engine.H2) {
+    if (product == DatabaseProduct.H2) {
       return connection;
     }
     changes.setNetworkTimeout(settings.socketTimeout());
-    return SessionSetup.of(engine, settings).borrow(connection, changes);
+    return SessionSetup.of(product, settings).borrow(connection, changes);
   }
 
   /** Returns access for queries that take no locks. On H2, they do not wait for transactions. */
@@ -128,12 +129,12 @@ public class SqlDatabase {
   /** Returns access without the statement, idle and socket timeouts, for migrations. */
   public final Jdbi withoutTimeLimits() {
     return createJdbi(
-        new BorrowedConnections(dataSource, engine, settings.withoutTimeLimits(), () -> true));
+        new BorrowedConnections(dataSource, product, settings.withoutTimeLimits(), () -> true));
   }
 
   /** Adapts one of Lanekeeper's statements for use with plain JDBC. The result is not cached. */
   public final String translate(String sql) {
-    return new StatementTranslator(engine, settings.schema()).translate(sql);
+    return new StatementTranslator(product, settings.schema()).translate(sql);
   }
 
   /** Returns the configured schema, or empty for the session's current schema. */

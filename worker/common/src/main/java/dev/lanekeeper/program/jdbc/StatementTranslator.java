@@ -17,12 +17,12 @@ final class StatementTranslator implements TemplateEngine.Parsing {
 
   private static final Pattern TEMPLATE_SYNTAX = Pattern.compile("<\\w|\\\\");
 
-  private final Engine engine;
+  private final DatabaseProduct product;
   private final Optional<TableQualifier> qualifier;
 
-  StatementTranslator(Engine engine, Optional<SchemaName> schema) {
-    this.engine = engine;
-    this.qualifier = schema.map(name -> new TableQualifier(engine, name));
+  StatementTranslator(DatabaseProduct product, Optional<SchemaName> schema) {
+    this.product = product;
+    this.qualifier = schema.map(name -> new TableQualifier(product, name));
   }
 
   @Override
@@ -36,6 +36,6 @@ final class StatementTranslator implements TemplateEngine.Parsing {
 
   String translate(String sql) {
     String qualified = qualifier.map(tables -> tables.qualify(sql)).orElse(sql);
-    return engine == Engine.MARIADB ? MariaDbTranslator.translate(qualified) : qualified;
+    return product == DatabaseProduct.MARIADB ? MariaDbTranslator.translate(qualified) : qualified;
   }
 }

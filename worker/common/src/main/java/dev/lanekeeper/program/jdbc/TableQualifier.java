@@ -34,9 +34,9 @@ final class TableQualifier {
   private final String prefix;
   private final String schemaExpression;
 
-  TableQualifier(Engine engine, SchemaName schema) {
-    this.prefix = Matcher.quoteReplacement(engine.quote(schema.name()) + ".");
-    this.schemaExpression = schema.expression(engine);
+  TableQualifier(DatabaseProduct product, SchemaName schema) {
+    this.prefix = Matcher.quoteReplacement(product.quote(schema.name()) + ".");
+    this.schemaExpression = schema.expression(product);
   }
 
   String qualify(String sql) {

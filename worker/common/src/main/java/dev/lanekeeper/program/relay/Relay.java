@@ -187,7 +187,7 @@ public final class Relay {
       ClientFailure kind = ClientFailure.of(failed.cause());
       if (kind == ClientFailure.REFUSED) {
         blocked.block(failed.row(), start.explain(failed.cause()).getMessage());
-      } else if (!kind.isPassing()) {
+      } else if (!kind.isTransient()) {
         throw start.explain(failed.cause());
       }
     }
@@ -199,7 +199,7 @@ public final class Relay {
   private static Optional<Throwable> transientFailure(PageSender.Result result) {
     return result.failures().stream()
         .map(PageSender.FailedRow::cause)
-        .filter(cause -> ClientFailure.of(cause).isPassing())
+        .filter(cause -> ClientFailure.of(cause).isTransient())
         .findFirst();
   }
 }

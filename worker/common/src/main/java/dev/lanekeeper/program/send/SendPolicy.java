@@ -63,7 +63,7 @@ public record SendPolicy(
   /** Returns the delay before the next attempt, or empty if the message is not retried. */
   Optional<Duration> delayAfter(int attempt, Throwable failure) {
     ClientFailure kind = ClientFailure.of(failure);
-    if (!kind.isPassing()
+    if (!kind.isTransient()
         || attempt >= (kind.mayBeBrokerOutage() ? maxBrokerAttempts : maxAttempts)) {
       return Optional.empty();
     }

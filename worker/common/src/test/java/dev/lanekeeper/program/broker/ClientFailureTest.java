@@ -91,7 +91,7 @@ class ClientFailureTest {
 
   @Test
   void onlyRecoverableFailuresAreTransient() {
-    assertThat(Stream.of(ClientFailure.values()).filter(ClientFailure::isPassing))
+    assertThat(Stream.of(ClientFailure.values()).filter(ClientFailure::isTransient))
         .containsExactlyInAnyOrder(
             TOPIC_NOT_FOUND,
             NO_QUEUE,

@@ -52,14 +52,14 @@ class LeaseTest {
       pass(LENGTH.dividedBy(3));
       lease.extend();
       underWay.removeFirst().complete(null);
-      assertThat(lease.isOurs()).isTrue();
+      assertThat(lease.isValid()).isTrue();
     }
     assertThat(asked).hasSize(30).containsOnly("handle " + LENGTH);
     assertThat(told).hasSize(30).containsOnly(true);
     pass(LENGTH.minusNanos(1));
-    assertThat(lease.isOurs()).isTrue();
+    assertThat(lease.isValid()).isTrue();
     pass(Duration.ofNanos(1));
-    assertThat(lease.isOurs()).isFalse();
+    assertThat(lease.isValid()).isFalse();
   }
 
   /** The lease counts from the request, because it is unknown when the broker processed it. */
@@ -70,7 +70,7 @@ class LeaseTest {
     underWay.removeFirst().complete(null);
     pass(LENGTH.dividedBy(2));
 
-    assertThat(lease.isOurs()).isFalse();
+    assertThat(lease.isValid()).isFalse();
   }
 
   @Test
@@ -79,9 +79,9 @@ class LeaseTest {
     lease.extend();
     refuse();
     assertThat(told).containsExactly(false);
-    assertThat(lease.isOurs()).isTrue();
+    assertThat(lease.isValid()).isTrue();
     pass(Duration.ofMillis(1));
-    assertThat(lease.isOurs()).isFalse();
+    assertThat(lease.isValid()).isFalse();
 
     lease.extend();
     assertThat(asked).hasSize(1);
@@ -107,7 +107,7 @@ class LeaseTest {
     pass(LENGTH.minusNanos(1));
 
     assertThat(asked).hasSize(2);
-    assertThat(lease.isOurs()).isTrue();
+    assertThat(lease.isValid()).isTrue();
   }
 
   @Test
@@ -131,7 +131,7 @@ class LeaseTest {
     underWay.removeLast().complete(null);
     pass(LENGTH.minusNanos(1));
 
-    assertThat(lease.isOurs()).isTrue();
+    assertThat(lease.isValid()).isTrue();
   }
 
   @Test
@@ -141,7 +141,7 @@ class LeaseTest {
     assertThat(released).isNotDone();
     underWay.removeFirst().complete(null);
     assertThat(released).isDone();
-    assertThat(lease.isOurs()).isTrue();
+    assertThat(lease.isValid()).isTrue();
 
     lease.extend();
     assertThat(asked).hasSize(1);

@@ -41,14 +41,15 @@ class StatementTranslatorTest {
         "insert into ~outbox values (1) on duplicate key update message_group = 1"
       })
   void onlyOwnTablesAreQualified(String sql) {
-    var translator = new StatementTranslator(Engine.POSTGRESQL, Optional.of(new SchemaName("own")));
+    var translator =
+        new StatementTranslator(DatabaseProduct.POSTGRESQL, Optional.of(new SchemaName("own")));
     assertThat(translator.translate(sql.replace("~", ""))).isEqualTo(sql.replace("~", "\"own\"."));
   }
 
   @Test
   void tablesAreInTheDatabaseThatWasAskedFor() {
     assertThat(
-            new StatementTranslator(Engine.MARIADB, Optional.of(new SchemaName("a`$b")))
+            new StatementTranslator(DatabaseProduct.MARIADB, Optional.of(new SchemaName("a`$b")))
                 .translate(
                     "select current_schema from inbox join effect on true where exists (select 1 from"
                         + " information_schema.tables) for update skip locked"))

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class BacklogWatch implements Runnable {
   /** The interval between two readings. */
-  public static final Duration PAUSE = Duration.ofSeconds(15);
+  public static final Duration POLL_INTERVAL = Duration.ofSeconds(15);
 
   private static final Logger log = LoggerFactory.getLogger(BacklogWatch.class);
 

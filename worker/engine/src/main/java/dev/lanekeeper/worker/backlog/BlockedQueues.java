@@ -27,7 +27,7 @@ public final class BlockedQueues {
   public interface Listener {
     void blocked(QueueState queue, Duration since);
 
-    void moves(QueueState queue, Duration after);
+    void unblocked(QueueState queue, Duration after);
   }
 
   private static final class Progress {
@@ -81,7 +81,7 @@ public final class BlockedQueues {
     Duration unchangedFor = moved ? Duration.ZERO : Duration.ofNanos(now - progress.since);
     if (moved || state.backlog() == 0) {
       if (progress.blocked) {
-        listener.moves(state, Duration.ofNanos(now - progress.since));
+        listener.unblocked(state, Duration.ofNanos(now - progress.since));
       }
       progress.acknowledged = state.acknowledged();
       progress.since = now;

@@ -25,14 +25,14 @@ public final class TopicReader {
    *
    * @throws IOException if a broker is unreachable or refuses the request
    */
-  public List<Kept> kept() throws IOException {
+  public List<BrokerRetention> retentionTimes() throws IOException {
     return brokers.request(
         (broker, queues, connection) ->
-            List.of(new Kept(broker, BrokerConfig.read(connection).retention())));
+            List.of(new BrokerRetention(broker, BrokerConfig.read(connection).retention())));
   }
 
   /** The retention time of one broker. Immutable. */
-  public record Kept(String broker, Duration time) {}
+  public record BrokerRetention(String broker, Duration time) {}
 
   /**
    * Returns how many messages the group would skip in queues in which it has no offset yet.

@@ -118,7 +118,7 @@ public final class WorkerRows {
    *
    * @return false if the worker has no row
    */
-  public boolean beat(
+  public boolean heartbeat(
       Handle handle, String consumerGroup, String id, WorkerState state, int running) {
     return handle
             .createUpdate(HEARTBEAT)

@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.database;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.JarURLConnection;
@@ -29,10 +29,10 @@ final class MigrationFiles {
   private MigrationFiles() {}
 
   /** Returns the migrations of a database, oldest first. */
-  static List<Migration> read(Engine engine) {
+  static List<Migration> read(DatabaseProduct product) {
     List<Migration> migrations = new ArrayList<>();
     try {
-      for (String folder : folders(engine)) {
+      for (String folder : folders(product)) {
         for (String file : list(resource(folder))) {
           try (InputStream content = resource(folder + file).openStream()) {
             migrations.add(Migration.of(file, new String(content.readAllBytes(), UTF_8)));
@@ -46,8 +46,8 @@ final class MigrationFiles {
     return migrations;
   }
 
-  static List<String> folders(Engine engine) {
-    return switch (engine) {
+  static List<String> folders(DatabaseProduct product) {
+    return switch (product) {
       case H2 -> List.of("common/", "h2/");
       case POSTGRESQL -> List.of("common/", "postgresql/");
       case MARIADB ->

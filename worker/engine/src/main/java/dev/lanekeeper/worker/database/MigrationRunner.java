@@ -4,7 +4,7 @@ import static dev.lanekeeper.program.jdbc.PlainStatements.execute;
 import static dev.lanekeeper.program.jdbc.PlainStatements.query;
 
 import dev.lanekeeper.program.jdbc.ConnectionChanges;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -56,7 +56,7 @@ final class MigrationRunner {
   private boolean applyIfPending(Migration migration) throws SQLException {
     try (ConnectionChanges changes = new ConnectionChanges(connection)) {
       begin(changes);
-      SchemaHistory history = SchemaHistory.read(connection, script.engine(), script.schema());
+      SchemaHistory history = SchemaHistory.read(connection, script.product(), script.schema());
       if (history.pending(List.of(migration)).isEmpty()) {
         return false;
       }
@@ -75,7 +75,8 @@ final class MigrationRunner {
       execute(connection, statement);
     } catch (SQLException failure) {
       String reason = "migration " + migration + ": " + failure.getMessage();
-      if (script.engine() != Engine.MARIADB || !ALREADY_DONE.contains(failure.getErrorCode())) {
+      if (script.product() != DatabaseProduct.MARIADB
+          || !ALREADY_DONE.contains(failure.getErrorCode())) {
         throw new SQLException(reason, failure.getSQLState(), failure.getErrorCode(), failure);
       }
       log.info("skipping a change that an earlier run has made: {}", reason);
@@ -86,7 +87,7 @@ final class MigrationRunner {
   private void begin(ConnectionChanges changes) throws SQLException {
     changes.setAutoCommit(false);
     int key = (Schema.HISTORY + script.schema()).hashCode();
-    switch (script.engine()) {
+    switch (script.product()) {
       case H2 ->
           restoreSchemaOnClose(
               changes, connection.getSchema()); // Only one process can open an H2 file.

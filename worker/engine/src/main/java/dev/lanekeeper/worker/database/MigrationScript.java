@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.database;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.program.jdbc.SessionSettings;
 import dev.lanekeeper.program.output.CountText;
 import java.util.ArrayList;
@@ -17,7 +17,7 @@ import java.util.Map;
  * @param placeholders the values for the placeholders in migrations
  */
 record MigrationScript(
-    Engine engine,
+    DatabaseProduct product,
     SessionSettings settings,
     String schema,
     boolean schemaExists,
@@ -56,7 +56,7 @@ record MigrationScript(
   List<String> prepare(SchemaHistory history) {
     List<String> statements = new ArrayList<>();
     if (!schemaExists) {
-      statements.add("create schema if not exists " + engine.quote(schema));
+      statements.add("create schema if not exists " + product.quote(schema));
     }
     statements.add(selectSchema(schema));
     if (!history.exists()) {
@@ -70,7 +70,8 @@ record MigrationScript(
 
   /** Returns the statement that selects a schema; on PostgreSQL only for the transaction. */
   String selectSchema(String name) {
-    return (engine == Engine.POSTGRESQL ? "set local search_path = " : "use ") + engine.quote(name);
+    return (product == DatabaseProduct.POSTGRESQL ? "set local search_path = " : "use ")
+        + product.quote(name);
   }
 
   /** Returns the statements of a migration. Its history row is last, so a failure leaves none. */
@@ -91,7 +92,7 @@ record MigrationScript(
 
   /** Returns the statement that limits lock waits, during which workers would be blocked too. */
   String limitLockWaits() {
-    return switch (engine) {
+    return switch (product) {
       case H2 -> "set lock_timeout " + settings.lockTimeout().toMillis();
       case POSTGRESQL -> "set local lock_timeout = " + settings.lockTimeout().toMillis();
       case MARIADB -> "set session lock_wait_timeout = " + settings.lockTimeoutSeconds();
@@ -105,7 +106,7 @@ record MigrationScript(
   String print(SchemaHistory history, List<Migration> pending) {
     List<String> start =
         new ArrayList<>(
-            switch (engine) {
+            switch (product) {
               case H2 -> List.of();
               case POSTGRESQL -> List.of("begin", "set local statement_timeout = 0");
               case MARIADB -> List.of("set names utf8mb4");
@@ -127,6 +128,6 @@ record MigrationScript(
   }
 
   private String withEngineQuotes(String sql) {
-    return (engine == Engine.MARIADB ? sql.replace('"', '`') : sql).strip();
+    return (product == DatabaseProduct.MARIADB ? sql.replace('"', '`') : sql).strip();
   }
 }

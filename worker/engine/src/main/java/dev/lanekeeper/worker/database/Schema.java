@@ -32,7 +32,7 @@ public final class Schema {
 
   public Schema(SqlDatabase database) {
     this.database = database;
-    this.dialect = Dialect.of(database.engine());
+    this.dialect = Dialect.of(database.product());
     this.failure = new SchemaFailure(database);
   }
 
@@ -50,7 +50,7 @@ public final class Schema {
     if (pending.isEmpty() && !history.hasFailures()) {
       return 0;
     }
-    database.reading().useHandle(new FirstMigration(database)::requireRights);
+    database.reading().useHandle(new MigrationPrecheck(database)::requireRights);
     MigrationScript script = read(this::script);
     try (Handle handle = database.withoutTimeLimits().open()) {
       return new MigrationRunner(handle.getConnection(), script).run(history, pending);
@@ -73,13 +73,13 @@ public final class Schema {
   }
 
   private MigrationScript script(Handle handle) {
-    FirstMigration checks = new FirstMigration(database);
+    MigrationPrecheck checks = new MigrationPrecheck(database);
     String schema = checks.requireSchema(handle);
     checks.requireFreeNames(handle, schema);
     boolean exists =
         handle.createQuery(COUNT_SCHEMAS).bind("schema", schema).mapTo(int.class).one() > 0;
     return new MigrationScript(
-        database.engine(),
+        database.product(),
         database.sessionSettings(),
         schema,
         exists,
@@ -89,7 +89,7 @@ public final class Schema {
   /** Returns the number of pending migrations. */
   public int pending() {
     SchemaHistory history = history();
-    return isCurrent(history) ? 0 : history.pending(MigrationFiles.read(database.engine())).size();
+    return isCurrent(history) ? 0 : history.pending(MigrationFiles.read(database.product())).size();
   }
 
   /**
@@ -114,12 +114,12 @@ public final class Schema {
 
   /** Compares with the generated list, which saves every command a search through the jar. */
   private boolean isCurrent(SchemaHistory history) {
-    return history.checksums().equals(SchemaParts.ofMigrations(database.engine()).migrations());
+    return history.checksums().equals(SchemaParts.ofMigrations(database.product()).migrations());
   }
 
   /** Returns the pending migrations, and throws if the history does not suit this program. */
   private List<Migration> pendingIn(SchemaHistory history) {
-    List<Migration> known = MigrationFiles.read(database.engine());
+    List<Migration> known = MigrationFiles.read(database.product());
     Optional<Migration> mismatch = history.firstMismatch(known);
     if (mismatch.isPresent()) {
       throw new ProgramException(
@@ -136,7 +136,7 @@ public final class Schema {
   }
 
   private String remedy() {
-    List<String> elsewhere = others();
+    List<String> elsewhere = otherSchemas();
     return elsewhere.isEmpty()
         ? "run: worker.jar migrate --db URL, or start with --migrate"
         : "Lanekeeper's tables are in another schema: add --schema "
@@ -166,7 +166,7 @@ public final class Schema {
   public boolean isNewer() {
     SchemaHistory history = history();
     return !isCurrent(history)
-        && history.lastAfter(lastVersion(MigrationFiles.read(database.engine()))).isPresent();
+        && history.lastAfter(lastVersion(MigrationFiles.read(database.product()))).isPresent();
   }
 
   private static SchemaVersion lastVersion(List<Migration> migrations) {
@@ -179,7 +179,7 @@ public final class Schema {
           Optional<String> schema = name(handle);
           return schema.isEmpty()
               ? SchemaHistory.NONE
-              : SchemaHistory.read(handle.getConnection(), database.engine(), schema.get());
+              : SchemaHistory.read(handle.getConnection(), database.product(), schema.get());
         });
   }
 
@@ -187,7 +187,7 @@ public final class Schema {
   public List<SchemaPart> missing() {
     return read(
         handle ->
-            SchemaParts.ofMigrations(database.engine())
+            SchemaParts.ofMigrations(database.product())
                 .missingIn(handle.getConnection(), name(handle).orElse("")));
   }
 
@@ -217,13 +217,13 @@ public final class Schema {
   }
 
   /** Returns the other schemas that contain Lanekeeper's tables, as SQL identifiers. */
-  public List<String> others() {
+  public List<String> otherSchemas() {
     String schema = database.schema().map(SchemaName::name).orElse(null);
     return database.reading().withHandle(handle -> dialect.otherSchemas(handle, schema, HISTORY));
   }
 
   /** Describes the location of the tables for log lines and errors. */
-  public String place() {
-    return database.reading().withHandle(dialect::place);
+  public String describeLocation() {
+    return database.reading().withHandle(dialect::describeLocation);
   }
 }

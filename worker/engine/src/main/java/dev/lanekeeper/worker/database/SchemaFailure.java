@@ -17,7 +17,7 @@ final class SchemaFailure {
 
   SchemaFailure(SqlDatabase database) {
     this.database = database;
-    this.dialect = Dialect.of(database.engine());
+    this.dialect = Dialect.of(database.product());
   }
 
   /** Returns an exception whose message starts with {@code summary} and adds the cause. */
@@ -33,7 +33,7 @@ final class SchemaFailure {
 
   private ProgramException explain(String summary, SQLException sql, Exception failure) {
     String reason = summary + ": " + firstLine(sql.getMessage());
-    Optional<String> grants = dialect.isNotAllowed(sql) ? grants() : Optional.empty();
+    Optional<String> grants = dialect.isPermissionDenied(sql) ? grants() : Optional.empty();
     if (grants.isPresent()) {
       return new ProgramException(
           ExitCode.CONFIGURATION,

@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.database;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -41,9 +41,9 @@ record SchemaHistory(boolean exists, List<Applied> applied, boolean hasFailures,
     }
   }
 
-  static SchemaHistory read(Connection connection, Engine engine, String schema)
+  static SchemaHistory read(Connection connection, DatabaseProduct product, String schema)
       throws SQLException {
-    String query = "select * from " + engine.quote(schema) + "." + engine.quote(Schema.HISTORY);
+    String query = "select * from " + product.quote(schema) + "." + product.quote(Schema.HISTORY);
     List<Applied> applied = new ArrayList<>();
     boolean hasFailures = false;
     int lastRank = 0;

@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.database;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.database.SchemaPart.Kind;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -35,12 +35,12 @@ record SchemaParts(Set<SchemaPart> parts, Set<String> names, Set<String> migrati
   private static final String MIGRATION_PREFIX = "MIGRATION ";
 
   /** Returns the parts that the migrations create in an empty database. */
-  static SchemaParts ofMigrations(Engine engine) {
+  static SchemaParts ofMigrations(DatabaseProduct product) {
     Set<SchemaPart> parts = new LinkedHashSet<>();
     Set<String> names = new TreeSet<>();
     Set<String> migrations = new TreeSet<>();
     try (InputStream list =
-            requireNonNull(SchemaParts.class.getResourceAsStream(file(engine)), file(engine));
+            requireNonNull(SchemaParts.class.getResourceAsStream(file(product)), file(product));
         BufferedReader lines = new BufferedReader(new InputStreamReader(list, UTF_8))) {
       for (String line : lines.lines().toList()) {
         if (line.startsWith(NAME_PREFIX)) {
@@ -57,8 +57,8 @@ record SchemaParts(Set<SchemaPart> parts, Set<String> names, Set<String> migrati
     }
   }
 
-  static String file(Engine engine) {
-    return engine.name().toLowerCase(Locale.ROOT) + "-schema.txt";
+  static String file(DatabaseProduct product) {
+    return product.name().toLowerCase(Locale.ROOT) + "-schema.txt";
   }
 
   /** Returns the parts that a database lacks. A missing table is reported without its contents. */

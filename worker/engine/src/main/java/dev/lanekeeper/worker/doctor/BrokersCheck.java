@@ -1,7 +1,7 @@
 package dev.lanekeeper.worker.doctor;
 
-import dev.lanekeeper.program.broker.Answer;
 import dev.lanekeeper.program.broker.ClientFailure;
+import dev.lanekeeper.program.broker.ProbeResult;
 import dev.lanekeeper.program.broker.TopicRoute;
 import dev.lanekeeper.program.jdbc.SqlDatabase;
 import dev.lanekeeper.program.output.CountText;
@@ -20,24 +20,27 @@ import java.util.stream.Stream;
  * prevents a start, because the other brokers need their workers.
  */
 final class BrokersCheck implements Check {
-  private final Answer<TopicRoute> route;
-  private final Needs needs;
+  private final ProbeResult<TopicRoute> route;
+  private final CheckContext checkContext;
   private final Supplier<List<KnownBroker>> known;
 
-  BrokersCheck(Answer<TopicRoute> route, Needs needs, Supplier<List<KnownBroker>> known) {
+  BrokersCheck(
+      ProbeResult<TopicRoute> route, CheckContext checkContext, Supplier<List<KnownBroker>> known) {
     this.route = route;
-    this.needs = needs;
+    this.checkContext = checkContext;
     this.known = known;
   }
 
   /** Returns the recorded brokers of the topic; none if the tables are not up to date. */
-  static List<KnownBroker> recordedIn(SqlDatabase database, Needs needs) {
+  static List<KnownBroker> recordedIn(SqlDatabase database, CheckContext checkContext) {
     return new Schema(database).pending() > 0
         ? List.of()
         : database
             .reading()
             .withHandle(
-                handle -> new KnownBrokers().list(handle, needs.consumerGroup(), needs.topic()));
+                handle ->
+                    new KnownBrokers()
+                        .list(handle, checkContext.consumerGroup(), checkContext.topic()));
   }
 
   @Override
@@ -47,12 +50,12 @@ final class BrokersCheck implements Check {
 
   @Override
   public List<Finding> examine() {
-    if (route instanceof Answer.Failed<TopicRoute> failed
+    if (route instanceof ProbeResult.Failed<TopicRoute> failed
         && failed.kind() != ClientFailure.TOPIC_NOT_FOUND) {
       return List.of(Finding.notChecked(name(), failed.reason()));
     }
     Map<String, Integer> present =
-        route instanceof Answer.Given<TopicRoute> given ? given.value().brokers() : Map.of();
+        route instanceof ProbeResult.Given<TopicRoute> given ? given.value().brokers() : Map.of();
     Stream<Finding> missing =
         known.get().stream()
             .filter(broker -> !present.containsKey(broker.name()))
@@ -69,9 +72,9 @@ final class BrokersCheck implements Check {
             + broker.missingSince().map(time -> " since " + time).orElse(""),
         "its messages are not delivered, and newer messages of their groups can overtake them",
         "start it; if it will never return: "
-            + ShellCommand.of("worker.jar brokers retire " + needs.databaseFlags())
-                .option("--topic", needs.topic())
-                .option("--group", needs.consumerGroup())
+            + ShellCommand.of("worker.jar brokers retire " + checkContext.databaseFlags())
+                .option("--topic", checkContext.topic())
+                .option("--group", checkContext.consumerGroup())
                 .option("--reason", "TEXT")
                 .operand(broker.name()));
   }

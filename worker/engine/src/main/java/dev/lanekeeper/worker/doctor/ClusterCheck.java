@@ -1,9 +1,9 @@
 package dev.lanekeeper.worker.doctor;
 
-import dev.lanekeeper.program.broker.Answer;
 import dev.lanekeeper.program.broker.EmptyReceiveBackoff;
 import dev.lanekeeper.program.broker.GroupSettings;
 import dev.lanekeeper.program.broker.Mqadmin;
+import dev.lanekeeper.program.broker.ProbeResult;
 import dev.lanekeeper.program.output.CountText;
 import dev.lanekeeper.worker.backlog.BrokerConfig;
 import dev.lanekeeper.worker.backlog.ClusterReader.Member;
@@ -13,10 +13,10 @@ import java.util.stream.Stream;
 
 /** Compares the consumer group on all brokers, and finds broker settings with known faults. */
 final class ClusterCheck implements Check {
-  private final Answer<List<Member>> cluster;
+  private final ProbeResult<List<Member>> cluster;
   private final String group;
 
-  ClusterCheck(Answer<List<Member>> cluster, String group) {
+  ClusterCheck(ProbeResult<List<Member>> cluster, String group) {
     this.cluster = cluster;
     this.group = group;
   }
@@ -28,7 +28,7 @@ final class ClusterCheck implements Check {
 
   @Override
   public List<Finding> examine() {
-    if (cluster instanceof Answer.Failed<List<Member>> failed) {
+    if (cluster instanceof ProbeResult.Failed<List<Member>> failed) {
       return List.of(
           Finding.warning(
               name(),
@@ -36,7 +36,7 @@ final class ClusterCheck implements Check {
               "the consumer group may have other settings on some brokers",
               "check the brokers, and --admin-endpoint: a NameServer's HOST:9876"));
     }
-    List<Member> brokers = ((Answer.Given<List<Member>>) cluster).value();
+    List<Member> brokers = ((ProbeResult.Given<List<Member>>) cluster).value();
     return Stream.concat(
             Stream.of(compareGroup(brokers)),
             brokers.stream().filter(Member::hasTopic).map(this::checkSettings))

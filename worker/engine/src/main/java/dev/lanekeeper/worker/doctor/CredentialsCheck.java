@@ -1,21 +1,21 @@
 package dev.lanekeeper.worker.doctor;
 
-import dev.lanekeeper.program.broker.Answer;
-import dev.lanekeeper.program.broker.Answer.Failed;
 import dev.lanekeeper.program.broker.ClientFailure;
 import dev.lanekeeper.program.broker.EmptyReceiveBackoff;
+import dev.lanekeeper.program.broker.ProbeResult;
+import dev.lanekeeper.program.broker.ProbeResult.Failed;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
 /** Checks that the proxy accepts the credentials, for the topic and for the group. */
 final class CredentialsCheck implements Check {
-  private final BrokerAnswers answers;
-  private final Needs context;
+  private final BrokerResponses responses;
+  private final CheckContext context;
   private final boolean hasCredentials;
 
-  CredentialsCheck(BrokerAnswers answers, Needs context, boolean hasCredentials) {
-    this.answers = answers;
+  CredentialsCheck(BrokerResponses responses, CheckContext context, boolean hasCredentials) {
+    this.responses = responses;
     this.context = context;
     this.hasCredentials = hasCredentials;
   }
@@ -28,7 +28,7 @@ final class CredentialsCheck implements Check {
   @Override
   public List<Finding> examine() {
     List<Failed<?>> failures =
-        Stream.<Answer<?>>of(answers.route(), answers.settings())
+        Stream.<ProbeResult<?>>of(responses.route(), responses.settings())
             .filter(Failed.class::isInstance)
             .<Failed<?>>map(answer -> (Failed<?>) answer)
             .toList();

@@ -26,27 +26,28 @@ public final class Doctor {
    *
    * @param database an open database, which the caller must close
    */
-  public static Diagnosis examine(BrokerConnection broker, SqlDatabase database, Needs context) {
+  public static Diagnosis examine(
+      BrokerConnection broker, SqlDatabase database, CheckContext context) {
     return examine(ask(broker, context), broker, database, context, false);
   }
 
   /** Runs the checks for a starting worker, which waits briefly for a missing consumer group. */
   public static Diagnosis examineForStart(
-      BrokerConnection broker, SqlDatabase database, Needs context) {
+      BrokerConnection broker, SqlDatabase database, CheckContext context) {
     return examine(
         GroupWait.await(() -> ask(broker, context), context), broker, database, context, true);
   }
 
   private static Diagnosis examine(
-      BrokerAnswers answers,
+      BrokerResponses responses,
       BrokerConnection broker,
       SqlDatabase database,
-      Needs context,
+      CheckContext context,
       boolean starting) {
     BooleanSupplier receivedBefore = new ReceiveHistory(database, context);
     List<Check> checks =
         brokerChecks(
-            answers,
+            responses,
             broker,
             context,
             receivedBefore,
@@ -59,7 +60,7 @@ public final class Doctor {
 
   /** Runs the checks that need no database, and reports the failure to open it as a finding. */
   public static Diagnosis examine(
-      BrokerConnection broker, ProgramException databaseFailure, Needs context) {
+      BrokerConnection broker, ProgramException databaseFailure, CheckContext context) {
     List<Check> checks = brokerChecks(ask(broker, context), broker, context, () -> false, List::of);
     checks.add(new ClosedDatabaseCheck(databaseFailure));
     checks.addAll(settingChecks(context));
@@ -67,40 +68,40 @@ public final class Doctor {
   }
 
   /** Runs the checks that apply if the embedded database's file does not exist yet. */
-  public static Diagnosis examineWithoutDatabase(BrokerConnection broker, Needs context) {
+  public static Diagnosis examineWithoutDatabase(BrokerConnection broker, CheckContext context) {
     List<Check> checks = brokerChecks(ask(broker, context), broker, context, () -> false, List::of);
     checks.add(new MissingDatabaseCheck(context));
     checks.addAll(settingChecks(context));
     return new Doctor(checks).examine();
   }
 
-  private static BrokerAnswers ask(BrokerConnection broker, Needs context) {
-    return BrokerAnswers.ask(broker, context);
+  private static BrokerResponses ask(BrokerConnection broker, CheckContext context) {
+    return BrokerResponses.ask(broker, context);
   }
 
   private static List<Check> brokerChecks(
-      BrokerAnswers answers,
+      BrokerResponses responses,
       BrokerConnection broker,
-      Needs context,
+      CheckContext context,
       BooleanSupplier receivedBefore,
       Supplier<List<KnownBroker>> knownBrokers) {
     List<Check> checks =
         new ArrayList<>(
             List.of(
-                new EndpointsCheck(answers, broker.tls()),
-                new CredentialsCheck(answers, context, broker.hasCredentials()),
-                new TopicCheck(answers, context),
-                new GroupCheck(answers, context, receivedBefore),
-                new RetriesCheck(answers, context),
-                new BrokersCheck(answers.route(), context, knownBrokers)));
-    answers
+                new EndpointsCheck(responses, broker.tls()),
+                new CredentialsCheck(responses, context, broker.hasCredentials()),
+                new TopicCheck(responses, context),
+                new GroupCheck(responses, context, receivedBefore),
+                new RetriesCheck(responses, context),
+                new BrokersCheck(responses.route(), context, knownBrokers)));
+    responses
         .cluster()
         .ifPresent(cluster -> checks.add(new ClusterCheck(cluster, context.consumerGroup())));
     return checks;
   }
 
   private static List<Check> databaseChecks(
-      SqlDatabase database, Needs context, BooleanSupplier receivedBefore) {
+      SqlDatabase database, CheckContext context, BooleanSupplier receivedBefore) {
     List<Check> checks =
         new ArrayList<>(
             List.of(
@@ -117,7 +118,7 @@ public final class Doctor {
     return checks;
   }
 
-  private static List<Check> settingChecks(Needs context) {
+  private static List<Check> settingChecks(CheckContext context) {
     List<Check> checks =
         new ArrayList<>(
             List.of(

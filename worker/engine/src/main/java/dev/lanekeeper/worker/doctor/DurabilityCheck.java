@@ -21,7 +21,7 @@ final class DurabilityCheck implements Check {
 
   @Override
   public List<Finding> examine() {
-    Dialect dialect = Dialect.of(database.engine());
+    Dialect dialect = Dialect.of(database.product());
     List<Finding> findings =
         database.reading().withHandle(dialect::durabilityProblems).stream()
             .map(problem -> Finding.warning(NAME, problem))

@@ -1,18 +1,18 @@
 package dev.lanekeeper.worker.doctor;
 
-import dev.lanekeeper.program.broker.Answer.Failed;
 import dev.lanekeeper.program.broker.ClientFailure;
+import dev.lanekeeper.program.broker.ProbeResult.Failed;
 import dev.lanekeeper.program.broker.TopicRoute;
 import java.util.List;
 import java.util.Locale;
 
 /** Checks that every proxy can be reached, and matches the worker's TLS setting. */
 final class EndpointsCheck implements Check {
-  private final BrokerAnswers answers;
+  private final BrokerResponses responses;
   private final boolean tls;
 
-  EndpointsCheck(BrokerAnswers answers, boolean tls) {
-    this.answers = answers;
+  EndpointsCheck(BrokerResponses responses, boolean tls) {
+    this.responses = responses;
     this.tls = tls;
   }
 
@@ -24,11 +24,11 @@ final class EndpointsCheck implements Check {
   @Override
   public List<Finding> examine() {
     boolean anyReachable =
-        answers.routes().stream().anyMatch(at -> !BrokerAnswers.isInconclusive(at));
-    return answers.routes().stream().map(at -> examine(at, anyReachable)).toList();
+        responses.routes().stream().anyMatch(at -> !BrokerResponses.isInconclusive(at));
+    return responses.routes().stream().map(at -> examine(at, anyReachable)).toList();
   }
 
-  private Finding examine(BrokerAnswers.ProxyResponse at, boolean anyReachable) {
+  private Finding examine(BrokerResponses.ProxyResponse at, boolean anyReachable) {
     if (!(at.route() instanceof Failed<TopicRoute> failed) || !failed.isInconclusive()) {
       return Finding.ok(
           name(),

@@ -10,9 +10,9 @@ import java.util.Locale;
  * @param severity whether a worker may start
  * @param what a one-line description
  * @param why why it matters; empty when all is well
- * @param mend the command or the option that fixes it; empty when all is well
+ * @param remedy the command or the option that fixes it; empty when all is well
  */
-public record Finding(String check, Severity severity, String what, String why, String mend) {
+public record Finding(String check, Severity severity, String what, String why, String remedy) {
 
   private static final String OTHER_PROBLEM = "fix the other problem first";
 
@@ -20,24 +20,24 @@ public record Finding(String check, Severity severity, String what, String why, 
     return new Finding(check, Severity.OK, what, "", "");
   }
 
-  static Finding note(String check, String what, String why, String mend) {
-    return new Finding(check, Severity.NOTE, what, why, mend);
+  static Finding note(String check, String what, String why, String remedy) {
+    return new Finding(check, Severity.NOTE, what, why, remedy);
   }
 
-  static Finding warning(String check, String what, String why, String mend) {
-    return new Finding(check, Severity.WARNING, what, why, mend);
+  static Finding warning(String check, String what, String why, String remedy) {
+    return new Finding(check, Severity.WARNING, what, why, remedy);
   }
 
   static Finding warning(String check, Dialect.Problem problem) {
     return warning(check, problem.what(), problem.reason(), problem.remedy());
   }
 
-  static Finding unreachable(String check, String what, String why, String mend) {
-    return new Finding(check, Severity.UNREACHABLE, what, why, mend);
+  static Finding unreachable(String check, String what, String why, String remedy) {
+    return new Finding(check, Severity.UNREACHABLE, what, why, remedy);
   }
 
-  static Finding error(String check, String what, String why, String mend) {
-    return new Finding(check, Severity.ERROR, what, why, mend);
+  static Finding error(String check, String what, String why, String remedy) {
+    return new Finding(check, Severity.ERROR, what, why, remedy);
   }
 
   static Finding error(String check, Dialect.Problem problem) {
@@ -51,7 +51,7 @@ public record Finding(String check, Severity severity, String what, String why, 
 
   /** Returns whether this finding is only a consequence of another one. */
   public boolean isConsequence() {
-    return mend.equals(OTHER_PROBLEM);
+    return remedy.equals(OTHER_PROBLEM);
   }
 
   /**
@@ -74,6 +74,6 @@ public record Finding(String check, Severity severity, String what, String why, 
         check,
         what,
         why.isEmpty() ? "" : "; " + why,
-        mend.isEmpty() ? "" : ": " + mend);
+        remedy.isEmpty() ? "" : ": " + remedy);
   }
 }

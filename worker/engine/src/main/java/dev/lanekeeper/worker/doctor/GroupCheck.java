@@ -1,12 +1,12 @@
 package dev.lanekeeper.worker.doctor;
 
-import dev.lanekeeper.program.broker.Answer;
-import dev.lanekeeper.program.broker.Answer.Failed;
-import dev.lanekeeper.program.broker.Answer.Given;
 import dev.lanekeeper.program.broker.ClientFailure;
 import dev.lanekeeper.program.broker.GroupSettings;
 import dev.lanekeeper.program.broker.Mqadmin;
 import dev.lanekeeper.program.broker.Names;
+import dev.lanekeeper.program.broker.ProbeResult;
+import dev.lanekeeper.program.broker.ProbeResult.Failed;
+import dev.lanekeeper.program.broker.ProbeResult.Given;
 import dev.lanekeeper.program.broker.TopicRoute;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,8 +21,8 @@ final class GroupCheck implements Check {
   /** The settings of a group that a broker creates by itself. */
   private static final GroupSettings AUTO_CREATED = new GroupSettings(false, 16);
 
-  private final BrokerAnswers answers;
-  private final Needs context;
+  private final BrokerResponses responses;
+  private final CheckContext context;
   private final BooleanSupplier receivedBefore;
 
   /**
@@ -31,8 +31,8 @@ final class GroupCheck implements Check {
    * @param receivedBefore whether the group has received messages before, in which case it may be
    *     unreachable rather than missing
    */
-  GroupCheck(BrokerAnswers answers, Needs context, BooleanSupplier receivedBefore) {
-    this.answers = answers;
+  GroupCheck(BrokerResponses responses, CheckContext context, BooleanSupplier receivedBefore) {
+    this.responses = responses;
     this.context = context;
     this.receivedBefore = receivedBefore;
   }
@@ -45,7 +45,7 @@ final class GroupCheck implements Check {
   @Override
   public List<Finding> examine() {
     List<Finding> findings = new ArrayList<>(List.of(state()));
-    if (answers.settings().equals(new Given<>(AUTO_CREATED))) {
+    if (responses.settings().equals(new Given<>(AUTO_CREATED))) {
       findings.add(
           Finding.note(
               name(),
@@ -69,7 +69,7 @@ final class GroupCheck implements Check {
 
   private Finding state() {
     String group = context.consumerGroup();
-    Answer<GroupSettings> settings = answers.settings();
+    ProbeResult<GroupSettings> settings = responses.settings();
     if (settings instanceof Given<GroupSettings> given) {
       return given.value().orderly()
           ? Finding.ok(name(), String.format(Locale.ROOT, "'%s' is orderly", group))
@@ -103,7 +103,7 @@ final class GroupCheck implements Check {
           "nothing can be received",
           Mqadmin.newGroup(context.consumerGroup(), context.topic()));
     }
-    if (answers.route() instanceof Given<TopicRoute> route && failed.isInconclusive()) {
+    if (responses.route() instanceof Given<TopicRoute> route && failed.isInconclusive()) {
       return Finding.unreachable(
           name(),
           String.format(
@@ -121,7 +121,7 @@ final class GroupCheck implements Check {
   }
 
   private boolean lacksTopic() {
-    return answers.route() instanceof Failed<TopicRoute> topic
+    return responses.route() instanceof Failed<TopicRoute> topic
         && topic.kind() == ClientFailure.TOPIC_NOT_FOUND;
   }
 }

@@ -1,9 +1,9 @@
 package dev.lanekeeper.worker.doctor;
 
-import dev.lanekeeper.program.broker.Answer.Failed;
-import dev.lanekeeper.program.broker.Answer.Given;
 import dev.lanekeeper.program.broker.GroupSettings;
 import dev.lanekeeper.program.broker.Mqadmin;
+import dev.lanekeeper.program.broker.ProbeResult.Failed;
+import dev.lanekeeper.program.broker.ProbeResult.Given;
 import dev.lanekeeper.program.broker.TopicRoute;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -25,10 +25,10 @@ final class GroupWait {
 
   private GroupWait() {}
 
-  static BrokerAnswers await(Supplier<BrokerAnswers> probe, Needs context) {
+  static BrokerResponses await(Supplier<BrokerResponses> probe, CheckContext context) {
     long deadline = System.nanoTime() + TIMEOUT.toNanos();
-    BrokerAnswers answers = probe.get();
-    if (lacksOnlyTheGroup(answers)) {
+    BrokerResponses responses = probe.get();
+    if (lacksOnlyTheGroup(responses)) {
       log.warn(
           "consumer group '{}' does not exist; waiting {} s for it, in case the broker has just"
               + " started. To create it: {}",
@@ -36,15 +36,15 @@ final class GroupWait {
           TIMEOUT.toSeconds(),
           Mqadmin.newGroup(context.consumerGroup(), context.topic()));
     }
-    while (lacksOnlyTheGroup(answers) && System.nanoTime() < deadline && pause()) {
-      answers = probe.get();
+    while (lacksOnlyTheGroup(responses) && System.nanoTime() < deadline && pause()) {
+      responses = probe.get();
     }
-    return answers;
+    return responses;
   }
 
-  private static boolean lacksOnlyTheGroup(BrokerAnswers answers) {
-    return answers.route() instanceof Given<TopicRoute>
-        && answers.settings() instanceof Failed<GroupSettings> failed
+  private static boolean lacksOnlyTheGroup(BrokerResponses responses) {
+    return responses.route() instanceof Given<TopicRoute>
+        && responses.settings() instanceof Failed<GroupSettings> failed
         && failed.kind().isMissingGroup();
   }
 

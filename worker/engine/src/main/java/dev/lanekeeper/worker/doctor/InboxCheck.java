@@ -8,9 +8,9 @@ import java.util.List;
 /** Reports the size and growth rate of the inbox. */
 final class InboxCheck implements Check {
   private final SqlDatabase database;
-  private final Needs context;
+  private final CheckContext context;
 
-  InboxCheck(SqlDatabase database, Needs context) {
+  InboxCheck(SqlDatabase database, CheckContext context) {
     this.database = database;
     this.context = context;
   }

@@ -6,9 +6,9 @@ import java.util.Locale;
 
 /** Checks that a message's lease lasts at least as long as one statement may take. */
 final class InvisibleTimeCheck implements Check {
-  private final Needs context;
+  private final CheckContext context;
 
-  InvisibleTimeCheck(Needs context) {
+  InvisibleTimeCheck(CheckContext context) {
     this.context = context;
   }
 

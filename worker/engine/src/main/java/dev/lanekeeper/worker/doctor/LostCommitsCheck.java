@@ -12,7 +12,8 @@ import org.jdbi.v3.core.Handle;
  * Reports lost commits, and set-ups in which workers can miss them. A loss does not prevent a
  * start: the worker starts paused, and may be the one that rewinds.
  */
-record LostCommitsCheck(SqlDatabase database, Needs context, boolean starting) implements Check {
+record LostCommitsCheck(SqlDatabase database, CheckContext context, boolean starting)
+    implements Check {
 
   @Override
   public String name() {

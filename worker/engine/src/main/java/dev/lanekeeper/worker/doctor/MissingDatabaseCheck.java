@@ -4,9 +4,9 @@ import java.util.List;
 
 /** Reports that the embedded database's file does not exist yet. */
 final class MissingDatabaseCheck implements Check {
-  private final Needs context;
+  private final CheckContext context;
 
-  MissingDatabaseCheck(Needs context) {
+  MissingDatabaseCheck(CheckContext context) {
     this.context = context;
   }
 

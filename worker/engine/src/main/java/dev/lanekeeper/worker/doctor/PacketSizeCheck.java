@@ -22,7 +22,7 @@ final class PacketSizeCheck implements Check {
 
   @Override
   public List<Finding> examine() {
-    return database.reading().withHandle(Dialect.of(database.engine())::maxPacketBytes).stream()
+    return database.reading().withHandle(Dialect.of(database.product())::maxPacketBytes).stream()
         .mapToObj(this::finding)
         .toList();
   }

@@ -9,9 +9,9 @@ import java.util.Locale;
 /** Checks that both the pool and the server allow enough connections for all handlers. */
 final class PoolCheck implements Check {
   private final SqlDatabase database;
-  private final Needs context;
+  private final CheckContext context;
 
-  PoolCheck(SqlDatabase database, Needs context) {
+  PoolCheck(SqlDatabase database, CheckContext context) {
     this.database = database;
     this.context = context;
   }
@@ -23,7 +23,7 @@ final class PoolCheck implements Check {
 
   @Override
   public List<Finding> examine() {
-    Dialect dialect = Dialect.of(database.engine());
+    Dialect dialect = Dialect.of(database.product());
     List<Finding> findings = new ArrayList<>();
     if (dialect.hasOneTransactionAtATime()) {
       if (context.concurrency() > 1) {

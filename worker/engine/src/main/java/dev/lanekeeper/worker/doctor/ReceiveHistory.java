@@ -9,9 +9,9 @@ import java.util.function.BooleanSupplier;
  */
 public final class ReceiveHistory implements BooleanSupplier {
   private final SqlDatabase database;
-  private final Needs context;
+  private final CheckContext context;
 
-  public ReceiveHistory(SqlDatabase database, Needs context) {
+  public ReceiveHistory(SqlDatabase database, CheckContext context) {
     this.database = database;
     this.context = context;
   }

@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.doctor;
 import dev.lanekeeper.program.broker.Mqadmin;
 import dev.lanekeeper.program.broker.NameServers;
 import dev.lanekeeper.worker.backlog.TopicReader;
-import dev.lanekeeper.worker.backlog.TopicReader.Kept;
+import dev.lanekeeper.worker.backlog.TopicReader.BrokerRetention;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
@@ -21,9 +21,9 @@ final class RetentionCheck implements Check {
   private static final String WHY =
       "the broker deletes messages after this time, and a message can arrive again until then";
 
-  private final Needs context;
+  private final CheckContext context;
 
-  RetentionCheck(Needs context) {
+  RetentionCheck(CheckContext context) {
     this.context = context;
   }
 
@@ -52,8 +52,8 @@ final class RetentionCheck implements Check {
   private Finding queryBrokers(NameServers nameServers) {
     try {
       return new TopicReader(nameServers, context.topic(), context.consumerGroup())
-          .kept().stream()
-              .max(Comparator.comparing(Kept::time))
+          .retentionTimes().stream()
+              .max(Comparator.comparing(BrokerRetention::time))
               .map(this::evaluate)
               .orElseGet(() -> unknown("no broker has the topic"));
     } catch (IOException failure) {
@@ -61,7 +61,7 @@ final class RetentionCheck implements Check {
     }
   }
 
-  Finding evaluate(Kept longest) {
+  Finding evaluate(BrokerRetention longest) {
     Duration latest = longest.time().plus(DELETION_INTERVAL);
     long hours = longest.time().toHours();
     boolean outlasts =

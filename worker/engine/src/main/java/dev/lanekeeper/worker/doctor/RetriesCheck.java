@@ -1,10 +1,10 @@
 package dev.lanekeeper.worker.doctor;
 
-import dev.lanekeeper.program.broker.Answer;
-import dev.lanekeeper.program.broker.Answer.Failed;
-import dev.lanekeeper.program.broker.Answer.Given;
 import dev.lanekeeper.program.broker.GroupSettings;
 import dev.lanekeeper.program.broker.Mqadmin;
+import dev.lanekeeper.program.broker.ProbeResult;
+import dev.lanekeeper.program.broker.ProbeResult.Failed;
+import dev.lanekeeper.program.broker.ProbeResult.Given;
 import java.util.List;
 import java.util.Locale;
 
@@ -18,11 +18,11 @@ final class RetriesCheck implements Check {
   /** The maximum of ApsaraMQ and TDMQ. */
   private static final int SUFFICIENT_RETRIES = 1000;
 
-  private final BrokerAnswers answers;
-  private final Needs context;
+  private final BrokerResponses responses;
+  private final CheckContext context;
 
-  RetriesCheck(BrokerAnswers answers, Needs context) {
-    this.answers = answers;
+  RetriesCheck(BrokerResponses responses, CheckContext context) {
+    this.responses = responses;
     this.context = context;
   }
 
@@ -33,7 +33,7 @@ final class RetriesCheck implements Check {
 
   @Override
   public List<Finding> examine() {
-    Answer<GroupSettings> settings = answers.settings();
+    ProbeResult<GroupSettings> settings = responses.settings();
     return List.of(
         settings instanceof Given<GroupSettings> given
             ? examine(given.value())

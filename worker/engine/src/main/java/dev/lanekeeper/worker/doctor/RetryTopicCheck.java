@@ -18,10 +18,10 @@ final class RetryTopicCheck implements Check {
   private static final int MAX_INSPECTED_MESSAGES = 1000;
   private static final String CONSEQUENCE = "ordered receives never read the retry topic";
 
-  private final Needs needs;
+  private final CheckContext checkContext;
 
-  RetryTopicCheck(Needs needs) {
-    this.needs = needs;
+  RetryTopicCheck(CheckContext checkContext) {
+    this.checkContext = checkContext;
   }
 
   @Override
@@ -31,13 +31,13 @@ final class RetryTopicCheck implements Check {
 
   @Override
   public List<Finding> examine() {
-    return needs.nameServers().map(this::examine).stream().toList();
+    return checkContext.nameServers().map(this::examine).stream().toList();
   }
 
   private Finding examine(NameServers nameServers) {
     try {
       List<RetryQueue> queues =
-          new RetryTopicReader(nameServers, needs.topic(), needs.consumerGroup())
+          new RetryTopicReader(nameServers, checkContext.topic(), checkContext.consumerGroup())
               .read(MAX_INSPECTED_MESSAGES);
       return queues.isEmpty()
           ? Finding.ok(name(), "no message waits in it")

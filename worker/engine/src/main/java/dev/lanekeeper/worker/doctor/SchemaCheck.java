@@ -11,9 +11,9 @@ import java.util.stream.Collectors;
 /** Checks that the schema is current and complete. */
 final class SchemaCheck implements Check {
   private final SqlDatabase database;
-  private final Needs context;
+  private final CheckContext context;
 
-  SchemaCheck(SqlDatabase database, Needs context) {
+  SchemaCheck(SqlDatabase database, CheckContext context) {
     this.database = database;
     this.context = context;
   }
@@ -45,14 +45,15 @@ final class SchemaCheck implements Check {
         missing.isEmpty()
             ? Finding.ok(
                 name(),
-                (schema.isNewer() ? "newer and compatible, " : "current, ") + schema.place())
+                (schema.isNewer() ? "newer and compatible, " : "current, ")
+                    + schema.describeLocation())
             : incomplete(schema, missing));
   }
 
   private Finding notMigrated(Schema schema, int pending) {
     String what = "the schema lacks " + CountText.of(pending, "migration");
     String why = "the worker's statements need them";
-    List<String> others = schema.others();
+    List<String> others = schema.otherSchemas();
     if (!others.isEmpty()) {
       return Finding.error(
           name(),
@@ -69,7 +70,7 @@ final class SchemaCheck implements Check {
   private Finding incomplete(Schema schema, List<SchemaPart> missing) {
     String what =
         "missing "
-            + schema.place()
+            + schema.describeLocation()
             + ": "
             + missing.stream().map(SchemaPart::toString).collect(Collectors.joining(", "));
     String remedy = "restore the database, or create them as the migrations in sql/ do";

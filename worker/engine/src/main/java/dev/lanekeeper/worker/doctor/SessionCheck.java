@@ -27,7 +27,7 @@ final class SessionCheck implements Check {
 
   SessionCheck(SqlDatabase database) {
     this.database = database;
-    this.dialect = Dialect.of(database.engine());
+    this.dialect = Dialect.of(database.product());
   }
 
   @Override

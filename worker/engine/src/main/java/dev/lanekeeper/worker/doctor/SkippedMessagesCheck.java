@@ -14,9 +14,9 @@ import java.util.Locale;
  */
 final class SkippedMessagesCheck implements Check {
   private final NameServers nameServers;
-  private final Needs context;
+  private final CheckContext context;
 
-  SkippedMessagesCheck(NameServers nameServers, Needs context) {
+  SkippedMessagesCheck(NameServers nameServers, CheckContext context) {
     this.nameServers = nameServers;
     this.context = context;
   }

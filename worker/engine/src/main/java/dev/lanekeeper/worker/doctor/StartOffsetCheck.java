@@ -12,9 +12,9 @@ import java.util.function.BooleanSupplier;
  */
 final class StartOffsetCheck implements Check {
   private final BooleanSupplier receivedBefore;
-  private final Needs context;
+  private final CheckContext context;
 
-  StartOffsetCheck(BooleanSupplier receivedBefore, Needs context) {
+  StartOffsetCheck(BooleanSupplier receivedBefore, CheckContext context) {
     this.receivedBefore = receivedBefore;
     this.context = context;
   }

@@ -1,10 +1,10 @@
 package dev.lanekeeper.worker.doctor;
 
-import dev.lanekeeper.program.broker.Answer;
-import dev.lanekeeper.program.broker.Answer.Failed;
-import dev.lanekeeper.program.broker.Answer.Given;
 import dev.lanekeeper.program.broker.ClientFailure;
 import dev.lanekeeper.program.broker.Mqadmin;
+import dev.lanekeeper.program.broker.ProbeResult;
+import dev.lanekeeper.program.broker.ProbeResult.Failed;
+import dev.lanekeeper.program.broker.ProbeResult.Given;
 import dev.lanekeeper.program.broker.TopicRoute;
 import dev.lanekeeper.program.output.CountText;
 import java.util.List;
@@ -18,11 +18,11 @@ final class TopicCheck implements Check {
   private static final String FIFO = "FIFO";
   private static final String NORMAL = "NORMAL";
 
-  private final BrokerAnswers answers;
-  private final Needs context;
+  private final BrokerResponses responses;
+  private final CheckContext context;
 
-  TopicCheck(BrokerAnswers answers, Needs context) {
-    this.answers = answers;
+  TopicCheck(BrokerResponses responses, CheckContext context) {
+    this.responses = responses;
     this.context = context;
   }
 
@@ -33,7 +33,7 @@ final class TopicCheck implements Check {
 
   @Override
   public List<Finding> examine() {
-    Answer<TopicRoute> route = answers.route();
+    ProbeResult<TopicRoute> route = responses.route();
     if (route instanceof Given<TopicRoute> given) {
       return List.of(examine(given.value()));
     }

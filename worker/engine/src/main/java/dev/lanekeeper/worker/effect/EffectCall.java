@@ -71,7 +71,8 @@ final class EffectCall {
           HandlerCode.timed(listeners, () -> handler.call(message, key.idempotencyKey()));
       faults.passed(Step.EFFECT_CALLED);
       listeners.notifyListeners(listener -> listener.effect(message, EffectOutcome.HAPPENED));
-      return new EffectResult(message, EffectResult.Source.CALL, epoch, result.map(Results::kept));
+      return new EffectResult(
+          message, EffectResult.Source.CALL, epoch, result.map(HandlerResults::storable));
     } catch (InterruptedException interrupted) {
       // The interrupt flag stays cleared, because H2 would close its file during the next write.
       Exception failure = new EnvironmentException("the call was interrupted", null, interrupted);

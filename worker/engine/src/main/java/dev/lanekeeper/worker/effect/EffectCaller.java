@@ -135,7 +135,7 @@ public final class EffectCaller {
               message,
               EffectResult.Source.RECONCILIATION,
               epoch,
-              answer.result().map(Results::kept));
+              answer.result().map(HandlerResults::storable));
       case DID_NOT_HAPPEN -> callAgain(message, epoch, ifStillNext, false);
       case UNKNOWN -> throw unknown(message, "the handler does not know");
     };

@@ -43,7 +43,7 @@ public record EffectResult(Message message, Source source, long epoch, Optional<
     };
   }
 
-  public boolean isOnRecord() {
+  public boolean isRecorded() {
     return source == Source.RECORD;
   }
 }

@@ -106,7 +106,7 @@ public final class FailureClassifier {
   }
 
   /** Returns the retry delay that the handler requested, if any. */
-  public Optional<Duration> delayAskedFor(Throwable failure) {
+  public Optional<Duration> requestedDelay(Throwable failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof TryAgainException again) {
         return again.delay();

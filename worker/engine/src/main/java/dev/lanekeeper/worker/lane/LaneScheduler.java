@@ -88,24 +88,24 @@ public final class LaneScheduler {
   }
 
   /** Submits one message, which is never deferred. */
-  public CompletableFuture<Outcome> submit(Delivered message) {
+  public CompletableFuture<Outcome> submit(DeliveredMessage message) {
     return submit(List.of(message)).outcomes().get(0);
   }
 
   /** Submits messages in their order. All are in their lanes before the first one starts. */
-  public Batch submit(List<Delivered> messages) {
+  public Batch submit(List<DeliveredMessage> messages) {
     List<MessageTask> tasks = messages.stream().map(this::task).toList();
     Batch batch = new Batch(tasks, lanes, capacity, processing.deferrals(), settings, nanoTime);
     lanes.add(tasks);
     return batch;
   }
 
-  private MessageTask task(Delivered delivered) {
+  private MessageTask task(DeliveredMessage delivered) {
     RawMessage raw = processing.processor().grouped(delivered.raw());
     return new MessageTask(
         new GroupKey(consumerGroup, raw.topic(), raw.messageGroup()),
         raw,
-        crashDetection.begin(raw, delivered.isOurs()),
+        crashDetection.begin(raw, delivered.hasLease()),
         delivered.trace());
   }
 

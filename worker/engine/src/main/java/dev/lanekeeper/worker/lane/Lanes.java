@@ -239,7 +239,7 @@ final class Lanes {
             .toList();
     if (isHalted()
         || unsettled.stream()
-            .anyMatch(message -> message.outcome().isDone() || !message.state().isOurs())
+            .anyMatch(message -> message.outcome().isDone() || !message.state().hasLease())
         || !byGroup(unsettled).entrySet().stream()
             .allMatch(group -> lane(group.getKey()).mayDefer(group.getValue()))
         || freeBytes() <= 0) {

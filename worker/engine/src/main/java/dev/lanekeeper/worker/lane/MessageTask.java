@@ -45,7 +45,7 @@ final class MessageTask implements LaneTask {
   }
 
   boolean mayShare() {
-    return state.mayShare() && state.isOurs();
+    return state.mayShare() && state.hasLease();
   }
 
   /** Returns the answer for the broker. A deferred message has it before its last attempt. */

@@ -103,7 +103,7 @@ final class TurnRunner {
 
   private void attempt(
       Lanes.Turn turn, ProcessingState state, HandlerSlot slot, Supplier<Outcome> attempt) {
-    if (!throttle.awaitStart(slot) || !state.isOurs()) {
+    if (!throttle.awaitStart(slot) || !state.hasLease()) {
       processing.processor().handBack(state);
       lanes.end(turn, new Outcome.Nothing());
       return;

@@ -42,7 +42,8 @@ public final class ErrorText {
     boolean deliberate =
         error instanceof RejectedMessageException || error instanceof TryAgainException;
     String trace = deliberate ? "" : STACK_TRACE_HEADING + StackTraceText.of(error);
-    return fitting(text.substring(0, Math.min(text.length(), MAX_LENGTH - trace.length())) + trace);
+    return storable(
+        text.substring(0, Math.min(text.length(), MAX_LENGTH - trace.length())) + trace);
   }
 
   /** Returns the stack trace of a recorded error, if it has one. */
@@ -95,7 +96,7 @@ public final class ErrorText {
   }
 
   /** Cuts a text to the length of an error column, and replaces NUL, which PostgreSQL refuses. */
-  public static String fitting(String text) {
+  public static String storable(String text) {
     String clean = text.replace('\0', ' ');
     return clean.length() <= MAX_LENGTH ? clean : clean.substring(0, MAX_LENGTH);
   }

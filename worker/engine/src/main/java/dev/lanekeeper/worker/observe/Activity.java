@@ -22,7 +22,7 @@ final class Activity {
   }
 
   /** Resets the idle times when receiving starts. */
-  void begins() {
+  void receivingStarted() {
     lastDelivery.set(nanoTime.getAsLong());
     lastReceive.set(nanoTime.getAsLong());
   }
@@ -51,7 +51,7 @@ final class Activity {
   }
 
   /** Returns the nanoseconds since a receive returned. */
-  long sinceSignOfLife() {
+  long sinceReceive() {
     return nanoTime.getAsLong() - lastReceive.get();
   }
 

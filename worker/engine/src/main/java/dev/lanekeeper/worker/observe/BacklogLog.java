@@ -30,7 +30,7 @@ public final class BacklogLog implements BlockedQueues.Listener {
   }
 
   @Override
-  public void moves(QueueState queue, Duration after) {
+  public void unblocked(QueueState queue, Duration after) {
     LogEvent.QUEUE_MOVES
         .line()
         .addKeyValue("topic", topic)

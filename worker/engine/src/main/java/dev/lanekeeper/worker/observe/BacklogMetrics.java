@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 public final class BacklogMetrics {
   private BacklogMetrics() {}
 
-  public static void show(
+  public static void registerGauges(
       MeterRegistry registry,
       BlockedQueues queues,
       Supplier<OptionalLong> retryBacklog,

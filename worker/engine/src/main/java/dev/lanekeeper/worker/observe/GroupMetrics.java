@@ -27,13 +27,13 @@ public final class GroupMetrics {
   }
 
   /** Updates the gauges with new counts. */
-  public void show(GroupCounts latest) {
+  public void update(GroupCounts latest) {
     countedAt = System.nanoTime();
     counts = latest;
   }
 
   /** Sets the number of groups that are still parked after their last automatic redrive. */
-  public void showExhaustedRedrives(long groups) {
+  public void setExhaustedRedrives(long groups) {
     exhaustedRedrives = groups;
   }
 

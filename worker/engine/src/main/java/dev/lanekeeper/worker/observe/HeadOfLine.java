@@ -29,7 +29,7 @@ public record HeadOfLine(List<Head> heads) {
   private static final String DEFERRED = "deferred";
 
   /** The maximum number of groups in the list. */
-  public static final int SHOWN = 50;
+  public static final int MAX_GROUPS = 50;
 
   /**
    * The first unsettled message of a group.
@@ -128,7 +128,7 @@ public record HeadOfLine(List<Head> heads) {
     return new HeadOfLine(
         heads.values().stream()
             .sorted(Comparator.comparing(Head::waited).reversed())
-            .limit(SHOWN)
+            .limit(MAX_GROUPS)
             .toList());
   }
 

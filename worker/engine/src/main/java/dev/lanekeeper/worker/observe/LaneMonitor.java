@@ -29,7 +29,7 @@ public final class LaneMonitor implements ProcessListener {
   }
 
   /** Registers the gauges. */
-  public void show(Processing processing) {
+  public void registerGauges(Processing processing) {
     Supplier<DeferredBacklog> backlog = processing.deferrals()::backlog;
     Metric.DEFERRED.gauge(registry, () -> backlog.get().messages());
     Metric.DEFERRED_GROUPS.gauge(registry, () -> backlog.get().groups().size());

@@ -27,7 +27,7 @@ public final class OrderMonitor implements OrderListener {
   }
 
   /** Registers the gauge of stored messages. */
-  public void show(QueueOrder order) {
+  public void registerGauges(QueueOrder order) {
     Metric.UNORDERED_STORED.gauge(registry, order::storedCount);
   }
 

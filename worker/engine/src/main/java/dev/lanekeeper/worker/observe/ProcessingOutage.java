@@ -17,7 +17,7 @@ public final class ProcessingOutage implements ProcessListener {
 
   @Override
   public void settled(RawMessage raw, int attempt, Outcome.Settled outcome) {
-    settling.worked();
+    settling.succeeded();
   }
 
   @Override

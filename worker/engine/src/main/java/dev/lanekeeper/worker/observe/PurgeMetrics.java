@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.observe;
 
-import dev.lanekeeper.worker.retention.Purged;
+import dev.lanekeeper.worker.retention.PurgeResult;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 
@@ -17,7 +17,7 @@ public final class PurgeMetrics {
   }
 
   /** Counts one batch. */
-  public void count(Purged purged) {
+  public void count(PurgeResult purged) {
     inboxRows.increment(purged.inboxRows());
     groups.increment(purged.groups());
     effects.increment(purged.effects());

@@ -13,7 +13,7 @@ public final class ReceiveOutage implements ReceiveListener {
 
   @Override
   public void received(int messages) {
-    receiving.worked();
+    receiving.succeeded();
   }
 
   @Override

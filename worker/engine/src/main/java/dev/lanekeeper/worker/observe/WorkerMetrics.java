@@ -115,7 +115,7 @@ public final class WorkerMetrics implements ProcessListener, ReceiveListener {
     this.handlerTime = Metric.HANDLER.timer(registry);
     this.endToEndTime = Metric.END_TO_END.timer(registry);
     Metric.LAG.gauge(registry, () -> lagMillis.doubleValue() / 1000);
-    Metric.RECEIVE_IDLE.gauge(registry, () -> activity.sinceSignOfLife() / 1e9);
+    Metric.RECEIVE_IDLE.gauge(registry, () -> activity.sinceReceive() / 1e9);
   }
 
   private static String lower(Enum<?> value) {
@@ -123,19 +123,19 @@ public final class WorkerMetrics implements ProcessListener, ReceiveListener {
   }
 
   /** Registers the gauges for the numbers of lanes and busy lanes. */
-  public void showLanes(MeterRegistry registry, IntSupplier lanes, IntSupplier busy) {
+  public void registerLaneGauges(MeterRegistry registry, IntSupplier lanes, IntSupplier busy) {
     Metric.LANES.gauge(registry, lanes::getAsInt);
     Metric.LANES_BUSY.gauge(registry, busy::getAsInt);
   }
 
   /** Registers a gauge that shows whether an outage is open. */
-  public void showOutage(
+  public void registerOutageGauge(
       MeterRegistry registry, CircuitBreaker.Side side, BooleanSupplier isOutage) {
     Metric.OUTAGE.gauge(registry, () -> isOutage.getAsBoolean() ? 1 : 0, lower(side));
   }
 
   /** Registers a gauge that shows whether an operator has paused the consumer group. */
-  public void showPause(MeterRegistry registry, BooleanSupplier isPaused) {
+  public void registerPauseGauge(MeterRegistry registry, BooleanSupplier isPaused) {
     Metric.PAUSED.gauge(registry, () -> isPaused.getAsBoolean() ? 1 : 0);
   }
 
@@ -145,8 +145,8 @@ public final class WorkerMetrics implements ProcessListener, ReceiveListener {
   }
 
   /** Resets the idle times when receiving starts. */
-  public void receivingBegins() {
-    activity.begins();
+  public void receivingStarted() {
+    activity.receivingStarted();
   }
 
   /** Returns the nanoseconds since a message was delivered or settled. */

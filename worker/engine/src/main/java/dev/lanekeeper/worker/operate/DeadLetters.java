@@ -86,7 +86,7 @@ public final class DeadLetters {
             handle
                 .createQuery(OPEN)
                 .bind("consumer_group", consumerGroup)
-                .map((row, context) -> HeldRow.placed(row))
+                .map((row, context) -> HeldRow.readWithoutAttempt(row))
                 .map(row -> new DeadLetter(key(consumerGroup, row), row, Optional.empty()))
                 .list());
   }
@@ -110,7 +110,7 @@ public final class DeadLetters {
         handle ->
             Columns.bindGroup(handle.createQuery(ONE), key)
                 .bind("position", position)
-                .map((row, context) -> HeldRow.placed(row))
+                .map((row, context) -> HeldRow.readWithoutAttempt(row))
                 .findOne()
                 .map(row -> new DeadLetter(key, row, actions.discard(handle, key, position))));
   }

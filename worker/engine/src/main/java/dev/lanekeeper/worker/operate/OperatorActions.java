@@ -63,7 +63,7 @@ public final class OperatorActions {
     return Columns.bindGroup(handle.createUpdate(RECORD), key)
         .bind("action", action.label())
         .bind("author", operator.author())
-        .bind("reason", ErrorText.fitting(operator.reason()))
+        .bind("reason", ErrorText.storable(operator.reason()))
         .bind("messages", messages)
         .executeAndReturnGeneratedKeys("number")
         .mapTo(Long.class)

@@ -52,7 +52,7 @@ public final class Rewind {
   public record Step(String queue, long next, long target, long deleted) {
 
     /** Returns the number of messages that will be redelivered. */
-    public long again() {
+    public long redeliveries() {
       return next - target;
     }
   }
@@ -65,7 +65,7 @@ public final class Rewind {
   public record Plan(List<Step> steps, Optional<String> retentionWarning) {
 
     public long again() {
-      return steps.stream().mapToLong(Step::again).sum();
+      return steps.stream().mapToLong(Step::redeliveries).sum();
     }
 
     public long deleted() {

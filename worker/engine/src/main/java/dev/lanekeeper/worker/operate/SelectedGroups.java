@@ -15,7 +15,8 @@ import org.jdbi.v3.core.Jdbi;
  * since the selection is skipped, because it may have another head. Thread-safe.
  */
 public final class SelectedGroups {
-  public static final String LEFT_ALONE = "left alone, since it changed after it was selected";
+  public static final String CHANGED_SINCE_SELECTION =
+      "left alone, since it changed after it was selected";
 
   private static final GroupHeads HEADS = new GroupHeads();
 
@@ -70,7 +71,7 @@ public final class SelectedGroups {
           handle ->
               isUnchanged(handle, group)
                   ? new Result(key, true, change.make(handle, key))
-                  : new Result(key, false, LEFT_ALONE));
+                  : new Result(key, false, CHANGED_SINCE_SELECTION));
     } catch (NotPossibleException notPossible) {
       return new Result(key, false, notPossible.getMessage());
     }

@@ -1,7 +1,7 @@
 package dev.lanekeeper.worker.order;
 
 import dev.lanekeeper.worker.consumer.ConsumerPauses;
-import dev.lanekeeper.worker.lane.Delivered;
+import dev.lanekeeper.worker.lane.DeliveredMessage;
 import dev.lanekeeper.worker.lane.LaneScheduler;
 import dev.lanekeeper.worker.process.Outcome;
 import dev.lanekeeper.worker.store.QueueKey;
@@ -189,7 +189,7 @@ public final class UnorderedReplay implements Runnable {
         lanes
             .submit(
                 ready.stream()
-                    .map(next -> new Delivered(next.entry().message(), () -> true))
+                    .map(next -> new DeliveredMessage(next.entry().message(), () -> true))
                     .toList())
             .outcomes();
     running.put(

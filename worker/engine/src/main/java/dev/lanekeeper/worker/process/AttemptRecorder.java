@@ -66,7 +66,7 @@ final class AttemptRecorder {
    */
   Optional<Outcome> start(
       Handle handle, Candidate candidate, MessageGroup group, ProcessingState state) {
-    AttemptCounter.Known known = candidate.attempts().read(handle);
+    AttemptCounter.RecordedAttempts known = candidate.attempts().read(handle);
     boolean mayHaveCrashed = known.started() > state.used();
     if (known.attemptOwner().is(self) && mayHaveCrashed) {
       // Reuse the recorded attempt: its commit was in doubt, or its release is still pending.
@@ -115,7 +115,7 @@ final class AttemptRecorder {
     return Optional.empty();
   }
 
-  private static String unfinishedAttemptError(AttemptCounter.Known known) {
+  private static String unfinishedAttemptError(AttemptCounter.RecordedAttempts known) {
     return "attempt "
         + known.started()
         + " did not end: the worker stopped or crashed"

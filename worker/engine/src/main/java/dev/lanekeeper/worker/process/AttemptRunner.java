@@ -61,7 +61,7 @@ final class AttemptRunner {
     this.failures = failures;
     this.partialCommits = partialCommits;
     this.listeners = listeners;
-    this.spans = traces.areOn() ? new AttemptSpans(traces) : null;
+    this.spans = traces.isEnabled() ? new AttemptSpans(traces) : null;
     this.faults = faults;
   }
 

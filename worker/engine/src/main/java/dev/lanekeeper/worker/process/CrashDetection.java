@@ -26,12 +26,12 @@ public final class CrashDetection {
   /**
    * Returns the initial state of a delivered message.
    *
-   * @param isOurs whether this worker still has the message's lease
+   * @param hasLease whether this worker still has the message's lease
    */
-  public ProcessingState begin(RawMessage raw, BooleanSupplier isOurs) {
+  public ProcessingState begin(RawMessage raw, BooleanSupplier hasLease) {
     long delivered = nanoTime.getAsLong();
     return new ProcessingState(
-        isSuspect(raw), isOurs, () -> Duration.ofNanos(nanoTime.getAsLong() - delivered));
+        isSuspect(raw), hasLease, () -> Duration.ofNanos(nanoTime.getAsLong() - delivered));
   }
 
   /**

@@ -94,7 +94,9 @@ final class FailureHandler {
   private FailureClassifier.Kind kind(ProcessingState state, Throwable failure) {
     FailureClassifier.Kind kind = classifier.classify(failure);
     if (kind == FailureClassifier.Kind.ENVIRONMENT && classifier.isCutOff(failure)) {
-      return state.timeoutStreak().isOwnFault(settled.sum()) ? FailureClassifier.Kind.FAILED : kind;
+      return state.timeoutStreak().recordTimeout(settled.sum())
+          ? FailureClassifier.Kind.FAILED
+          : kind;
     }
     resetCutOffs(state, failure);
     return kind;
@@ -122,7 +124,7 @@ final class FailureHandler {
       return retryPolicy.delayAfter(1); // Each pooled connection can fail once.
     }
     return classifier
-        .delayAskedFor(failure)
+        .requestedDelay(failure)
         .map(retryPolicy::bounded)
         .orElseGet(() -> retryPolicy.delayAfter(failures));
   }

@@ -8,7 +8,7 @@ import dev.lanekeeper.worker.effect.EffectCaller;
 import dev.lanekeeper.worker.effect.EffectCaller.ClaimAttempt;
 import dev.lanekeeper.worker.effect.EffectResult;
 import dev.lanekeeper.worker.effect.HandlerCode;
-import dev.lanekeeper.worker.effect.Results;
+import dev.lanekeeper.worker.effect.HandlerResults;
 import dev.lanekeeper.worker.fault.FaultPoints;
 import dev.lanekeeper.worker.fault.Step;
 import dev.lanekeeper.worker.store.Attempts;
@@ -82,7 +82,7 @@ final class HandlerInvoker {
             (handle, group) -> {
               Optional<Outcome> other = candidate.settleUnlessNext(handle, group);
               if (other.isEmpty()) {
-                state.requireOurs();
+                state.requireLease();
                 claimed.set(effects.claim(handle, message));
               }
               return other;
@@ -115,7 +115,7 @@ final class HandlerInvoker {
           if (message.settleUnlessNext(handle, group).isPresent()) {
             throw ClaimedEffectException.changed(); // Rolls back; the next attempt settles it.
           }
-          state.requireOurs();
+          state.requireLease();
           return claim.in(handle);
         });
   }
@@ -165,7 +165,7 @@ final class HandlerInvoker {
     Message message = incoming.message().withAttempt(state.current());
     Optional<EffectResult> effect = state.effect();
     if (effect.isEmpty()) {
-      state.requireOurs();
+      state.requireLease();
     }
     state.reachHandler();
     Callable<Optional<String>> code =
@@ -207,7 +207,7 @@ final class HandlerInvoker {
   }
 
   private static String storable(String result) {
-    Results.problem(result)
+    HandlerResults.problem(result)
         .ifPresent(
             problem -> {
               throw new IllegalStateException(problem);

@@ -40,7 +40,7 @@ final class InboxTransaction {
   private final MessageGroups groupRows = new MessageGroups();
   private final LockedGroups groups;
   private final FailurePolicy policy;
-  private final DeadLetter deadLetter;
+  private final DeadLetterPolicy deadLetter;
   private final ReorderCheck reorderCheck;
   private final Processing.Rules rules;
   private final Listeners<ProcessListener> listeners;
@@ -53,7 +53,7 @@ final class InboxTransaction {
   InboxTransaction(
       LockedGroups groups,
       FailurePolicy policy,
-      DeadLetter deadLetter,
+      DeadLetterPolicy deadLetter,
       ReorderCheck reorderCheck,
       Processing.Rules rules,
       Listeners<ProcessListener> listeners,
@@ -136,7 +136,8 @@ final class InboxTransaction {
       return Optional.empty();
     }
     recordSkipped(handle, rules.inboxBody().of(message), Fate.IGNORED);
-    return Optional.of(new Outcome.Skipped(Fate.IGNORED, groups.pass(handle, message, group)));
+    return Optional.of(
+        new Outcome.Skipped(Fate.IGNORED, groups.advancePast(handle, message, group)));
   }
 
   /**
@@ -212,7 +213,7 @@ final class InboxTransaction {
 
   private boolean skipDuplicate(Handle handle, IncomingMessage message, MessageGroup group) {
     return switch (group.state()) {
-      case OPEN, WAITING -> groups.pass(handle, message, group);
+      case OPEN, WAITING -> groups.advancePast(handle, message, group);
       case PARKED, PAUSED -> {
         groups.advance(handle, message.key(), message.message().sequence().orElseThrow());
         yield false;
@@ -275,13 +276,13 @@ final class InboxTransaction {
   private Outcome recordApplied(
       Handle handle, IncomingMessage message, MessageGroup group, int attempt) {
     inbox.settle(handle, rules.inboxBody().of(message), Fate.APPLIED, attempt);
-    return new Outcome.Applied(groups.pass(handle, message, group));
+    return new Outcome.Applied(groups.advancePast(handle, message, group));
   }
 
   /** Settles a held message as a duplicate of one that was settled in the meantime. */
   Outcome drop(Handle handle, IncomingMessage message, MessageGroup group, KnownMessage known) {
     history.record(handle, message, GroupEvent.DUPLICATE, "held", 0, "");
-    return new Outcome.Duplicate(known.result(), groups.pass(handle, message, group));
+    return new Outcome.Duplicate(known.result(), groups.advancePast(handle, message, group));
   }
 
   /** Settles the next message of a group without applying it. */

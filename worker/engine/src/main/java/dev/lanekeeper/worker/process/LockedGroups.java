@@ -86,7 +86,7 @@ final class LockedGroups {
    * @param group the group's row as it was before the message
    * @return whether held messages are left
    */
-  boolean pass(Handle handle, IncomingMessage message, MessageGroup group) {
+  boolean advancePast(Handle handle, IncomingMessage message, MessageGroup group) {
     GroupKey key = message.key();
     message
         .message()

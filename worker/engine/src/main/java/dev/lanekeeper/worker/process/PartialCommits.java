@@ -29,10 +29,10 @@ final class PartialCommits {
   private final HeldMessages heldMessages = new HeldMessages();
   private final MessageGroups groups = new MessageGroups();
   private final Jdbi jdbi;
-  private final Park park;
+  private final ParkPolicy park;
   private final PendingWrites pendingWrites;
 
-  PartialCommits(Jdbi jdbi, Park park, PendingWrites pendingWrites) {
+  PartialCommits(Jdbi jdbi, ParkPolicy park, PendingWrites pendingWrites) {
     this.jdbi = jdbi;
     this.park = park;
     this.pendingWrites = pendingWrites;

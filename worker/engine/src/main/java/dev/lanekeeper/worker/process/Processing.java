@@ -102,8 +102,8 @@ public record Processing(
     FailureHandler failures =
         new FailureHandler(new ConnectionLosses(jdbi, dialect), rules.retryPolicy(), listeners);
     LockedGroups groups = new LockedGroups(jdbi, listeners, faults);
-    DeadLetter deadLetter = new DeadLetter(groups, listeners);
-    Park park = new Park(groups, deadLetter, listeners, faults);
+    DeadLetterPolicy deadLetter = new DeadLetterPolicy(groups, listeners);
+    ParkPolicy park = new ParkPolicy(groups, deadLetter, listeners, faults);
     PartialCommits partialCommits = new PartialCommits(jdbi, park, pendingWrites);
     FailurePolicy policy =
         switch (rules.onExhausted()) {

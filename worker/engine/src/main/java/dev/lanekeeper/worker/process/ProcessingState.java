@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * on a message at a time.
  */
 public final class ProcessingState {
-  private final BooleanSupplier isOurs;
+  private final BooleanSupplier hasLease;
   private final Supplier<Duration> sinceDelivery;
   private @Nullable DedupKey dedupKey;
   private boolean cautious;
@@ -58,13 +58,13 @@ public final class ProcessingState {
    * Creates the state of a delivered message.
    *
    * @param cautious whether a process that died may have started the message before
-   * @param isOurs whether this worker still has the message's lease
+   * @param hasLease whether this worker still has the message's lease
    * @param sinceDelivery how long ago the message was delivered
    */
   public ProcessingState(
-      boolean cautious, BooleanSupplier isOurs, Supplier<Duration> sinceDelivery) {
+      boolean cautious, BooleanSupplier hasLease, Supplier<Duration> sinceDelivery) {
     this.cautious = cautious;
-    this.isOurs = isOurs;
+    this.hasLease = hasLease;
     this.sinceDelivery = sinceDelivery;
   }
 
@@ -73,8 +73,8 @@ public final class ProcessingState {
   }
 
   /** Returns whether the message has a valid lease, or needs none because it is deferred. */
-  public boolean isOurs() {
-    return deferred || isOurs.getAsBoolean();
+  public boolean hasLease() {
+    return deferred || hasLease.getAsBoolean();
   }
 
   /** Returns the message's row among the deferred ones, which may not be committed yet. */
@@ -129,8 +129,8 @@ public final class ProcessingState {
   }
 
   /** Throws if the lease has ended, which can happen while the transaction waits for a lock. */
-  void requireOurs() {
-    if (!isOurs()) {
+  void requireLease() {
+    if (!hasLease()) {
       throw new LostLeaseException();
     }
   }
@@ -250,7 +250,7 @@ public final class ProcessingState {
 
   /** Returns the effect if it has happened but is not yet recorded in the database. */
   Optional<EffectResult> unrecordedEffect() {
-    return effect().filter(happened -> !happened.isOnRecord());
+    return effect().filter(happened -> !happened.isRecorded());
   }
 
   /** Keeps the result of the effect, so that later attempts do not call again. */

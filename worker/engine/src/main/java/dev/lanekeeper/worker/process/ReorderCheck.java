@@ -24,10 +24,10 @@ final class ReorderCheck {
   private final HeldMessages heldMessages = new HeldMessages();
   private final GroupHistory history = new GroupHistory();
   private final OnReordered policy;
-  private final Park park;
+  private final ParkPolicy park;
   private final Listeners<ProcessListener> listeners;
 
-  ReorderCheck(OnReordered policy, Park park, Listeners<ProcessListener> listeners) {
+  ReorderCheck(OnReordered policy, ParkPolicy park, Listeners<ProcessListener> listeners) {
     this.policy = policy;
     this.park = park;
     this.listeners = listeners;

@@ -71,7 +71,7 @@ public final class SharedTransaction {
     this.faults = faults;
     this.rules = rules;
     // A traced message needs its own span around its transaction.
-    this.maxMessages = traces.areOn() ? 1 : rules.messagesPerTransaction();
+    this.maxMessages = traces.isEnabled() ? 1 : rules.messagesPerTransaction();
   }
 
   /** A message of a shared transaction, with its state. */

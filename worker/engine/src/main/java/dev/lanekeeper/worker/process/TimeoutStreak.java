@@ -23,7 +23,7 @@ final class TimeoutStreak {
    *
    * @param settledSoFar how many messages this process has settled
    */
-  boolean isOwnFault(long settledSoFar) {
+  boolean recordTimeout(long settledSoFar) {
     if (consecutiveTimeouts == 0) {
       settledAtFirstTimeout = settledSoFar;
     }

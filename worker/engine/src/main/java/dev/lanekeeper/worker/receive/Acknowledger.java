@@ -40,7 +40,8 @@ final class Acknowledger {
 
   /** Acknowledges messages of one receive call, and retries while their leases last. */
   void acknowledge(List<Delivery> deliveries) throws InterruptedException {
-    List<Span> spans = deliveries.stream().map(delivery -> delivery.trace().settling()).toList();
+    List<Span> spans =
+        deliveries.stream().map(delivery -> delivery.trace().startSettleSpan()).toList();
     IdentityHashMap<Delivery, CompletableFuture<Void>> answers = new IdentityHashMap<>();
     try {
       awaitAll(deliveries.stream().map(Delivery::release).toList());
@@ -90,7 +91,7 @@ final class Acknowledger {
   }
 
   private CompletableFuture<?> handBack(Delivery delivery) {
-    Span span = delivery.trace().settling();
+    Span span = delivery.trace().startSettleSpan();
     boolean wasOurs = delivery.isOurs();
     delivery.lease().ifPresent(Lease::end);
     if (!wasOurs) {

@@ -39,7 +39,7 @@ final class BrokerCalls {
     DeliveryCalls calls =
         new DeliveryCalls() {
           @Override
-          public CompletableFuture<Void> acknowledging(MessageView message) {
+          public CompletableFuture<Void> acknowledgeAsync(MessageView message) {
             return consumer.ackAsync(message);
           }
 
@@ -68,7 +68,7 @@ final class BrokerCalls {
     try {
       return batchAcknowledge.isPresent() && messages.size() > 1
           ? batchAcknowledge.get().send(messages)
-          : messages.stream().map(client::acknowledging).toList();
+          : messages.stream().map(client::acknowledgeAsync).toList();
     } catch (RuntimeException refused) {
       return Collections.nCopies(messages.size(), CompletableFuture.failedFuture(refused));
     }

@@ -66,7 +66,7 @@ public final class CircuitBreaker {
       }
     }
 
-    public void worked() {
+    public void succeeded() {
       own.end();
     }
   }
@@ -107,7 +107,7 @@ public final class CircuitBreaker {
   }
 
   /** Records a success. */
-  public void worked() {
+  public void succeeded() {
     if (failing) {
       end();
     }

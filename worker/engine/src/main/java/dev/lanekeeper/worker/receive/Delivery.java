@@ -1,7 +1,7 @@
 package dev.lanekeeper.worker.receive;
 
 import dev.lanekeeper.program.broker.Lease;
-import dev.lanekeeper.worker.lane.Delivered;
+import dev.lanekeeper.worker.lane.DeliveredMessage;
 import dev.lanekeeper.worker.message.RawMessage;
 import dev.lanekeeper.worker.trace.DeliveryTrace;
 import java.util.Optional;
@@ -16,12 +16,12 @@ import org.apache.rocketmq.client.apis.message.MessageView;
 record Delivery(MessageView view, RawMessage raw, Optional<Lease> lease, DeliveryTrace trace) {
 
   /** Returns the message in the form that lanes accept. */
-  Delivered forLane() {
-    return new Delivered(raw, this::isOurs, trace);
+  DeliveredMessage forLane() {
+    return new DeliveredMessage(raw, this::isOurs, trace);
   }
 
   boolean isOurs() {
-    return lease.isEmpty() || lease.get().isOurs();
+    return lease.isEmpty() || lease.get().isValid();
   }
 
   /** Stops extending the lease. The receipt handle may change until the result completes. */

@@ -74,7 +74,7 @@ final class Dispatcher {
       throws InterruptedException {
     Map<Optional<QueueKey>, List<Delivery>> queues = new LinkedHashMap<>();
     for (MessageView view : calls.admit(received)) {
-      RawMessage raw = Views.raw(view);
+      RawMessage raw = MessageViews.raw(view);
       queues
           .computeIfAbsent(ReceiptHandle.of(view).map(QueueKey::of), queue -> new ArrayList<>())
           .add(

@@ -120,7 +120,7 @@ public final class OrderFilter implements DeliveryFilter {
       throws InterruptedException {
     List<Entry> entries =
         IntStream.range(0, batch.size())
-            .mapToObj(i -> Entry.of(handles.get(i), Views.raw(batch.get(i))))
+            .mapToObj(i -> Entry.of(handles.get(i), MessageViews.raw(batch.get(i))))
             .toList();
     List<Lease> leases = batch.stream().map(message -> lease(message, calls)).toList();
     try {
@@ -149,7 +149,7 @@ public final class OrderFilter implements DeliveryFilter {
       throws InterruptedException {
     boolean accepted = false;
     for (int attempt = 0; attempt < MAX_ACKNOWLEDGE_ATTEMPTS && !accepted; attempt++) {
-      accepted = awaitAll(batch.stream().map(calls::acknowledging).toList());
+      accepted = awaitAll(batch.stream().map(calls::acknowledgeAsync).toList());
     }
     Acknowledgement result = accepted ? Acknowledgement.ACCEPTED : Acknowledgement.REFUSED;
     batch.forEach(message -> listeners.notifyListeners(listener -> listener.acknowledged(result)));

@@ -20,7 +20,7 @@ public record PositionReporter(DeliveryFilter filter, LossGuard guard) implement
     List<MessageView> admitted = filter.admit(batch, calls);
     Set<String> queues = new HashSet<>();
     for (MessageView message : admitted) {
-      Views.queueOffset(message)
+      MessageViews.queueOffset(message)
           .filter(offset -> queues.add(offset.queue()))
           .ifPresent(
               first -> guard.delivered(first, Instant.ofEpochMilli(message.getBornTimestamp())));

@@ -159,7 +159,7 @@ public final class Recovery implements Runnable {
       pause();
     } else if (now - quietSince > QUIET_TRIAL_TIME.toNanos()
         || now - trialBegan > MAX_TRIAL_TIME.toNanos()) {
-      settling.worked();
+      settling.succeeded();
       close();
     }
   }

@@ -27,22 +27,22 @@ public final class Purge {
   }
 
   /** Deletes the next batch, unless nothing has expired or another process is purging. */
-  public Purged next() {
+  public PurgeResult next() {
     jdbi.useHandle(lock::prepare);
     int rows = batch(retention.inbox(), expired::purgeMessages);
     if (rows > 0) {
-      return new Purged(rows, 0, true);
+      return new PurgeResult(rows, 0, true);
     }
     int ended = batch(retention.groups(), expired::purgeGroups);
     if (ended > 0) {
-      return new Purged(0, ended, true);
+      return new PurgeResult(0, ended, true);
     }
     int done = batch(retention.inbox(), expired::purgeEffects);
     if (done > 0) {
-      return new Purged(0, 0, done, true);
+      return new PurgeResult(0, 0, done, true);
     }
     int closed = batch(retention.inbox(), deadLetters::purge);
-    return closed > 0 ? new Purged(0, 0, true) : Purged.NOTHING;
+    return closed > 0 ? new PurgeResult(0, 0, true) : PurgeResult.EMPTY;
   }
 
   private interface Batch {

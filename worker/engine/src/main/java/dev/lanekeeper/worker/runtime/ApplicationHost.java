@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.program.jdbc.SqlDatabase;
 import dev.lanekeeper.program.jdbc.SqlFailures;
 import dev.lanekeeper.worker.settings.ConsumerSettings;
@@ -54,7 +54,7 @@ public record ApplicationHost(DataSource dataSource) implements Host {
   }
 
   private static void requirePostgresMode(SqlDatabase database) {
-    if (database.engine() == Engine.H2
+    if (database.product() == DatabaseProduct.H2
         && !database
             .reading()
             .withHandle(handle -> handle.select(H2_MODE).mapTo(String.class).one())

@@ -51,7 +51,7 @@ final class BacklogParts {
                             state.oldest().orElse(now)));
               }
             });
-    BacklogMetrics.show(
+    BacklogMetrics.registerGauges(
         registry, queues, watch::retryBacklog, () -> !brokers.missing().isEmpty(), group, topic);
     return watch;
   }

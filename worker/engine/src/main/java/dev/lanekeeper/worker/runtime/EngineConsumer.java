@@ -12,8 +12,8 @@ import dev.lanekeeper.program.broker.NameServers;
 import dev.lanekeeper.program.jdbc.SqlDatabase;
 import dev.lanekeeper.worker.backlog.StartOffsets;
 import dev.lanekeeper.worker.database.Schema;
+import dev.lanekeeper.worker.doctor.CheckContext;
 import dev.lanekeeper.worker.doctor.Doctor;
-import dev.lanekeeper.worker.doctor.Needs;
 import dev.lanekeeper.worker.doctor.ReceiveHistory;
 import dev.lanekeeper.worker.fault.FaultPoints;
 import dev.lanekeeper.worker.operate.BlockedGroups;
@@ -85,21 +85,23 @@ public final class EngineConsumer implements LaneConsumer {
     BrokerConnection broker = context.requireBroker();
     SqlDatabase database = database();
     ConsumerSettings settings = settingsFor(database);
-    Needs needs =
-        settings.needs(
+    CheckContext checkContext =
+        settings.checkContext(
             topic(),
             consumerGroup(),
             broker,
             database.isEmbedded(),
             context.host().databaseFlags());
     Schema schema = new Schema(database);
-    if (needs.migrates()) {
+    if (checkContext.migrates()) {
       schema.migrate();
     }
     schema.requireCurrent();
     new PreflightCheck(settings.preflight(), definition.spelling())
-        .pass(() -> Doctor.examineForStart(broker, database, needs));
-    needs.nameServers().ifPresent(nameServers -> storeStartOffsets(nameServers, database, needs));
+        .pass(() -> Doctor.examineForStart(broker, database, checkContext));
+    checkContext
+        .nameServers()
+        .ifPresent(nameServers -> storeStartOffsets(nameServers, database, checkContext));
     SecondTopicWarning.log(database, consumerGroup(), topic());
     return new WorkerRuntime(context, definition, settings, database);
   }
@@ -119,10 +121,11 @@ public final class EngineConsumer implements LaneConsumer {
         : settings.withDefault(EngineSetting.CONCURRENCY, share);
   }
 
-  private void storeStartOffsets(NameServers nameServers, SqlDatabase database, Needs needs) {
+  private void storeStartOffsets(
+      NameServers nameServers, SqlDatabase database, CheckContext checkContext) {
     try {
       new StartOffsets(nameServers, topic(), consumerGroup())
-          .ensureStored(new ReceiveHistory(database, needs));
+          .ensureStored(new ReceiveHistory(database, checkContext));
     } catch (IOException failure) {
       throw new ProgramException(
           ExitCode.UNAVAILABLE, "--admin-endpoint: " + failure.getMessage(), failure);

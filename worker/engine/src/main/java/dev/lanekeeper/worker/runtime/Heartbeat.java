@@ -106,7 +106,7 @@ final class Heartbeat implements Runnable {
           jdbi.inTransaction(
               handle -> {
                 rows.reportHealth(handle, group, id, current);
-                return rows.beat(handle, group, id, state, runs);
+                return rows.heartbeat(handle, group, id, state, runs);
               });
       if (isKnown) {
 

@@ -63,7 +63,7 @@ final class MaintenanceTask implements Runnable {
         throw failure;
       }
     }
-    taskReporter.worked();
+    taskReporter.succeeded();
     if (failing && !failed) {
       log.info("{} are processed again", what);
       failing = false;

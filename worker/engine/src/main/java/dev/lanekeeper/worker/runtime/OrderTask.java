@@ -42,7 +42,7 @@ final class OrderTask {
     this.order = new QueueOrder(database, settings.consumerGroup(), settings.topic(), monitor);
     this.replay =
         new UnorderedReplay(database.jdbi(), order, exemption, lanes, monitor, System::nanoTime);
-    monitor.show(order);
+    monitor.registerGauges(order);
   }
 
   QueueOrder queueOrder() {

@@ -116,7 +116,8 @@ final class PeriodicTasks {
     purge.ifPresent(
         task -> every(maintenance, unlessPaused(task), PurgeTask.PAUSE, PurgeTask.PAUSE));
     every(backlogTimer, brokers::readRoute, Duration.ZERO, BrokerWatch.ROUTE_INTERVAL);
-    backlog.ifPresent(watch -> every(backlogTimer, watch, Duration.ZERO, BacklogWatch.PAUSE));
+    backlog.ifPresent(
+        watch -> every(backlogTimer, watch, Duration.ZERO, BacklogWatch.POLL_INTERVAL));
   }
 
   /**
@@ -188,7 +189,7 @@ final class PeriodicTasks {
 
   private void countGroups() {
     counts = GroupCounts.read(database.reading(), consumerGroup);
-    groupMetrics.show(counts);
-    slowestHeld = SlowestHeld.read(database.reading(), consumerGroup, HeadOfLine.SHOWN);
+    groupMetrics.update(counts);
+    slowestHeld = SlowestHeld.read(database.reading(), consumerGroup, HeadOfLine.MAX_GROUPS);
   }
 }

@@ -58,7 +58,7 @@ public record Pipeline(
         Processing.of(
             jdbi,
             handlerJdbi,
-            Dialect.of(database.engine()),
+            Dialect.of(database.product()),
             decoder,
             handler,
             rules,

@@ -4,7 +4,7 @@ import dev.lanekeeper.program.output.CountText;
 import dev.lanekeeper.worker.observe.PurgeMetrics;
 import dev.lanekeeper.worker.receive.CircuitBreaker;
 import dev.lanekeeper.worker.retention.Purge;
-import dev.lanekeeper.worker.retention.Purged;
+import dev.lanekeeper.worker.retention.PurgeResult;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -60,7 +60,7 @@ final class PurgeTask implements Runnable {
   }
 
   private void removeBatch() {
-    Purged purged = purge.next();
+    PurgeResult purged = purge.next();
     metrics.count(purged);
     if (purged.moreMayFollow()) {
       if (inboxRows + groups + effects == 0) {

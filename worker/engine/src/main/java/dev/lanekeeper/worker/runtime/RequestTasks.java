@@ -47,7 +47,7 @@ final class RequestTasks {
     AutomaticRedrives redrives =
         new AutomaticRedrives(database.jdbi(), consumerGroup, runner, actions, redriveAfter);
     List<Runnable> steps =
-        List.of(redrives::run, () -> metrics.showExhaustedRedrives(redrives.exhausted()));
+        List.of(redrives::run, () -> metrics.setExhaustedRedrives(redrives.exhausted()));
     this.redriving =
         redriveAfter.isEmpty()
             ? Optional.empty()

@@ -126,9 +126,9 @@ final class WorkerParts {
     this.health =
         new Health(
             pause::isPaused, () -> isOutage(settling), () -> isOutage(receiving), System::nanoTime);
-    metrics.showPause(registry, pause::isPaused);
-    metrics.showOutage(registry, settling.side(), () -> isOutage(settling));
-    metrics.showOutage(registry, receiving.side(), () -> isOutage(receiving));
+    metrics.registerPauseGauge(registry, pause::isPaused);
+    metrics.registerOutageGauge(registry, settling.side(), () -> isOutage(settling));
+    metrics.registerOutageGauge(registry, receiving.side(), () -> isOutage(receiving));
     this.purge =
         settings
             .retention()
@@ -155,7 +155,7 @@ final class WorkerParts {
                 laneMonitor),
             faults);
     this.processing = pipeline.processing();
-    laneMonitor.show(processing);
+    laneMonitor.registerGauges(processing);
     this.handlerLimits =
         HandlerWatchdog.Limits.of(settings.duration(EngineSetting.HANDLER_TIMEOUT));
     this.heartbeat =
@@ -179,14 +179,14 @@ final class WorkerParts {
             group,
             settings.lanes(
                 PoolSizes.handlers(
-                    database.engine(), settings.concurrency(), PoolSizes.of(settings))),
+                    database.product(), settings.concurrency(), PoolSizes.of(settings))),
             processing,
             new CrashDetection(System::nanoTime, heartbeat::mayHaveCrashed),
             threads.handlers(settings.concurrency()),
             timer,
             System::nanoTime,
             onFatal);
-    metrics.showLanes(registry, lanes::lanes, lanes::busy);
+    metrics.registerLaneGauges(registry, lanes::lanes, lanes::busy);
     GroupMetrics groupMetrics = new GroupMetrics(registry);
     new WorkerSettings(database.jdbi(), group)
         .record(consumer.handlerNames(), pipeline.rules().onUnknownEffect());

@@ -86,7 +86,7 @@ public final class WorkerRuntime {
     parts.processing.deferrals().refresh();
     parts.receiver.start();
     parts.health.receiving();
-    parts.metrics.receivingBegins();
+    parts.metrics.receivingStarted();
     parts.tasks.start(parts.handlerLimits, parts.recovery, parts.purge, parts.backlog);
     parts.order.start(parts.settling, this::fail);
     threads
@@ -225,7 +225,7 @@ public final class WorkerRuntime {
   /** Returns the groups that have waited longest, in lanes or with held messages. */
   public HeadOfLine slowest() {
     return HeadOfLine.of(
-        parts.lanes.slowest(HeadOfLine.SHOWN),
+        parts.lanes.slowest(HeadOfLine.MAX_GROUPS),
         parts.tasks.slowestHeld(),
         parts.processing.deferrals().backlog().groups());
   }

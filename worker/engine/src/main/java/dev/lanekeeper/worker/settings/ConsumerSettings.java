@@ -16,7 +16,7 @@ import dev.lanekeeper.program.settings.Problems;
 import dev.lanekeeper.program.settings.SessionValues;
 import dev.lanekeeper.worker.consumer.ConsumerRules;
 import dev.lanekeeper.worker.consumer.Rule;
-import dev.lanekeeper.worker.doctor.Needs;
+import dev.lanekeeper.worker.doctor.CheckContext;
 import dev.lanekeeper.worker.effect.OnUnknownEffect;
 import dev.lanekeeper.worker.failure.RetryPolicy;
 import dev.lanekeeper.worker.lane.LaneSettings;
@@ -189,7 +189,7 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
           case SIMPLE -> SimpleReceiver.LONG_POLL;
           case PUSH -> PushReceiver.LONG_POLL.plus(requestTimeout);
         };
-    Duration minimum = DrainTime.least(lastReceive);
+    Duration minimum = DrainTime.minimumTotal(lastReceive);
     if (duration(EngineSetting.DRAIN_TIMEOUT).compareTo(minimum) < 0) {
       throw new ProgramException(
           ExitCode.USAGE,
@@ -358,13 +358,13 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
    *
    * @param databaseFlags the flags that select the database in suggested commands
    */
-  public Needs needs(
+  public CheckContext checkContext(
       String topic,
       String consumerGroup,
       BrokerConnection broker,
       boolean isEmbedded,
       String databaseFlags) {
-    return new Needs(
+    return new CheckContext(
         topic,
         consumerGroup,
         !tags().isEmpty(),

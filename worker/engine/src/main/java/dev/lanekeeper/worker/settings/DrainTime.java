@@ -21,7 +21,7 @@ public record DrainTime(Duration work, Duration disconnectTimeout) {
   }
 
   /** Returns the smallest total in whole seconds that leaves this time for work. */
-  static Duration least(Duration work) {
+  static Duration minimumTotal(Duration work) {
     Duration fourth = work.dividedBy(4);
     Duration disconnectTimeout =
         fourth.compareTo(MAX_DISCONNECT_TIMEOUT) < 0 ? fourth : MAX_DISCONNECT_TIMEOUT;

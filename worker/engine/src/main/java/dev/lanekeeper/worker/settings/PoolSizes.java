@@ -2,7 +2,7 @@ package dev.lanekeeper.worker.settings;
 
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.store.Dialect;
 
 /** Relates the size of a connection pool to the number of handlers. Stateless. */
@@ -23,8 +23,8 @@ public final class PoolSizes {
   }
 
   /** Returns how many handlers can run at once without waiting for a connection. */
-  public static int handlers(Engine engine, int concurrency, int connections) {
-    return Dialect.of(engine).hasOneTransactionAtATime()
+  public static int handlers(DatabaseProduct product, int concurrency, int connections) {
+    return Dialect.of(product).hasOneTransactionAtATime()
         ? 1
         : Math.min(concurrency, connections - RESERVED_CONNECTIONS);
   }

@@ -16,9 +16,9 @@ public interface AttemptCounter {
    * @param lastError how the last one that ended failed
    * @param attemptOwner the process that started the last attempt, unless that attempt has ended
    */
-  record Known(int started, Optional<String> lastError, AttemptOwner attemptOwner) {}
+  record RecordedAttempts(int started, Optional<String> lastError, AttemptOwner attemptOwner) {}
 
-  Known read(Handle handle);
+  RecordedAttempts read(Handle handle);
 
   /**
    * Records that an attempt is about to start.

@@ -67,16 +67,16 @@ public record Attempts(Message message) implements AttemptCounter {
       """;
 
   @Override
-  public Known read(Handle handle) {
+  public RecordedAttempts read(Handle handle) {
     return bind(handle.createQuery(READ))
         .map(
             (row, context) ->
-                new Known(
+                new RecordedAttempts(
                     row.getInt("started"),
                     Optional.ofNullable(row.getString("last_error")),
                     AttemptOwner.read(row)))
         .findOne()
-        .orElse(new Known(0, Optional.empty(), AttemptOwner.NONE));
+        .orElse(new RecordedAttempts(0, Optional.empty(), AttemptOwner.NONE));
   }
 
   @Override
@@ -108,7 +108,7 @@ public record Attempts(Message message) implements AttemptCounter {
       int rows =
           bind(handle.createUpdate(sql))
               .bind("started", number)
-              .bind("last_error", error.map(ErrorText::fitting))
+              .bind("last_error", error.map(ErrorText::storable))
               .bind("started_by", process)
               .execute();
       if (rows > 0) {

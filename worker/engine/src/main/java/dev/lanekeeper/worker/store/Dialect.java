@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.store;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Arrays;
@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  */
 public interface Dialect {
 
-  static Dialect of(Engine engine) {
-    return switch (engine) {
+  static Dialect of(DatabaseProduct product) {
+    return switch (product) {
       case H2 -> new H2Dialect();
       case POSTGRESQL -> new PostgresDialect();
       case MARIADB -> new MariaDbDialect();
@@ -28,14 +28,14 @@ public interface Dialect {
   /** Returns the dialect of the handle's database. */
   static Dialect of(Handle handle) {
     try {
-      return of(Engine.ofUrl(handle.getConnection().getMetaData().getURL()).orElseThrow());
+      return of(DatabaseProduct.ofUrl(handle.getConnection().getMetaData().getURL()).orElseThrow());
     } catch (SQLException refusal) {
       throw new IllegalStateException("the connection does not say where it leads", refusal);
     }
   }
 
   static List<Dialect> all() {
-    return Arrays.stream(Engine.values()).map(Dialect::of).toList();
+    return Arrays.stream(DatabaseProduct.values()).map(Dialect::of).toList();
   }
 
   /** Returns the fastest way to record a message that is new and next in its group. */
@@ -75,7 +75,7 @@ public interface Dialect {
   }
 
   /** Describes the location of the tables for log lines and errors. */
-  String place(Handle handle);
+  String describeLocation(Handle handle);
 
   /**
    * Returns the schema in which tables are created, if there is one.
@@ -90,7 +90,7 @@ public interface Dialect {
   }
 
   /** Returns whether the user lacks a right for the statement. */
-  default boolean isNotAllowed(SQLException failure) {
+  default boolean isPermissionDenied(SQLException failure) {
     return false;
   }
 
@@ -104,7 +104,7 @@ public interface Dialect {
    * {@code table "inbox"}. It finds none if the table {@code history} exists, because they are then
    * Lanekeeper's own.
    */
-  String taken();
+  String conflictingNamesQuery();
 
   /** Returns the values of the placeholders in migrations. */
   default Map<String, String> placeholders(Handle handle) {

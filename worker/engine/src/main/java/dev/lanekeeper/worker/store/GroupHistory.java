@@ -113,6 +113,6 @@ public final class GroupHistory {
         .bind("event_id", message.message().dedupKey().id())
         .bind("sequence", message.message().sequence())
         .bind("attempts", attempts)
-        .bind("error", ErrorText.fitting(error));
+        .bind("error", ErrorText.storable(error));
   }
 }

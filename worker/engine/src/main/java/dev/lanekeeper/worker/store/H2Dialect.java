@@ -91,7 +91,7 @@ final class H2Dialect implements Dialect {
   }
 
   @Override
-  public String place(Handle handle) {
+  public String describeLocation(Handle handle) {
     return "in the embedded database";
   }
 
@@ -101,7 +101,7 @@ final class H2Dialect implements Dialect {
   }
 
   @Override
-  public String taken() {
+  public String conflictingNamesQuery() {
     return TAKEN;
   }
 

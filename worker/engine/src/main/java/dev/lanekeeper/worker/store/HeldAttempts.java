@@ -48,21 +48,22 @@ public record HeldAttempts(GroupKey key, HeldRow row) implements AttemptCounter 
           + THIS_ATTEMPT;
 
   @Override
-  public Known read(Handle handle) {
-    return new Known(row.message().attempts(), row.message().lastError(), row.attemptOwner());
+  public RecordedAttempts read(Handle handle) {
+    return new RecordedAttempts(
+        row.message().attempts(), row.message().lastError(), row.attemptOwner());
   }
 
   @Override
   public void start(Handle handle, int number, Optional<String> lastError, String process) {
     bind(handle, START, number, process)
-        .bind("last_error", lastError.map(ErrorText::fitting))
+        .bind("last_error", lastError.map(ErrorText::storable))
         .execute();
   }
 
   @Override
   public void fail(Handle handle, int number, String error, String process) {
     GROUPS.lock(handle, key);
-    bind(handle, FAIL, number, process).bind("last_error", ErrorText.fitting(error)).execute();
+    bind(handle, FAIL, number, process).bind("last_error", ErrorText.storable(error)).execute();
   }
 
   @Override

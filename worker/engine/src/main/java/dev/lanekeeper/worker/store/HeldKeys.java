@@ -99,7 +99,7 @@ public final class HeldKeys {
   public Optional<HeldRow> find(Handle handle, GroupKey key, long position) {
     return Columns.bindGroup(handle.createQuery(FIND), key)
         .bind("position", position)
-        .map((row, context) -> HeldRow.placed(row))
+        .map((row, context) -> HeldRow.readWithoutAttempt(row))
         .findOne();
   }
 

@@ -28,7 +28,7 @@ public record HeldMessage(
     int attempts,
     Optional<String> lastError) {
   public HeldMessage {
-    lastError = lastError.map(ErrorText::fitting);
+    lastError = lastError.map(ErrorText::storable);
   }
 
   public DedupKey dedupKey() {

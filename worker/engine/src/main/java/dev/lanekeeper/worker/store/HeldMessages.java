@@ -182,7 +182,7 @@ public final class HeldMessages {
   public Optional<HeldRow> next(Handle handle, GroupKey key, long lastSequence) {
     return Columns.bindGroup(handle.createQuery(NEXT), key)
         .bind("next_sequence", lastSequence + 1)
-        .map((row, context) -> HeldRow.inTurn(row))
+        .map((row, context) -> HeldRow.readWithAttempt(row))
         .findOne();
   }
 
@@ -233,7 +233,7 @@ public final class HeldMessages {
         .bind("status", status.label())
         .bind("why", reason.label())
         .bind("attempts", attempts)
-        .bind("last_error", lastError.map(ErrorText::fitting))
+        .bind("last_error", lastError.map(ErrorText::storable))
         .execute();
   }
 

@@ -38,13 +38,13 @@ public record HeldRow(
   }
 
   /** Reads a row with the process that has started an attempt on it. */
-  static HeldRow inTurn(ResultSet row) throws SQLException {
+  static HeldRow readWithAttempt(ResultSet row) throws SQLException {
     return new HeldRow(
         row.getLong("position"), message(row), receivedAt(row), AttemptOwner.read(row));
   }
 
   /** Reads a row without the columns of its current attempt. */
-  public static HeldRow placed(ResultSet row) throws SQLException {
+  public static HeldRow readWithoutAttempt(ResultSet row) throws SQLException {
     return new HeldRow(row.getLong("position"), message(row), receivedAt(row), AttemptOwner.NONE);
   }
 

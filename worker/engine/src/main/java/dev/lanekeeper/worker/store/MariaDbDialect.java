@@ -115,7 +115,7 @@ final class MariaDbDialect implements Dialect {
   }
 
   @Override
-  public String place(Handle handle) {
+  public String describeLocation(Handle handle) {
     return handle
         .createQuery("select concat('in database \"', current_schema, '\"')")
         .mapTo(String.class)
@@ -132,7 +132,7 @@ final class MariaDbDialect implements Dialect {
   }
 
   @Override
-  public boolean isNotAllowed(SQLException failure) {
+  public boolean isPermissionDenied(SQLException failure) {
     return failure.getErrorCode() == 1044 // ER_DBACCESS_DENIED_ERROR
         || failure.getErrorCode() == 1142; // ER_TABLEACCESS_DENIED_ERROR
   }
@@ -143,7 +143,7 @@ final class MariaDbDialect implements Dialect {
   }
 
   @Override
-  public String taken() {
+  public String conflictingNamesQuery() {
     return TAKEN;
   }
 

@@ -154,7 +154,7 @@ final class PostgresDialect implements Dialect {
   }
 
   @Override
-  public String place(Handle handle) {
+  public String describeLocation(Handle handle) {
     return handle.createQuery(PLACE).mapTo(String.class).one();
   }
 
@@ -169,7 +169,7 @@ final class PostgresDialect implements Dialect {
   }
 
   @Override
-  public boolean isNotAllowed(SQLException failure) {
+  public boolean isPermissionDenied(SQLException failure) {
     return "42501".equals(failure.getSQLState()); // insufficient_privilege
   }
 
@@ -179,7 +179,7 @@ final class PostgresDialect implements Dialect {
   }
 
   @Override
-  public String taken() {
+  public String conflictingNamesQuery() {
     return TAKEN;
   }
 

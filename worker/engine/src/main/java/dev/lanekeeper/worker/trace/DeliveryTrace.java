@@ -51,14 +51,14 @@ public final class DeliveryTrace {
   }
 
   /** Starts the span for reporting the message's outcome to the broker. */
-  public Span settling() {
+  public Span startSettleSpan() {
     return spans.isEnabled() ? spans.begin(Operation.SETTLE, context, message) : Span.getInvalid();
   }
 
   /**
    * Ends the settle span, whether or not the broker was reached.
    *
-   * @param settling the span from {@link #settling}
+   * @param settling the span from {@link #startSettleSpan}
    * @param answer the result of the call to the broker
    */
   public static void settled(Span settling, String answer) {

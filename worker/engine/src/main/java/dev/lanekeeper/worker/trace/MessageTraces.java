@@ -26,13 +26,13 @@ public final class MessageTraces {
     this.consumerGroup = consumerGroup;
   }
 
-  public boolean areOn() {
+  public boolean isEnabled() {
     return spans.isEnabled();
   }
 
   /** Returns the start time for a span created later. Does not read the clock if tracing is off. */
   public Instant now() {
-    return areOn() ? Instant.now() : Instant.EPOCH;
+    return isEnabled() ? Instant.now() : Instant.EPOCH;
   }
 
   /**
@@ -42,7 +42,7 @@ public final class MessageTraces {
    * @param receiveStart the value of {@link #now} when the receive call began
    */
   public DeliveryTrace received(RawMessage raw, Instant receiveStart) {
-    if (!areOn()) {
+    if (!isEnabled()) {
       return DeliveryTrace.NONE;
     }
     Instant now = now();

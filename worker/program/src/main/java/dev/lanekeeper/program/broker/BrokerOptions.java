@@ -110,7 +110,7 @@ public final class BrokerOptions implements BrokerConnection {
    * @throws ProgramException if the credentials are incomplete or unreadable
    */
   public ClientConfiguration clientConfiguration(Map<String, String> environment) {
-    ClientLog.direct(clientLogDir, clientLogLevel);
+    ClientLog.configure(clientLogDir, clientLogLevel);
 
     ClientConfigurationBuilder builder =
         ClientConfiguration.newBuilder()

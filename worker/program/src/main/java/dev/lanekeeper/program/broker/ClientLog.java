@@ -37,7 +37,7 @@ final class ClientLog {
    *
    * @param folder the log folder; null for a per-user folder in the temporary directory
    */
-  static void direct(@Nullable Path folder, ClientLogLevel level) {
+  static void configure(@Nullable Path folder, ClientLogLevel level) {
     GRPC.setLevel(Level.OFF); // gRPC also reports its failures as exceptions.
     if (System.getProperty(CONFIGURATION) != null) {
       return;

@@ -2,9 +2,9 @@ package dev.lanekeeper.program.config;
 
 import dev.lanekeeper.program.CommonOptions;
 import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.settings.Checked;
 import dev.lanekeeper.program.settings.Problems;
 import dev.lanekeeper.program.settings.Settings;
+import dev.lanekeeper.program.settings.ValidatingCommand;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -25,14 +25,14 @@ import picocli.CommandLine.Spec;
       "64:An option on the command line is wrong.",
       "78:A setting in the environment or in the file is wrong."
     })
-final class CheckSettings implements Callable<Integer>, Checked {
-  private final Checked owner;
+final class CheckSettings implements Callable<Integer>, ValidatingCommand {
+  private final ValidatingCommand owner;
 
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private CommonOptions common = new CommonOptions();
 
   /** Creates the command. Picocli fills {@code owner} with the settings before it runs. */
-  CheckSettings(Checked owner) {
+  CheckSettings(ValidatingCommand owner) {
     this.owner = owner;
   }
 

@@ -3,7 +3,7 @@ package dev.lanekeeper.program.config;
 import dev.lanekeeper.program.CommonOptions;
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.program.settings.Checked;
+import dev.lanekeeper.program.settings.ValidatingCommand;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -24,7 +24,7 @@ public final class ConfigCommand implements Callable<Integer> {
    * @param program the name of the program in the examples
    * @param owner a separate instance of the other command, whose fields will be set
    */
-  public static CommandLine line(String program, Checked owner) {
+  public static CommandLine line(String program, ValidatingCommand owner) {
     CommandSpec options = CommandSpec.forAnnotatedObject(owner);
     String config = "  java -jar " + program + " config ";
     CommandLine line =

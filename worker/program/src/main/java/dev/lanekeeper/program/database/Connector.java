@@ -3,7 +3,7 @@ package dev.lanekeeper.program.database;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.Optional;
@@ -16,8 +16,8 @@ import org.jdbi.v3.core.Jdbi;
  */
 interface Connector {
 
-  static Connector of(Engine engine) {
-    return switch (engine) {
+  static Connector of(DatabaseProduct product) {
+    return switch (product) {
       case H2 -> new H2Connector();
       case POSTGRESQL -> new PostgresConnector();
       case MARIADB -> new MariaDbConnector();

@@ -5,7 +5,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.pool.HikariPool;
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.program.jdbc.SessionSettings;
 import dev.lanekeeper.program.jdbc.SqlDatabase;
 import dev.lanekeeper.program.settings.Passwords;
@@ -30,12 +30,12 @@ public final class Database extends SqlDatabase implements AutoCloseable {
   private final Optional<ConnectionFactory> transactions;
 
   private Database(
-      Engine engine,
+      DatabaseProduct product,
       HikariDataSource pool,
       SessionSettings settings,
       Optional<ConnectionFactory> transactions) {
     super(
-        engine,
+        product,
         pool,
         settings,
         () -> pool.getDataSource() instanceof SettingsDataSource server && server.sharesSessions(),
@@ -51,14 +51,14 @@ public final class Database extends SqlDatabase implements AutoCloseable {
    * @throws ProgramException if the database does not exist or cannot be reached
    */
   public static Database openShared(DatabaseSettings settings) {
-    if (isYetToBeMade(settings.url())) {
+    if (isMissingEmbeddedFile(settings.url())) {
       throw new ProgramException(
           ExitCode.CONFIGURATION,
           "there is no database "
               + nameOf(settings.url())
               + "; name the one that the worker uses with --db URL");
     }
-    return open(Connector.of(engine(settings.url())).shared(settings));
+    return open(Connector.of(product(settings.url())).shared(settings));
   }
 
   /** Returns a display name without passwords: the URL, or the file of an embedded database. */
@@ -67,12 +67,12 @@ public final class Database extends SqlDatabase implements AutoCloseable {
   }
 
   /** Returns whether the URL names an embedded database whose file does not exist yet. */
-  public static boolean isYetToBeMade(String url) {
+  public static boolean isMissingEmbeddedFile(String url) {
     return file(url).filter(file -> !Files.exists(file)).isPresent();
   }
 
   private static Optional<Path> file(String url) {
-    return Engine.ofUrl(url).flatMap(engine -> Connector.of(engine).file(url));
+    return DatabaseProduct.ofUrl(url).flatMap(product -> Connector.of(product).file(url));
   }
 
   /**
@@ -81,17 +81,17 @@ public final class Database extends SqlDatabase implements AutoCloseable {
    * @throws ProgramException if the database cannot be reached
    */
   public static Database open(DatabaseSettings settings) {
-    Engine engine = engine(settings.url());
-    Connector.of(engine).check(settings);
-    boolean isNew = isYetToBeMade(settings.url());
-    Database database = connect(engine, settings);
+    DatabaseProduct product = product(settings.url());
+    Connector.of(product).check(settings);
+    boolean isNew = isMissingEmbeddedFile(settings.url());
+    Database database = connect(product, settings);
     try {
       if (!isNew) {
-        Connector.of(engine).requireUsable(settings, database.jdbi());
+        Connector.of(product).requireUsable(settings, database.jdbi());
       }
     } catch (JdbiException failure) {
       database.close();
-      throw DatabaseFailure.explain(engine, settings, failure);
+      throw DatabaseFailure.explain(product, settings, failure);
     } catch (RuntimeException refusal) {
       database.close();
       throw refusal;
@@ -99,8 +99,8 @@ public final class Database extends SqlDatabase implements AutoCloseable {
     return database;
   }
 
-  private static Engine engine(String url) {
-    return Engine.ofUrl(url)
+  private static DatabaseProduct product(String url) {
+    return DatabaseProduct.ofUrl(url)
         .orElseThrow(
             () ->
                 new ProgramException(
@@ -112,13 +112,13 @@ public final class Database extends SqlDatabase implements AutoCloseable {
                         + " jdbc:mariadb://HOST/DATABASE"));
   }
 
-  private static Database connect(Engine engine, DatabaseSettings settings) {
+  private static Database connect(DatabaseProduct product, DatabaseSettings settings) {
     try {
-      HikariDataSource pool = new HikariDataSource(pool(engine, settings));
+      HikariDataSource pool = new HikariDataSource(pool(product, settings));
       return new Database(
-          engine, pool, settings.session(), Connector.of(engine).transactions(pool, settings));
+          product, pool, settings.session(), Connector.of(product).transactions(pool, settings));
     } catch (HikariPool.PoolInitializationException failure) {
-      throw DatabaseFailure.explain(engine, settings, failure);
+      throw DatabaseFailure.explain(product, settings, failure);
     } catch (ProgramException refusal) {
       throw refusal;
     } catch (RuntimeException refusal) {
@@ -126,13 +126,13 @@ public final class Database extends SqlDatabase implements AutoCloseable {
     }
   }
 
-  private static HikariConfig pool(Engine engine, DatabaseSettings settings) {
+  private static HikariConfig pool(DatabaseProduct product, DatabaseSettings settings) {
     HikariConfig config = new HikariConfig();
     config.setPoolName("lanekeeper");
     config.setMaximumPoolSize(settings.poolSize());
     config.setConnectionTimeout(CONNECTION_TIMEOUT.toMillis());
 
-    Connector.of(engine).configure(config, settings);
+    Connector.of(product).configure(config, settings);
     return config;
   }
 
@@ -180,7 +180,7 @@ public final class Database extends SqlDatabase implements AutoCloseable {
 
   /** Closes the database immediately, rolling back open transactions. */
   public void abort() {
-    Connector.of(engine()).abortTransactions(pool);
+    Connector.of(product()).abortTransactions(pool);
     close();
   }
 

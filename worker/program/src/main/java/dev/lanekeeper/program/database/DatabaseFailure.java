@@ -2,7 +2,7 @@ package dev.lanekeeper.program.database;
 
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.program.jdbc.SqlFailures;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
@@ -14,10 +14,11 @@ public final class DatabaseFailure {
 
   private DatabaseFailure() {}
 
-  static ProgramException explain(Engine engine, DatabaseSettings settings, Throwable failure) {
+  static ProgramException explain(
+      DatabaseProduct product, DatabaseSettings settings, Throwable failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof SQLException refusal) {
-        return Connector.of(engine)
+        return Connector.of(product)
             .explain(settings, refusal)
             .orElseGet(() -> explain(settings, refusal));
       }

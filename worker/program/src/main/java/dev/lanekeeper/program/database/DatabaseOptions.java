@@ -3,7 +3,7 @@ package dev.lanekeeper.program.database;
 import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.help.InSection;
 import dev.lanekeeper.program.help.Section;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.program.jdbc.SessionSettings;
 import dev.lanekeeper.program.output.ShellWord;
 import dev.lanekeeper.program.settings.Passwords;
@@ -145,6 +145,6 @@ public final class DatabaseOptions {
 
   /** Returns whether the URL names an embedded database. */
   public boolean isEmbedded() {
-    return Engine.ofUrl(url).filter(Engine.H2::equals).isPresent();
+    return DatabaseProduct.ofUrl(url).filter(DatabaseProduct.H2::equals).isPresent();
   }
 }

@@ -1,6 +1,6 @@
 package dev.lanekeeper.program.database;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.DriverManager;
@@ -17,7 +17,7 @@ final class MariaDbDataSource extends SettingsDataSource {
   private static final String MYSQL = "jdbc:mysql:";
 
   MariaDbDataSource(DatabaseSettings settings) {
-    super(Engine.MARIADB, settings);
+    super(DatabaseProduct.MARIADB, settings);
   }
 
   @Override

@@ -1,6 +1,6 @@
 package dev.lanekeeper.program.database;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.program.jdbc.PlainStatements;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -16,7 +16,7 @@ final class PostgresDataSource extends SettingsDataSource {
   private final Driver driver = new Driver();
 
   PostgresDataSource(DatabaseSettings settings) {
-    super(Engine.POSTGRESQL, settings);
+    super(DatabaseProduct.POSTGRESQL, settings);
   }
 
   @Override

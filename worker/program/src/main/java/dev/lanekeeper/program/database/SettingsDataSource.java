@@ -1,7 +1,7 @@
 package dev.lanekeeper.program.database;
 
 import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.program.jdbc.SessionSetup;
 import java.io.PrintWriter;
 import java.sql.Connection;
@@ -26,9 +26,9 @@ abstract class SettingsDataSource implements DataSource {
   private final SessionSetup setup;
   private volatile boolean shared;
 
-  SettingsDataSource(Engine engine, DatabaseSettings settings) {
+  SettingsDataSource(DatabaseProduct product, DatabaseSettings settings) {
     this.settings = settings;
-    this.setup = SessionSetup.of(engine, settings.session());
+    this.setup = SessionSetup.of(product, settings.session());
     this.shared = settings.sharing() == SessionSharing.SHARED;
   }
 

@@ -22,7 +22,7 @@ class ClientFailureMessageTest {
 
   @BeforeAll
   static void directTheLog(@TempDir Path folder) {
-    ClientLog.direct(folder, ClientLogLevel.OFF);
+    ClientLog.configure(folder, ClientLogLevel.OFF);
   }
 
   @Test

@@ -42,7 +42,7 @@ class ClientLogTest {
   @Test
   void logGoesToTheFolderThatIsNamed() {
     Path named = folder.resolve("not/there/yet");
-    ClientLog.direct(named, ClientLogLevel.WARN);
+    ClientLog.configure(named, ClientLogLevel.WARN);
     assertThat(System.getProperty(CONFIGURATION)).endsWith("client-log-file.xml");
     assertThat(System.getProperty("rocketmq.log.root")).isEqualTo(named.toString());
     assertThat(named).isDirectory();
@@ -52,13 +52,13 @@ class ClientLogTest {
   @Test
   void folderThatCannotBeWrittenMeansNoLogAndNoFailure() throws IOException {
     Path file = Files.createFile(folder.resolve("file"));
-    ClientLog.direct(file.resolve("log"), ClientLogLevel.WARN);
+    ClientLog.configure(file.resolve("log"), ClientLogLevel.WARN);
     assertThat(System.getProperty(CONFIGURATION)).endsWith("client-log-off.xml");
   }
 
   @Test
   void byDefaultNothingIsWrittenToTheHomeFolder() {
-    ClientLog.direct(null, ClientLogLevel.OFF);
+    ClientLog.configure(null, ClientLogLevel.OFF);
     assertThat(System.getProperty("rocketmq.log.root"))
         .startsWith(Path.of(System.getProperty("java.io.tmpdir")).toString());
   }

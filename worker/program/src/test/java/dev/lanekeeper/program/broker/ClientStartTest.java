@@ -34,7 +34,7 @@ class ClientStartTest {
 
   @BeforeAll
   static void directTheLog(@TempDir Path folder) {
-    ClientLog.direct(folder, ClientLogLevel.OFF);
+    ClientLog.configure(folder, ClientLogLevel.OFF);
   }
 
   @Test

@@ -138,7 +138,8 @@ public final class RewindConsumer implements Callable<Integer> {
     plan.steps()
         .forEach(
             step ->
-                table.row(step.queue(), step.next(), step.target(), step.again(), step.deleted()));
+                table.row(
+                    step.queue(), step.next(), step.target(), step.redeliveries(), step.deleted()));
     table.print(spec.commandLine().getOut(), output.format());
     PrintWriter err = spec.commandLine().getErr();
     if (dryRun) {

@@ -93,7 +93,7 @@ public final class LocalHandler implements AutoCloseable {
         Processing.of(
             database.jdbi(),
             database.jdbi(),
-            Dialect.of(database.engine()),
+            Dialect.of(database.product()),
             decoder,
             handler,
             settings.processing(consumerGroup, handler, consumerRules.sequences()),

@@ -66,7 +66,7 @@ public final class TopCommand implements Callable<Integer> {
     WorkerPoller workers = new WorkerPoller(urls);
     PrintWriter out = spec.commandLine().getOut();
     boolean live = isTerminal() && output.format() == OutputFormat.TABLE;
-    WorkerPoller.Answers answers = workers.ask();
+    WorkerPoller.PollResult answers = workers.poll();
     while (live) {
       out.print(CLEAR);
       answers.failures().forEach(out::println);
@@ -76,7 +76,7 @@ public final class TopCommand implements Callable<Integer> {
         return ExitCode.IO.code();
       }
       TimeUnit.MILLISECONDS.sleep(Math.max(100, every.toMillis()));
-      answers = workers.ask();
+      answers = workers.poll();
     }
     answers.failures().forEach(spec.commandLine().getErr()::println);
     if (answers.failures().size() == urls.size()) {
@@ -88,7 +88,7 @@ public final class TopCommand implements Callable<Integer> {
     return ExitCode.OK.code();
   }
 
-  private Table table(WorkerPoller.Answers answers) {
+  private Table table(WorkerPoller.PollResult answers) {
     Table table =
         new Table(
             "group",

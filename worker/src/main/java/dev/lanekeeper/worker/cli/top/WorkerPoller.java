@@ -44,10 +44,10 @@ final class WorkerPoller {
   /**
    * The groups in descending order of waiting time, and the errors of workers that did not respond.
    */
-  record Answers(List<ReportedHead> heads, List<String> failures) {}
+  record PollResult(List<ReportedHead> heads, List<String> failures) {}
 
   /** Queries each worker once. A held group appears once, although every worker reports it. */
-  Answers ask() throws InterruptedException {
+  PollResult poll() throws InterruptedException {
     List<ReportedHead> heads = new ArrayList<>();
     List<String> failures = new ArrayList<>();
     Set<List<String>> held = new HashSet<>();
@@ -72,7 +72,7 @@ final class WorkerPoller {
         reported -> reported.head().isOnlyDeferred() && running.contains(groupOf(reported.head())));
     heads.sort(
         Comparator.comparing((ReportedHead reported) -> reported.head().waited()).reversed());
-    return new Answers(heads, failures);
+    return new PollResult(heads, failures);
   }
 
   /** Describes a failure. The HTTP client's exception has no message if the port is closed. */

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.effect.OnUnknownEffect;
 import dev.lanekeeper.worker.failure.FailureClassifier;
 import dev.lanekeeper.worker.process.OnExhausted;
@@ -35,7 +35,7 @@ class AddressPolicyTest {
   private static final String LOOPBACK = "127.0.0.1";
 
   private final ProcessingFixture fixture =
-      new ProcessingFixture(Engine.H2, OnExhausted.PARK, FirstSequence.ONE);
+      new ProcessingFixture(DatabaseProduct.H2, OnExhausted.PARK, FirstSequence.ONE);
   private final Endpoint endpoint = new Endpoint();
 
   @AfterEach
@@ -109,7 +109,7 @@ class AddressPolicyTest {
   }
 
   private void useResolver(AddressPolicy.Resolver resolver) {
-    fixture.callsOutside(handler(endpoint.url(), resolver), OnUnknownEffect.AUTO);
+    fixture.useEffectHandler(handler(endpoint.url(), resolver), OnUnknownEffect.AUTO);
   }
 
   private static HttpHandler handler(URI url, AddressPolicy.Resolver resolver) {

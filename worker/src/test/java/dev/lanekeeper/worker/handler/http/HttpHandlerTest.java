@@ -1,13 +1,13 @@
 package dev.lanekeeper.worker.handler.http;
 
-import static dev.lanekeeper.worker.testing.Messages.again;
+import static dev.lanekeeper.worker.testing.Messages.redelivered;
 import static dev.lanekeeper.worker.testing.Messages.sequenced;
 import static dev.lanekeeper.worker.testing.Messages.with;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.api.EffectHandler;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.effect.OnUnknownEffect;
 import dev.lanekeeper.worker.failure.FailureClassifier;
 import dev.lanekeeper.worker.message.RawMessage;
@@ -46,12 +46,12 @@ class HttpHandlerTest {
   private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(3);
 
   private final ProcessingFixture fixture =
-      new ProcessingFixture(Engine.H2, OnExhausted.PARK, FirstSequence.ONE);
+      new ProcessingFixture(DatabaseProduct.H2, OnExhausted.PARK, FirstSequence.ONE);
   private final Endpoint endpoint = new Endpoint();
 
   @BeforeEach
   void start() {
-    fixture.callsOutside(handler(endpoint.url(), LONG_TIMEOUT, 100), OnUnknownEffect.AUTO);
+    fixture.useEffectHandler(handler(endpoint.url(), LONG_TIMEOUT, 100), OnUnknownEffect.AUTO);
   }
 
   @AfterEach
@@ -143,7 +143,7 @@ class HttpHandlerTest {
   @Test
   void lostResponseIsRetriedWithTheSameKey() {
     endpoint.answers(Endpoint.actAndDrop(), Endpoint.actAndDrop());
-    assertThat(fixture.processToTheEnd(sequenced("A", 1))).isInstanceOf(Outcome.Applied.class);
+    assertThat(fixture.processWithRetries(sequenced("A", 1))).isInstanceOf(Outcome.Applied.class);
     assertThat(endpoint.requests()).hasSize(3);
     assertOneEffectEach(1);
     assertThat(fixture.failures())
@@ -152,9 +152,9 @@ class HttpHandlerTest {
 
   @Test
   void stalledRequestTimesOutAndIsRetriedWithTheSameKey() {
-    fixture.callsOutside(handler(endpoint.url(), SHORT_TIMEOUT, 100), OnUnknownEffect.AUTO);
+    fixture.useEffectHandler(handler(endpoint.url(), SHORT_TIMEOUT, 100), OnUnknownEffect.AUTO);
     endpoint.answers(Endpoint.actAndStall());
-    assertThat(fixture.processToTheEnd(sequenced("A", 1))).isInstanceOf(Outcome.Applied.class);
+    assertThat(fixture.processWithRetries(sequenced("A", 1))).isInstanceOf(Outcome.Applied.class);
     assertThat(endpoint.requests()).hasSize(2);
     assertOneEffectEach(1);
   }
@@ -170,7 +170,7 @@ class HttpHandlerTest {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void successWithATruncatedBodyIsAccepted(boolean drop) {
-    fixture.callsOutside(handler(endpoint.url(), SHORT_TIMEOUT, 100), OnUnknownEffect.AUTO);
+    fixture.useEffectHandler(handler(endpoint.url(), SHORT_TIMEOUT, 100), OnUnknownEffect.AUTO);
     endpoint.answers(Endpoint.stopInTheBody(drop));
     assertThat(fixture.process(sequenced("A", 1))).isInstanceOf(Outcome.Applied.class);
     assertThat(endpoint.requests()).hasSize(1);
@@ -218,11 +218,11 @@ class HttpHandlerTest {
   @ParameterizedTest
   @ValueSource(ints = {429, 503})
   void endpointOutageParksNothingEvenUnderPolicyPark(int status) {
-    fixture.callsOutside(handler(endpoint.url(), LONG_TIMEOUT, 100), OnUnknownEffect.PARK);
+    fixture.useEffectHandler(handler(endpoint.url(), LONG_TIMEOUT, 100), OnUnknownEffect.PARK);
     for (int i = 0; i < 2 * ProcessingFixture.MAX_ATTEMPTS; i++) {
       endpoint.answers(Endpoint.status(status, "Retry-After", "0"));
     }
-    assertThat(fixture.processToTheEnd(sequenced("A", 1))).isInstanceOf(Outcome.Applied.class);
+    assertThat(fixture.processWithRetries(sequenced("A", 1))).isInstanceOf(Outcome.Applied.class);
     assertThat(fixture.failures())
         .hasSize(2 * ProcessingFixture.MAX_ATTEMPTS)
         .containsOnly(FailureClassifier.Kind.ENVIRONMENT);
@@ -233,9 +233,9 @@ class HttpHandlerTest {
   /** Envoy returns 503 if the endpoint resets the connection after the request was forwarded. */
   @Test
   void gateway503LeavesTheEffectUnknownAndCostsNoAttempt() {
-    fixture.callsOutside(handler(endpoint.url(), LONG_TIMEOUT, 100), OnUnknownEffect.PARK);
+    fixture.useEffectHandler(handler(endpoint.url(), LONG_TIMEOUT, 100), OnUnknownEffect.PARK);
     endpoint.answers(Endpoint.status(503));
-    assertThat(fixture.processToTheEnd(sequenced("A", 1)))
+    assertThat(fixture.processWithRetries(sequenced("A", 1)))
         .isEqualTo(new Outcome.Parked(Fate.HELD, Reason.UNKNOWN_EFFECT));
     assertThat(fixture.failures()).first().isEqualTo(FailureClassifier.Kind.ENVIRONMENT);
     assertThat(endpoint.requests()).hasSize(1);
@@ -244,9 +244,9 @@ class HttpHandlerTest {
   @ParameterizedTest
   @ValueSource(ints = {500, 502, 504})
   void serverErrorParksTheGroupUnderPolicyPark(int status) {
-    fixture.callsOutside(handler(endpoint.url(), LONG_TIMEOUT, 100), OnUnknownEffect.PARK);
+    fixture.useEffectHandler(handler(endpoint.url(), LONG_TIMEOUT, 100), OnUnknownEffect.PARK);
     endpoint.answers(Endpoint.status(status));
-    assertThat(fixture.processToTheEnd(sequenced("A", 1)))
+    assertThat(fixture.processWithRetries(sequenced("A", 1)))
         .isEqualTo(new Outcome.Parked(Fate.HELD, Reason.UNKNOWN_EFFECT));
     assertThat(endpoint.requests()).hasSize(1);
   }
@@ -305,7 +305,7 @@ class HttpHandlerTest {
 
   @Test
   void bodyIsKeptUpToTheLimit() {
-    fixture.callsOutside(handler(endpoint.url(), LONG_TIMEOUT, 4), OnUnknownEffect.AUTO);
+    fixture.useEffectHandler(handler(endpoint.url(), LONG_TIMEOUT, 4), OnUnknownEffect.AUTO);
     fixture.process(sequenced("A", 1));
     assertThat(fixture.query("select result from inbox")).containsExactly("effe");
   }
@@ -377,9 +377,9 @@ class HttpHandlerTest {
 
   @Test
   void policyParkDoesNotRetryALostResponse() {
-    fixture.callsOutside(handler(endpoint.url(), LONG_TIMEOUT, 100), OnUnknownEffect.PARK);
+    fixture.useEffectHandler(handler(endpoint.url(), LONG_TIMEOUT, 100), OnUnknownEffect.PARK);
     endpoint.answers(Endpoint.actAndDrop());
-    assertThat(fixture.processToTheEnd(sequenced("A", 1)))
+    assertThat(fixture.processWithRetries(sequenced("A", 1)))
         .isEqualTo(new Outcome.Parked(Fate.HELD, Reason.UNKNOWN_EFFECT));
     assertThat(endpoint.requests()).hasSize(1);
   }
@@ -387,7 +387,7 @@ class HttpHandlerTest {
   @Test
   void redeliveredMessageIsNotPostedAgain() {
     fixture.process(sequenced("A", 1));
-    fixture.processToTheEnd(again(sequenced("A", 1), 2));
+    fixture.processWithRetries(redelivered(sequenced("A", 1), 2));
     assertThat(endpoint.requests()).hasSize(1);
   }
 

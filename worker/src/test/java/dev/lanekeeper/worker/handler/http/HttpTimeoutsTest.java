@@ -8,17 +8,17 @@ import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.api.IdempotencyKey;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.MessageBuilder;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.effect.OnUnknownEffect;
 import dev.lanekeeper.worker.failure.FailureClassifier;
 import dev.lanekeeper.worker.process.OnExhausted;
 import dev.lanekeeper.worker.process.Outcome;
 import dev.lanekeeper.worker.store.FirstSequence;
-import dev.lanekeeper.worker.testing.Drip;
 import dev.lanekeeper.worker.testing.Endpoint;
 import dev.lanekeeper.worker.testing.FullBacklog;
 import dev.lanekeeper.worker.testing.IdleCloser;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
+import dev.lanekeeper.worker.testing.SlowResponseServer;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
@@ -47,7 +47,7 @@ class HttpTimeoutsTest {
   private static final Duration LONG_TIMEOUT = Duration.ofMinutes(5);
 
   private final ProcessingFixture fixture =
-      new ProcessingFixture(Engine.H2, OnExhausted.PARK, FirstSequence.ONE);
+      new ProcessingFixture(DatabaseProduct.H2, OnExhausted.PARK, FirstSequence.ONE);
 
   @AfterEach
   void close() {
@@ -82,7 +82,8 @@ class HttpTimeoutsTest {
   /** The body never ends, but each byte arrives before a read timeout could expire. */
   @Test
   void slowBodyIsTruncatedAtTheTimeout() throws Exception {
-    try (Drip server = new Drip("HTTP/1.1 200 OK\r\nContent-Length: 1000000\r\n\r\n")) {
+    try (SlowResponseServer server =
+        new SlowResponseServer("HTTP/1.1 200 OK\r\nContent-Length: 1000000\r\n\r\n")) {
       useHandler(server.url(), LONG_TIMEOUT, HEADER_TIMEOUT, System::nanoTime);
       assertThat(fixture.process(sequenced("A", 1))).isInstanceOf(Outcome.Applied.class);
       await().until(() -> !server.isInUse());
@@ -96,7 +97,8 @@ class HttpTimeoutsTest {
   @Test
   void noConnectionOutlivesItsExchange() throws Exception {
     ExecutorService callers = Executors.newFixedThreadPool(100);
-    try (Drip server = new Drip("HTTP/1.1 200 OK\r\nContent-Length: 1000000\r\n\r\n");
+    try (SlowResponseServer server =
+            new SlowResponseServer("HTTP/1.1 200 OK\r\nContent-Length: 1000000\r\n\r\n");
         HttpHandler handler =
             handler(server.url(), LONG_TIMEOUT, HEADER_TIMEOUT, System::nanoTime)) {
       Message message = new MessageBuilder("A", new DedupKey("/test/A", "1"), "test.v1").build();
@@ -111,7 +113,7 @@ class HttpTimeoutsTest {
 
   @Test
   void slowHeadersTimeOutAndLeaveTheEffectUnknown() throws Exception {
-    try (Drip server = new Drip("HTTP/1.1 200 OK\r\nX-Drip: ")) {
+    try (SlowResponseServer server = new SlowResponseServer("HTTP/1.1 200 OK\r\nX-Drip: ")) {
       useHandler(server.url(), LONG_TIMEOUT, SHORT_TIMEOUT, System::nanoTime);
       assertThat(fixture.process(sequenced("A", 1)))
           .isInstanceOfSatisfying(
@@ -125,8 +127,9 @@ class HttpTimeoutsTest {
   /** Reading the redirect's body uses up the timeout, which leaves no time to follow it. */
   @Test
   void slowRedirectIsNotFollowed() throws Exception {
-    try (Drip server =
-        new Drip("HTTP/1.1 307 Moved\r\nLocation: /a\r\nContent-Length: 1000000\r\n\r\n")) {
+    try (SlowResponseServer server =
+        new SlowResponseServer(
+            "HTTP/1.1 307 Moved\r\nLocation: /a\r\nContent-Length: 1000000\r\n\r\n")) {
       useHandler(server.url(), LONG_TIMEOUT, HEADER_TIMEOUT, System::nanoTime);
       assertThat(fixture.process(sequenced("A", 1)))
           .isInstanceOfSatisfying(
@@ -148,7 +151,7 @@ class HttpTimeoutsTest {
             now.addAndGet(LONG_TIMEOUT.toNanos());
             return InetAddress.getAllByName(host);
           };
-      fixture.callsOutside(
+      fixture.useEffectHandler(
           new HttpHandler(settings, new AddressPolicy(true, slow), now::get, Instant::now),
           OnUnknownEffect.AUTO);
       assertThat(fixture.process(sequenced("A", 1))).isInstanceOf(Outcome.TryAgain.class);
@@ -162,7 +165,7 @@ class HttpTimeoutsTest {
   @Test
   void endpointThatClosesIdleConnectionsGetsEachMessageOnce() throws Exception {
     try (IdleCloser server = new IdleCloser()) {
-      fixture.callsOutside(
+      fixture.useEffectHandler(
           handler(server.url(), LONG_TIMEOUT, LONG_TIMEOUT, System::nanoTime),
           OnUnknownEffect.PARK);
       for (int sequence = 1; sequence <= 3; sequence++) {
@@ -184,7 +187,7 @@ class HttpTimeoutsTest {
 
   private void useHandler(
       URI url, Duration connectTimeout, Duration responseTimeout, LongSupplier nanoTime) {
-    fixture.callsOutside(
+    fixture.useEffectHandler(
         handler(url, connectTimeout, responseTimeout, nanoTime), OnUnknownEffect.AUTO);
   }
 

@@ -10,7 +10,7 @@ import dev.lanekeeper.api.MessageAttributes;
 import dev.lanekeeper.api.MessageBuilder;
 import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.program.database.Database;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.testing.EachDatabase;
 import dev.lanekeeper.worker.testing.TestDatabases;
 import java.math.BigDecimal;
@@ -25,8 +25,8 @@ class LedgerHandlerTest {
   private final Database database;
   private final LedgerHandler handler = new LedgerHandler();
 
-  LedgerHandlerTest(Engine engine) {
-    database = TestDatabases.create(engine);
+  LedgerHandlerTest(DatabaseProduct product) {
+    database = TestDatabases.create(product);
   }
 
   @AfterEach

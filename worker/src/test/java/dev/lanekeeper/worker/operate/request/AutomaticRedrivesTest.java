@@ -11,7 +11,7 @@ import dev.lanekeeper.api.IdempotencyKey;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.api.UnknownOutcomeException;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.effect.OnUnknownEffect;
 import dev.lanekeeper.worker.operate.WorkerSettings;
 import dev.lanekeeper.worker.process.OnExhausted;
@@ -44,8 +44,8 @@ class AutomaticRedrivesTest {
   private final ProcessingFixture fixture;
   private final AutomaticRedrives redrives;
 
-  AutomaticRedrivesTest(Engine engine) {
-    fixture = new ProcessingFixture(engine, OnExhausted.PARK, FirstSequence.ONE);
+  AutomaticRedrivesTest(DatabaseProduct product) {
+    fixture = new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE);
     redrives = worker();
   }
 
@@ -135,7 +135,7 @@ class AutomaticRedrivesTest {
         });
     fixture.process(sequenced("rejected", 1));
     fixture.process(sequenced("gap", 2));
-    fixture.hoursPass();
+    fixture.backdateGroups();
     fixture.processing().gapTimeout().parkOverdue();
     int runs = fixture.runs();
     timePasses();
@@ -225,7 +225,7 @@ class AutomaticRedrivesTest {
   void unknownEffectIsRedrivenIfThePolicyAllowsAnotherCall(
       OnUnknownEffect policy, boolean handlerAllowsIt, int expectedRedrives) {
     new WorkerSettings(fixture.database().jdbi(), CONSUMER_GROUP).record(List.of("http"), policy);
-    fixture.callsOutside(
+    fixture.useEffectHandler(
         new EffectHandler() {
           @Override
           public Optional<String> call(Message message, IdempotencyKey key) throws Exception {
@@ -238,7 +238,7 @@ class AutomaticRedrivesTest {
           }
         },
         policy);
-    fixture.processToTheEnd(sequenced("A", 1));
+    fixture.processWithRetries(sequenced("A", 1));
     assertThat(fixture.query("select reason from message_group")).containsExactly("unknown effect");
 
     timePasses();
@@ -268,7 +268,7 @@ class AutomaticRedrivesTest {
 
   private void park(String group) {
     fixture.handlerFails();
-    fixture.processToTheEnd(sequenced(group, 1));
+    fixture.processWithRetries(sequenced(group, 1));
   }
 
   private void timePasses() {

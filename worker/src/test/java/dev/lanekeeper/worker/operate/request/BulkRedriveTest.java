@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.api.EnvironmentException;
 import dev.lanekeeper.api.RejectedMessageException;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.operate.BlockedGroups;
 import dev.lanekeeper.worker.operate.Operator;
 import dev.lanekeeper.worker.operate.SelectedGroups;
@@ -41,8 +41,8 @@ class BulkRedriveTest {
   private final List<ItemResult> results = new ArrayList<>();
   private List<RequestItem> selected = List.of();
 
-  BulkRedriveTest(Engine engine) {
-    fixture = new ProcessingFixture(engine, OnExhausted.PARK, FirstSequence.ONE);
+  BulkRedriveTest(DatabaseProduct product) {
+    fixture = new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE);
     client = TestRequests.localClient(fixture);
     requests = new Requests(fixture.database(), CONSUMER_GROUP);
   }
@@ -110,7 +110,8 @@ class BulkRedriveTest {
                 done.item().group().name()
                     + " "
                     + (done.outcome().isDone() ? "open" : done.outcome().detail()))
-        .containsExactly("A " + SelectedGroups.LEFT_ALONE, "B open", "C open", "D open");
+        .containsExactly(
+            "A " + SelectedGroups.CHANGED_SINCE_SELECTION, "B open", "C open", "D open");
     assertThat(parked()).containsExactly("A", "later");
   }
 

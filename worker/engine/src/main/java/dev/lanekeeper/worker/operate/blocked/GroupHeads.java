@@ -126,7 +126,7 @@ public final class GroupHeads {
   public Optional<HeldRow> head(Handle handle, GroupKey key, String reason) {
     return Columns.bindGroup(handle.createQuery(HEAD), key)
         .bind("why", reason)
-        .map((row, context) -> HeldRow.placed(row))
+        .map((row, context) -> HeldRow.readWithoutAttempt(row))
         .findOne();
   }
 

@@ -128,7 +128,7 @@ final class ItemRows {
   void finish(Handle handle, int position, ItemOutcome outcome, Optional<MessageGroup> group) {
     update(handle, FINISH, position)
         .bind("status", Labels.of(outcome.status()))
-        .bind("detail", ErrorText.fitting(outcome.detail()))
+        .bind("detail", ErrorText.storable(outcome.detail()))
         .bind("held_count", group.map(MessageGroup::heldCount).orElse(0))
         .bind("group_state", group.map(MessageGroup::state).orElse(GroupState.ENDED).label())
         .execute();

@@ -4,7 +4,7 @@ import dev.lanekeeper.api.EffectHandler;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.api.Reconciliation;
-import dev.lanekeeper.worker.effect.Results;
+import dev.lanekeeper.worker.effect.HandlerResults;
 import dev.lanekeeper.worker.message.Decoder;
 import dev.lanekeeper.worker.message.ErrorText;
 import dev.lanekeeper.worker.operate.EffectOperations;
@@ -63,7 +63,7 @@ final class ReconcileAction implements ItemAction {
       }
       operations.resolve(
           effect,
-          new Reconciliation(answer.finding(), answer.result().map(Results::kept)),
+          new Reconciliation(answer.finding(), answer.result().map(HandlerResults::storable)),
           operator);
       return RECORDED;
     } catch (JdbiException unavailable) {

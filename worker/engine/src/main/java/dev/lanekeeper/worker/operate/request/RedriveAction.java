@@ -54,7 +54,7 @@ final class RedriveAction implements ItemAction {
     RequestItem item = context.row().item();
     GroupKey key = item.group();
     if (!context.row().isStarted() && hasChanged(item)) {
-      return finish(key, SelectedGroups.LEFT_ALONE);
+      return finish(key, SelectedGroups.CHANGED_SINCE_SELECTION);
     }
     // Another process has run the handler since the operator decided to repeat the message.
     if (isPartlyApplied(key) && hasChanged(item)) {

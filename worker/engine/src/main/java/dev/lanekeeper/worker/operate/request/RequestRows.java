@@ -93,7 +93,7 @@ final class RequestRows {
         .bind("consumer_group", consumerGroup)
         .bind("kind", request.kind().label())
         .bind("author", request.operator().author())
-        .bind("reason", ErrorText.fitting(request.operator().reason()))
+        .bind("reason", ErrorText.storable(request.operator().reason()))
         .bind("canaries", request.limits().canaries().orElse(null))
         .bind("rate", request.limits().messagesPerSecond().filter(Double::isFinite).orElse(null))
         .bind("items", items.size())

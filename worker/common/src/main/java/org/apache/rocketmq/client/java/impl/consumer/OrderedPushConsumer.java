@@ -151,7 +151,7 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements Deliv
   }
 
   @Override
-  public CompletableFuture<Void> acknowledging(MessageView message) {
+  public CompletableFuture<Void> acknowledgeAsync(MessageView message) {
     return checked(super.ackMessage((MessageViewImpl) message), AckMessageResponse::getStatus);
   }
 

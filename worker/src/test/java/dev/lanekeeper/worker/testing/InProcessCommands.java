@@ -22,7 +22,7 @@ import picocli.CommandLine;
  * terminate by themselves and need neither signals nor JVM options. Their logs go to standard
  * error, not into the result. Thread-safe.
  */
-public final class CommandsHere {
+public final class InProcessCommands {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   static {
@@ -30,7 +30,7 @@ public final class CommandsHere {
     System.setProperty("sun.net.httpserver.maxRspTime", "-1");
   }
 
-  private CommandsHere() {}
+  private InProcessCommands() {}
 
   /** Runs a command of the worker. */
   public static JavaProcess.Result worker(List<String> arguments) {

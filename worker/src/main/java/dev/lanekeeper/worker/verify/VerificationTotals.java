@@ -11,11 +11,12 @@ import java.util.Map;
  *
  * @param receipts the lines read, including those of messages that were sent again
  * @param sent the number of distinct dedup keys
- * @param right the messages that were applied once, in order and unchanged
+ * @param appliedCorrectly the messages that were applied once, in order and unchanged
  * @param discrepancies the other messages by kind of discrepancy; a message may count under several
  */
-public record Tally(long receipts, long sent, long right, Map<Kind, Long> discrepancies) {
-  public Tally {
+public record VerificationTotals(
+    long receipts, long sent, long appliedCorrectly, Map<Kind, Long> discrepancies) {
+  public VerificationTotals {
     discrepancies = Map.copyOf(discrepancies);
   }
 
@@ -23,8 +24,8 @@ public record Tally(long receipts, long sent, long right, Map<Kind, Long> discre
    * Returns whether every message was applied correctly, ignored or discarded. Returns false if no
    * message was sent, because that proves nothing.
    */
-  public boolean isRight() {
-    return right + of(Kind.DISCARDED) + of(Kind.IGNORED) == sent && sent > 0;
+  public boolean isSuccessful() {
+    return appliedCorrectly + of(Kind.DISCARDED) + of(Kind.IGNORED) == sent && sent > 0;
   }
 
   public long of(Kind kind) {
@@ -40,11 +41,12 @@ public record Tally(long receipts, long sent, long right, Map<Kind, Long> discre
   }
 
   /** Counts sorted rows, each with a two-value hash of the dedup key and a bit set of findings. */
-  static Tally of(SortedRows rows) {
+  static VerificationTotals of(SortedRows rows) {
     Counter counter = new Counter();
     rows.forEach(counter::take);
     counter.endMessage();
-    return new Tally(rows.size(), counter.sent, counter.correct, counter.discrepancies);
+    return new VerificationTotals(
+        rows.size(), counter.sent, counter.correct, counter.discrepancies);
   }
 
   private static final class Counter {

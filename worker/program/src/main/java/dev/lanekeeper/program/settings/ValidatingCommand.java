@@ -3,7 +3,7 @@ package dev.lanekeeper.program.settings;
 import java.util.Map;
 
 /** A command that validates its settings after they have been parsed. */
-public interface Checked {
+public interface ValidatingCommand {
 
   /**
    * Collects values that are out of range or contradict each other. Does no I/O except to read

@@ -1,13 +1,13 @@
 package dev.lanekeeper.worker.effect;
 
-import static dev.lanekeeper.worker.testing.Messages.again;
+import static dev.lanekeeper.worker.testing.Messages.redelivered;
 import static dev.lanekeeper.worker.testing.Messages.sequenced;
 import static dev.lanekeeper.worker.testing.ProcessingFixture.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.MessageHandler;
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.process.OnExhausted;
 import dev.lanekeeper.worker.process.Outcome;
 import dev.lanekeeper.worker.store.Fate;
@@ -28,12 +28,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A handler's result is stored, and passed to {@code repeated} when a duplicate arrives. */
 @ParameterizedClass
 @EachDatabase
-class ResultsTest {
+class HandlerResultsTest {
   private final ProcessingFixture fixture;
   private final ResultHandler handler = new ResultHandler();
 
-  ResultsTest(Engine engine) {
-    fixture = new ProcessingFixture(engine, OnExhausted.SKIP, FirstSequence.ONE);
+  HandlerResultsTest(DatabaseProduct product) {
+    fixture = new ProcessingFixture(product, OnExhausted.SKIP, FirstSequence.ONE);
     fixture.handlerDoes(handler);
   }
 
@@ -48,7 +48,7 @@ class ResultsTest {
     fixture.process(sequenced("A", 1));
     assertThat(handler.repeatedCalls).isEmpty();
 
-    fixture.process(again(sequenced("A", 1), 2));
+    fixture.process(redelivered(sequenced("A", 1), 2));
     fixture.process(sequenced("A", 1));
     assertThat(handler.repeatedCalls).containsExactly("1: yes", "1: yes");
     assertThat(fixture.runs()).isEqualTo(1);
@@ -86,7 +86,7 @@ class ResultsTest {
     handler.answer =
         Optional.of(
             kind.equals("too long") ? "x".repeat(MessageHandler.MAX_RESULT_LENGTH + 1) : "a\0b");
-    assertThat(fixture.processToTheEnd(sequenced("A", 1)))
+    assertThat(fixture.processWithRetries(sequenced("A", 1)))
         .isEqualTo(new Outcome.GivenUp(Fate.DEAD_LETTERED, Reason.ATTEMPTS, false));
     assertThat(fixture.effects("A")).isEmpty();
     assertThat(fixture.query("select last_error from held_message").get(0))
@@ -116,7 +116,7 @@ class ResultsTest {
     fixture.drain("A");
     assertThat(fixture.effects("A")).containsExactly("1", "2");
 
-    fixture.process(again(sequenced("A", 1), 2));
+    fixture.process(redelivered(sequenced("A", 1), 2));
     assertThat(fixture.runs()).isEqualTo(2);
     assertThat(handler.repeatedCalls).containsExactly("1: yes");
     assertThat(fixture.query("select event_id from inbox order by event_id"))

@@ -4,7 +4,7 @@ import static dev.lanekeeper.worker.testing.Messages.sequenced;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.jdbc.Engine;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.message.RawMessage;
 import dev.lanekeeper.worker.process.OnExhausted;
 import dev.lanekeeper.worker.process.Outcome;
@@ -16,14 +16,14 @@ import dev.lanekeeper.worker.testing.ProcessingFixture;
 import org.apache.rocketmq.client.java.message.MessageViewImpl;
 import org.junit.jupiter.api.Test;
 
-class ViewsTest {
+class MessageViewsTest {
 
   @Test
   void bodyThatDoesNotMatchItsChecksumIsRejectedWithItsBytes() {
-    RawMessage damaged = Views.raw(view(true));
+    RawMessage damaged = MessageViews.raw(view(true));
     assertThat(damaged.body()).isEqualTo("{}".getBytes(UTF_8));
     try (ProcessingFixture fixture =
-        new ProcessingFixture(Engine.H2, OnExhausted.PARK, FirstSequence.ONE)) {
+        new ProcessingFixture(DatabaseProduct.H2, OnExhausted.PARK, FirstSequence.ONE)) {
       assertThat(fixture.processing().processor().process(damaged, new ProcessingState(false)))
           .isEqualTo(new Outcome.Parked(Fate.REJECTED, Reason.REJECTED));
       assertThat(fixture.runs()).isZero();
@@ -32,7 +32,7 @@ class ViewsTest {
 
   @Test
   void intactBodyIsNotMarkedAsDamaged() {
-    assertThat(Views.raw(view(false)).properties()).doesNotContainKey(RawMessage.DAMAGED);
+    assertThat(MessageViews.raw(view(false)).properties()).doesNotContainKey(RawMessage.DAMAGED);
   }
 
   private static MessageViewImpl view(boolean corrupted) {

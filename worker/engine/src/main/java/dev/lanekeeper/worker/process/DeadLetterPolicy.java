@@ -15,14 +15,14 @@ import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
 /** Stores a message as a dead letter, and lets its group continue without it. Thread-safe. */
-final class DeadLetter implements FailurePolicy {
+final class DeadLetterPolicy implements FailurePolicy {
   private final Inbox inbox = new Inbox();
   private final HeldMessages heldMessages = new HeldMessages();
   private final GroupHistory history = new GroupHistory();
   private final LockedGroups groups;
   private final Listeners<ProcessListener> listeners;
 
-  DeadLetter(LockedGroups groups, Listeners<ProcessListener> listeners) {
+  DeadLetterPolicy(LockedGroups groups, Listeners<ProcessListener> listeners) {
     this.groups = groups;
     this.listeners = listeners;
   }
@@ -104,7 +104,7 @@ final class DeadLetter implements FailurePolicy {
       int attempts) {
     inbox.settle(handle, message, fate, attempts);
     new Attempts(message.message()).forget(handle);
-    return new Outcome.GivenUp(fate, reason, groups.pass(handle, message, group));
+    return new Outcome.GivenUp(fate, reason, groups.advancePast(handle, message, group));
   }
 
   private void removeFromHeldCount(Handle handle, IncomingMessage message, MessageGroup group) {

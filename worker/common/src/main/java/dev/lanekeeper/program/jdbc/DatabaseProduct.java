@@ -3,14 +3,14 @@ package dev.lanekeeper.program.jdbc;
 import java.util.Optional;
 
 /** The supported databases. */
-public enum Engine {
+public enum DatabaseProduct {
   H2,
   POSTGRESQL,
   /** MariaDB and MySQL. */
   MARIADB;
 
   /** Returns the engine that a JDBC URL is for. */
-  public static Optional<Engine> ofUrl(String url) {
+  public static Optional<DatabaseProduct> ofUrl(String url) {
     return switch (url.substring(0, url.indexOf(':', "jdbc:".length()) + 1)) {
       case "jdbc:h2:" -> Optional.of(H2);
       case "jdbc:postgresql:" -> Optional.of(POSTGRESQL);

@@ -8,10 +8,10 @@ package dev.lanekeeper.worker.retention;
  * @param effects records of completed effects
  * @param moreMayFollow whether another batch may find more rows
  */
-public record Purged(int inboxRows, int groups, int effects, boolean moreMayFollow) {
-  static final Purged NOTHING = new Purged(0, 0, false);
+public record PurgeResult(int inboxRows, int groups, int effects, boolean moreMayFollow) {
+  static final PurgeResult EMPTY = new PurgeResult(0, 0, false);
 
-  Purged(int inboxRows, int groups, boolean moreMayFollow) {
+  PurgeResult(int inboxRows, int groups, boolean moreMayFollow) {
     this(inboxRows, groups, 0, moreMayFollow);
   }
 }

@@ -7,14 +7,14 @@ import java.util.function.BooleanSupplier;
 /**
  * A message that the broker has delivered.
  *
- * @param isOurs whether this worker still has the lease; checked before each attempt, and again
+ * @param hasLease whether this worker still has the lease; checked before each attempt, and again
  *     before the handler runs
  * @param trace the trace of this delivery
  */
-public record Delivered(RawMessage raw, BooleanSupplier isOurs, DeliveryTrace trace) {
+public record DeliveredMessage(RawMessage raw, BooleanSupplier hasLease, DeliveryTrace trace) {
 
   /** Creates a message that is not traced. */
-  public Delivered(RawMessage raw, BooleanSupplier isOurs) {
-    this(raw, isOurs, DeliveryTrace.NONE);
+  public DeliveredMessage(RawMessage raw, BooleanSupplier hasLease) {
+    this(raw, hasLease, DeliveryTrace.NONE);
   }
 }

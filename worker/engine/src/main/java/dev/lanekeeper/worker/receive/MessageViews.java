@@ -13,8 +13,8 @@ import org.apache.rocketmq.client.apis.message.MessageView;
 import org.apache.rocketmq.client.java.message.MessageViewImpl;
 
 /** Converts the RocketMQ client's message views to raw messages. */
-final class Views {
-  private Views() {}
+final class MessageViews {
+  private MessageViews() {}
 
   static RawMessage raw(MessageView view) {
     ByteBuffer buffer = view.getBody();

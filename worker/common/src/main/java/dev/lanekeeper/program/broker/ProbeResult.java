@@ -1,9 +1,9 @@
 package dev.lanekeeper.program.broker;
 
 /** The result of a request to a proxy. */
-public sealed interface Answer<T> {
+public sealed interface ProbeResult<T> {
   /** A successful response. */
-  record Given<T>(T value) implements Answer<T> {}
+  record Given<T>(T value) implements ProbeResult<T> {}
 
   /**
    * A request that failed or was refused.
@@ -11,7 +11,7 @@ public sealed interface Answer<T> {
    * @param kind the category of the failure
    * @param reason a description in one line
    */
-  record Failed<T>(ClientFailure kind, String reason) implements Answer<T> {
+  record Failed<T>(ClientFailure kind, String reason) implements ProbeResult<T> {
     /** Returns whether the failure reveals nothing about the requested topic or group. */
     public boolean isInconclusive() {
       return switch (kind) {

@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 /** How the process starts and ends; a picocli mixin. Filled by picocli, then read. */
 @SuppressWarnings("UnusedVariable") // OptionValues reads the options.
 @InSection(Section.PROCESS)
-public final class LifeOptions {
+public final class LifecycleOptions {
   @Mixin private MonitoringOptions monitoring = new MonitoringOptions();
   @Mixin private RedriveOptions redrives = new RedriveOptions();
 

@@ -1,12 +1,12 @@
 package dev.lanekeeper.worker.doctor;
 
-import dev.lanekeeper.program.broker.Answer;
 import dev.lanekeeper.program.broker.BrokerConnection;
 import dev.lanekeeper.program.broker.BrokerProbe;
 import dev.lanekeeper.program.broker.ClientFailure;
 import dev.lanekeeper.program.broker.Endpoints;
 import dev.lanekeeper.program.broker.GroupSettings;
 import dev.lanekeeper.program.broker.NameServers;
+import dev.lanekeeper.program.broker.ProbeResult;
 import dev.lanekeeper.program.broker.TopicRoute;
 import dev.lanekeeper.worker.backlog.ClusterReader;
 import dev.lanekeeper.worker.backlog.ClusterReader.Member;
@@ -23,51 +23,53 @@ import java.util.Optional;
  *     where the client reads them
  * @param cluster the responses of the brokers themselves; empty without a NameServer
  */
-record BrokerAnswers(
+record BrokerResponses(
     List<ProxyResponse> routes,
-    Answer<GroupSettings> settings,
-    Optional<Answer<List<Member>>> cluster) {
-  BrokerAnswers {
+    ProbeResult<GroupSettings> settings,
+    Optional<ProbeResult<List<Member>>> cluster) {
+  BrokerResponses {
     routes = List.copyOf(routes);
   }
 
-  BrokerAnswers(List<ProxyResponse> routes, Answer<GroupSettings> settings) {
+  BrokerResponses(List<ProxyResponse> routes, ProbeResult<GroupSettings> settings) {
     this(routes, settings, Optional.empty());
   }
 
   /** The answer of one proxy. */
-  record ProxyResponse(String address, Answer<TopicRoute> route) {}
+  record ProxyResponse(String address, ProbeResult<TopicRoute> route) {}
 
-  static BrokerAnswers ask(BrokerConnection broker, Needs needs) {
-    String topic = needs.topic();
+  static BrokerResponses ask(BrokerConnection broker, CheckContext checkContext) {
+    String topic = checkContext.topic();
     BrokerProbe probe = new BrokerProbe(broker.clientConfiguration(), broker.requestTimeout());
     List<ProxyResponse> routes = new ArrayList<>();
     for (Endpoints.Address address : broker.endpoints().addresses()) {
       routes.add(new ProxyResponse(address.toString(), probe.route(address.toString(), topic)));
     }
     ProxyResponse best = best(routes);
-    if (best.route() instanceof Answer.Failed<TopicRoute> failed && failed.isInconclusive()) {
-      return new BrokerAnswers(routes, new Answer.Failed<>(failed.kind(), failed.reason()));
+    if (best.route() instanceof ProbeResult.Failed<TopicRoute> failed && failed.isInconclusive()) {
+      return new BrokerResponses(routes, new ProbeResult.Failed<>(failed.kind(), failed.reason()));
     }
     String at =
-        best.route() instanceof Answer.Given<TopicRoute> given
+        best.route() instanceof ProbeResult.Given<TopicRoute> given
             ? given.value().endpoints()
             : best.address();
-    Optional<Answer<List<Member>>> cluster =
-        needs.nameServers().map(nameServers -> readCluster(nameServers, needs));
-    Answer<GroupSettings> settings =
+    Optional<ProbeResult<List<Member>>> cluster =
+        checkContext.nameServers().map(nameServers -> readCluster(nameServers, checkContext));
+    ProbeResult<GroupSettings> settings =
         cluster
-            .flatMap(BrokerAnswers::incompleteGroup)
-            .orElseGet(() -> probe.settings(at, topic, needs.consumerGroup()));
-    return new BrokerAnswers(routes, settings, cluster);
+            .flatMap(BrokerResponses::incompleteGroup)
+            .orElseGet(() -> probe.settings(at, topic, checkContext.consumerGroup()));
+    return new BrokerResponses(routes, settings, cluster);
   }
 
-  private static Answer<List<Member>> readCluster(NameServers nameServers, Needs needs) {
+  private static ProbeResult<List<Member>> readCluster(
+      NameServers nameServers, CheckContext checkContext) {
     try {
-      return new Answer.Given<>(
-          new ClusterReader(nameServers, needs.topic(), needs.consumerGroup()).read());
+      return new ProbeResult.Given<>(
+          new ClusterReader(nameServers, checkContext.topic(), checkContext.consumerGroup())
+              .read());
     } catch (IOException failure) {
-      return new Answer.Failed<>(ClientFailure.UNKNOWN, String.valueOf(failure.getMessage()));
+      return new ProbeResult.Failed<>(ClientFailure.UNKNOWN, String.valueOf(failure.getMessage()));
     }
   }
 
@@ -75,8 +77,9 @@ record BrokerAnswers(
    * Returns the brokers' answer if one of them lacks the group. Asking the proxy could then create
    * the group there, unordered.
    */
-  private static Optional<Answer<GroupSettings>> incompleteGroup(Answer<List<Member>> cluster) {
-    if (!(cluster instanceof Answer.Given<List<Member>> brokers)
+  private static Optional<ProbeResult<GroupSettings>> incompleteGroup(
+      ProbeResult<List<Member>> cluster) {
+    if (!(cluster instanceof ProbeResult.Given<List<Member>> brokers)
         || brokers.value().stream().allMatch(broker -> broker.group().isPresent())) {
       return Optional.empty();
     }
@@ -84,26 +87,26 @@ record BrokerAnswers(
         brokers.value().stream()
             .flatMap(broker -> broker.group().stream())
             .findFirst()
-            .<Answer<GroupSettings>>map(Answer.Given::new)
+            .<ProbeResult<GroupSettings>>map(ProbeResult.Given::new)
             .orElse(
-                new Answer.Failed<>(
+                new ProbeResult.Failed<>(
                     ClientFailure.CONSUMER_GROUP_NOT_FOUND, "no broker has the consumer group")));
   }
 
   /** Returns the most informative response about the topic's route. */
-  Answer<TopicRoute> route() {
+  ProbeResult<TopicRoute> route() {
     return best(routes).route();
   }
 
   private static ProxyResponse best(List<ProxyResponse> routes) {
     return routes.stream()
-        .filter(at -> at.route() instanceof Answer.Given<TopicRoute>)
+        .filter(at -> at.route() instanceof ProbeResult.Given<TopicRoute>)
         .findFirst()
         .or(() -> routes.stream().filter(at -> !isInconclusive(at)).findFirst())
         .orElse(routes.get(0));
   }
 
   static boolean isInconclusive(ProxyResponse at) {
-    return at.route() instanceof Answer.Failed<TopicRoute> failed && failed.isInconclusive();
+    return at.route() instanceof ProbeResult.Failed<TopicRoute> failed && failed.isInconclusive();
   }
 }

@@ -22,11 +22,11 @@ import java.util.Optional;
  * reconciles by looking up the idempotency key. System properties set the endpoint's address and
  * the maximum call duration that the handler declares.
  */
-public final class AskingWorker {
+public final class ReconcilingWorker {
   static final String ENDPOINT = "asking.endpoint";
   static final String LONGEST_CALL = "asking.longest-call";
 
-  private AskingWorker() {}
+  private ReconcilingWorker() {}
 
   public static void main(String[] arguments) {
     ReconcilingHandler handler =

@@ -10,7 +10,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /** Generates load with one thread per message group, each processing its messages sequentially. */
-public final class GroupsAtWork implements AutoCloseable {
+public final class GroupLoad implements AutoCloseable {
 
   /**
    * Measured throughput and latency.
@@ -44,14 +44,14 @@ public final class GroupsAtWork implements AutoCloseable {
   private final ExecutorService threads;
   private final long[] sequences;
 
-  public GroupsAtWork(ProcessingFixture fixture, int groups) {
+  public GroupLoad(ProcessingFixture fixture, int groups) {
     this.fixture = fixture;
     this.threads = Executors.newFixedThreadPool(groups);
     this.sequences = new long[groups];
   }
 
   /** Processes messages for the given time, and returns the measurement. */
-  public Pace pace(Duration length) throws InterruptedException, ExecutionException {
+  public Pace measure(Duration length) throws InterruptedException, ExecutionException {
     long end = System.nanoTime() + length.toNanos();
     List<Future<List<Long>>> running = new ArrayList<>();
     for (int i = 0; i < sequences.length; i++) {

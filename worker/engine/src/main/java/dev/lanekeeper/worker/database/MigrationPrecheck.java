@@ -11,13 +11,13 @@ import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
 /** Checks that Lanekeeper's tables can be created in a shared database. Changes nothing. */
-final class FirstMigration {
+final class MigrationPrecheck {
   private final SqlDatabase database;
   private final Dialect dialect;
 
-  FirstMigration(SqlDatabase database) {
+  MigrationPrecheck(SqlDatabase database) {
     this.database = database;
-    this.dialect = Dialect.of(database.engine());
+    this.dialect = Dialect.of(database.product());
   }
 
   private @Nullable String configuredSchema() {
@@ -52,10 +52,10 @@ final class FirstMigration {
 
   /** Throws if the application uses a name that Lanekeeper needs. */
   void requireFreeNames(Handle handle, String schema) {
-    Set<String> names = SchemaParts.ofMigrations(database.engine()).names();
+    Set<String> names = SchemaParts.ofMigrations(database.product()).names();
     List<String> conflicts =
         handle
-            .createQuery(dialect.taken())
+            .createQuery(dialect.conflictingNamesQuery())
             .bind("schema", schema)
             .bindList("names", List.copyOf(names))
             .bind("history", Schema.HISTORY)

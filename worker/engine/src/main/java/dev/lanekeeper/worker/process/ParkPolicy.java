@@ -21,20 +21,20 @@ import org.jdbi.v3.core.Handle;
  * the broker's queue is free for other groups (worker/design.md, G2 and G4). Nothing is skipped
  * until an operator says so. Thread-safe.
  */
-final class Park implements FailurePolicy {
+final class ParkPolicy implements FailurePolicy {
   private final HeldMessages heldMessages = new HeldMessages();
   private final GroupHistory history = new GroupHistory();
   private final LockedGroups groups;
-  private final DeadLetter deadLetter;
+  private final DeadLetterPolicy deadLetter;
   private final Listeners<ProcessListener> listeners;
   private final FaultPoints faults;
 
   /**
    * @param deadLetter settles messages of groups that have ended, and must not open again
    */
-  Park(
+  ParkPolicy(
       LockedGroups groups,
-      DeadLetter deadLetter,
+      DeadLetterPolicy deadLetter,
       Listeners<ProcessListener> listeners,
       FaultPoints faults) {
     this.groups = groups;

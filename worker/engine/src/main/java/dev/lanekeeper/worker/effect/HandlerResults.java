@@ -5,13 +5,13 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** Checks whether a handler's result can be stored. */
-public final class Results {
-  private Results() {}
+public final class HandlerResults {
+  private HandlerResults() {}
 
   /**
    * Returns the result, or a placeholder if it cannot be stored: the effect has already happened.
    */
-  public static String kept(String result) {
+  public static String storable(String result) {
     return problem(result).map(problem -> "(not stored: " + problem + ")").orElse(result);
   }
 

@@ -22,7 +22,7 @@ import java.util.Optional;
  * @param redeliveryHorizon how late a message may be redelivered; empty if purging is off
  * @param nameServers the NameServers, if configured, for information that gRPC does not provide
  */
-public record Needs(
+public record CheckContext(
     String topic,
     String consumerGroup,
     boolean filtersTags,

@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * A server that starts each response immediately, and then sends one byte every few milliseconds
  * until the client disconnects. Thread-safe.
  */
-public final class Drip implements AutoCloseable {
+public final class SlowResponseServer implements AutoCloseable {
   private static final int INTERVAL_MS = 20;
 
   private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
@@ -26,7 +26,7 @@ public final class Drip implements AutoCloseable {
   private final AtomicInteger connections = new AtomicInteger();
 
   /** Starts a server whose responses begin with the given prefix. */
-  public Drip(String prefix) throws IOException {
+  public SlowResponseServer(String prefix) throws IOException {
     this.prefix = prefix.getBytes(US_ASCII);
     start(this::serve);
   }
