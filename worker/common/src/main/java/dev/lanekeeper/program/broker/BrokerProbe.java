@@ -27,7 +27,6 @@ import org.apache.rocketmq.client.java.rpc.RpcClientImpl;
 import org.apache.rocketmq.client.java.rpc.Signature;
 import org.apache.rocketmq.shaded.com.google.protobuf.util.Durations;
 import org.apache.rocketmq.shaded.io.grpc.stub.StreamObserver;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Requests a topic's route and a group's settings from a proxy, as a starting client does, but
@@ -37,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 public final class BrokerProbe {
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
 
-  /** The total time for all attempts of one request. */
+  /** How long a request is retried after its first failure. */
   private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(30);
 
   private final ClientConfiguration configuration;
@@ -133,35 +132,35 @@ public final class BrokerProbe {
   }
 
   private <T> ProbeResult<T> execute(String address, Request<T> request) {
-    ConnectRetries retries = new ConnectRetries(Endpoints.parse(address), RETRY_TIMEOUT, false);
+    ConnectRetries retries = null;
     try {
-      ProbeResult<T> answer = null;
-      while (answer == null) {
-        answer = tryOnce(address, request, retries);
+      while (true) {
+        try {
+          return new ProbeResult.Given<>(send(address, request));
+        } catch (InterruptedException interrupted) {
+          throw interrupted;
+        } catch (Exception failure) { // The client declares no narrower type.
+          if (retries == null) {
+            // The first attempt also loads the client, which takes long on a throttled processor.
+            retries = new ConnectRetries(Endpoints.parse(address), RETRY_TIMEOUT, false);
+          }
+          if (!retries.awaitNextTry(failure)) {
+            return new ProbeResult.Failed<>(ClientFailure.of(failure), reason(failure));
+          }
+        }
       }
-      return answer;
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       return new ProbeResult.Failed<>(ClientFailure.UNKNOWN, "interrupted");
     }
   }
 
-  /** Makes one attempt. Returns null if the request should be retried. */
-  private <T> @Nullable ProbeResult<T> tryOnce(
-      String address, Request<T> request, ConnectRetries retries) throws InterruptedException {
+  private <T> T send(String address, Request<T> request) throws Exception {
+    RpcClient client = new RpcClientImpl(endpoints(address), configuration.isSslEnabled());
     try {
-      RpcClient client = new RpcClientImpl(endpoints(address), configuration.isSslEnabled());
-      try {
-        return new ProbeResult.Given<>(request.send(client));
-      } finally {
-        BoundedClose.close(client::shutdown, CLOSE_TIMEOUT);
-      }
-    } catch (InterruptedException interrupted) {
-      throw interrupted;
-    } catch (Exception failure) { // The client declares no narrower type.
-      return retries.awaitNextTry(failure)
-          ? null
-          : new ProbeResult.Failed<>(ClientFailure.of(failure), reason(failure));
+      return request.send(client);
+    } finally {
+      BoundedClose.close(client::shutdown, CLOSE_TIMEOUT);
     }
   }
 
