@@ -1,5 +1,6 @@
 package dev.lanekeeper.benchmark;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.lanekeeper.benchmark.environment.Distribution;
 import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import java.time.Duration;
@@ -11,7 +12,7 @@ import java.time.Duration;
  * @param pauseMillis how long the handler sleeps in addition to its statements
  * @param distribution how the messages are spread over their groups
  */
-record Scenario(DatabaseProduct product, int pauseMillis, Distribution distribution) {
+record Scenario(@JsonProperty("engine") DatabaseProduct product, int pauseMillis, Distribution distribution) {
   Duration pause() {
     return Duration.ofMillis(pauseMillis);
   }
