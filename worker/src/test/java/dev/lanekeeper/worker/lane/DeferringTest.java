@@ -172,6 +172,21 @@ class DeferringTest {
     assertThat(fixture.query("select message_group from group_history")).isEmpty();
   }
 
+  /** The lane settles quick messages while their batch is being stored. */
+  @Test
+  void eachDeliveryOfALongBatchIsSettledOnce() throws Exception {
+    RawMessage[] batch =
+        IntStream.range(0, 60).mapToObj(i -> unsequenced("A", "" + i)).toArray(RawMessage[]::new);
+    int deliveries = 4;
+    for (int i = 0; i < deliveries; i++) {
+      first.receive(batch);
+      awaitCaughtUp();
+    }
+
+    assertThat(fixture.effects("A")).map(Integer::valueOf).hasSize(batch.length).isSorted();
+    assertThat(fixture.attempts()).as("settled messages").hasSize(deliveries * batch.length);
+  }
+
   @Test
   void fullGroupBlocksOnlyItsOwnBatch() throws Exception {
     blockOnSlow();

@@ -100,9 +100,7 @@ public final class Batch {
     boolean stored =
         !requests.isEmpty()
             && deferrals.store(List.copyOf(requests.values()), settings.maxDeferred());
-    if (stored) {
-      lanes.deferred(requests.keySet());
-    }
+    lanes.storeEnded(requests.keySet(), stored);
     return stored;
   }
 

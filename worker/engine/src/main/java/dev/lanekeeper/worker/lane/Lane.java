@@ -37,6 +37,7 @@ final class Lane {
   private Duration delay = Duration.ZERO;
   private int runningTasks;
   private boolean mustLoad;
+  private boolean takenOver = true;
   private boolean full;
 
   Lane(GroupKey key, long now) {
@@ -134,7 +135,7 @@ final class Lane {
     }
     tasks.removeFirst();
     if (task instanceof MessageTask message) {
-      message.state().deferredCopy().ifPresent(settledCopies::add);
+      message.state().deferredCopy().ifPresent(this::settled);
     }
     if (outcome instanceof Outcome.Settled settled && settled.moreMayFollow()) {
       tasks.addFirst(new LaneTask.NextHeld(new ProcessingState(true)));
@@ -142,10 +143,15 @@ final class Lane {
     return List.of();
   }
 
+  private void settled(DeferredCopy copy) {
+    settledCopies.add(copy);
+    takenOver = false;
+  }
+
   private List<MessageTask> remove(Predicate<MessageTask> filter) {
     List<MessageTask> removed = messages().filter(filter).toList();
     tasks.removeAll(removed);
-    settledCopies.clear(); // The next page counts as taken over.
+    takenOver = true;
     return removed;
   }
 
@@ -204,6 +210,13 @@ final class Lane {
     return Set.copyOf(settledCopies);
   }
 
+  /**
+   * Returns whether the next deferred messages may have had attempts that this lane does not know.
+   */
+  boolean isTakenOver() {
+    return takenOver;
+  }
+
   /** Replaces the running load by its result. */
   void loaded(List<MessageTask> page) {
     tasks.removeFirst();
@@ -212,6 +225,7 @@ final class Lane {
     }
     if (!page.isEmpty()) {
       settledCopies.clear();
+      takenOver = true;
       mustLoad = true;
     }
   }

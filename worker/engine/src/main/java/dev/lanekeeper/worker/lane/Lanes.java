@@ -19,6 +19,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -43,11 +44,17 @@ final class Lanes {
   /** The leading tasks of a lane, which one thread has taken. */
   record Turn(GroupKey key, List<? extends LaneTask> tasks) {}
 
+  /** A snapshot of {@link Lane#settledCopies} and {@link Lane#isTakenOver}. */
+  record LoadRequest(Set<DeferredCopy> settled, boolean isTakenOver) {}
+
   private final Map<GroupKey, Lane> lanes = new HashMap<>();
   private final Deque<Lane> ready = new ArrayDeque<>();
 
   /** The lanes that sleep after a failure of the environment, with no message applied since. */
   private final Set<Lane> stalled = new HashSet<>();
+
+  /** The groups of the messages that are being stored. Their lanes may end in the meantime. */
+  private final Set<GroupKey> storing = new HashSet<>();
 
   private final Capacity capacity;
   private final Duration deferAfter;
@@ -231,6 +238,7 @@ final class Lanes {
 
   /**
    * Returns the unsettled messages of a batch in their order, or none if it cannot be deferred now.
+   * The caller stores them, and calls {@link #storeEnded}.
    */
   synchronized Map<MessageTask, Deferrals.Request> toDefer(List<MessageTask> batch) {
     List<MessageTask> unsettled =
@@ -248,6 +256,7 @@ final class Lanes {
     Map<MessageTask, Deferrals.Request> requests = new LinkedHashMap<>();
     for (MessageTask message : unsettled) {
       Lane lane = lane(message.key());
+      storing.add(message.key());
       Duration retryIn =
           lane.head().equals(message) ? lane.retryIn(nanoTime.getAsLong()) : Duration.ZERO;
       requests.put(
@@ -256,9 +265,13 @@ final class Lanes {
     return requests;
   }
 
-  /** Records that these messages are stored. Some may have ended in the meantime. */
-  synchronized void deferred(Collection<MessageTask> stored) {
-    byGroup(stored)
+  /** Records the result of storing these messages. Some may have ended in the meantime. */
+  synchronized void storeEnded(Collection<MessageTask> requested, boolean stored) {
+    requested.forEach(message -> storing.remove(message.key()));
+    if (!stored) {
+      return;
+    }
+    byGroup(requested)
         .forEach(
             (key, messages) -> {
               Lane lane = laneOrNew(key);
@@ -283,8 +296,15 @@ final class Lanes {
             .sum();
   }
 
-  synchronized Set<DeferredCopy> settledCopies(GroupKey key) {
-    return lane(key).settledCopies();
+  /**
+   * Returns what a lane knows about its deferred messages. Returns empty while some are being
+   * stored, because the lane would not recognize their rows, and would settle them a second time.
+   */
+  synchronized Optional<LoadRequest> toLoad(GroupKey key) {
+    Lane lane = lane(key);
+    return storing.contains(key)
+        ? Optional.empty()
+        : Optional.of(new LoadRequest(lane.settledCopies(), lane.isTakenOver()));
   }
 
   /** Returns whether a message of this lane blocks its queue. */

@@ -7,14 +7,12 @@ import dev.lanekeeper.worker.process.Outcome;
 import dev.lanekeeper.worker.process.Processing;
 import dev.lanekeeper.worker.process.ProcessingState;
 import dev.lanekeeper.worker.process.SharedTransaction;
-import dev.lanekeeper.worker.store.DeferredCopy;
 import dev.lanekeeper.worker.store.DeferredMessages;
 import dev.lanekeeper.worker.store.GroupKey;
 import dev.lanekeeper.worker.trace.DeliveryTrace;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -32,6 +30,7 @@ final class TurnRunner {
    */
   private static final Duration CLAIM_POLL_INTERVAL = Duration.ofMillis(50);
 
+  private static final Duration STORE_POLL_INTERVAL = Duration.ofMillis(5);
   private static final Duration LOAD_RETRY_INTERVAL = Duration.ofMillis(500);
 
   /**
@@ -142,10 +141,20 @@ final class TurnRunner {
   }
 
   private void loadDeferred(GroupKey key) {
-    Set<DeferredCopy> settled = lanes.settledCopies(key);
+    if (lanes.isHalted()) {
+      lanes.loaded(key, List.of());
+    } else {
+      lanes
+          .toLoad(key)
+          .ifPresentOrElse(
+              request -> load(key, request), () -> loadLater(key, STORE_POLL_INTERVAL));
+    }
+  }
+
+  private void load(GroupKey key, Lanes.LoadRequest request) {
     Optional<List<DeferredMessages.Row>> page;
     try {
-      page = lanes.isHalted() ? Optional.of(List.of()) : processing.deferrals().load(key, settled);
+      page = processing.deferrals().load(key, request.settled());
     } catch (RuntimeException failure) {
       log.debug("cannot read the deferred messages of {}", key, failure);
       loadLater(key, LOAD_RETRY_INTERVAL);
@@ -157,7 +166,7 @@ final class TurnRunner {
     } else if (!rows.isEmpty() && !rows.get(0).message().retryIn().isZero()) {
       loadLater(key, rows.get(0).message().retryIn());
     } else {
-      lanes.loaded(key, rows.stream().map(row -> task(key, row, settled.isEmpty())).toList());
+      lanes.loaded(key, rows.stream().map(row -> task(key, row, request.isTakenOver())).toList());
     }
   }
 
