@@ -37,6 +37,9 @@
     <!-- Tests end before the C2 compiler and a parallel collector pay off. These flags halve the CPU time. -->
     <jvm.of-short-life>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</jvm.of-short-life>
 
+    <!-- Integration tests with these tags run only with -Plong, or if -Dit.test names them. -->
+    <it.excluded-tags>long</it.excluded-tags>
+
     <rocketmq.client.version>5.2.2</rocketmq.client.version>
     <rocketmq.server.version>5.5.0</rocketmq.server.version>
     <jackson.version>3.3.0</jackson.version>
@@ -408,6 +411,13 @@
       </activation>
       <properties>
         <skipITs>false</skipITs>
+        <it.excluded-tags />
+      </properties>
+    </profile>
+    <profile>
+      <id>long</id>
+      <properties>
+        <it.excluded-tags />
       </properties>
     </profile>
     <!-- Spotless requires a newer formatter on newer JDKs. Both versions format this code identically. -->
@@ -499,6 +509,7 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
+            <excludedGroups>${it.excluded-tags}</excludedGroups>
             <forkCount>2</forkCount>
             <argLine>${jvm.of-short-life}</argLine>
             <trimStackTrace>false</trimStackTrace>

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lanekeeper.benchmark.environment.JavaProcess;
 import java.nio.file.Path;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -16,6 +17,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Runs the packaged benchmark with a minimal number of messages, as a smoke test. */
 @EnabledOnOs(OS.LINUX)
 @Timeout(300)
+@Tag("long")
 class BenchmarkIT {
   @TempDir private Path folder = Path.of("");
 

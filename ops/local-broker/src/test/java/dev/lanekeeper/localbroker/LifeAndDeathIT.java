@@ -6,10 +6,12 @@ import static org.awaitility.Awaitility.await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how a broker stops, and what survives a restart in the same folder. */
+@Tag("long")
 class LifeAndDeathIT {
   private static final Duration PERSISTED = Duration.ofSeconds(30);
 

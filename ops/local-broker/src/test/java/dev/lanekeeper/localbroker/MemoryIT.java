@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.rocketmq.client.apis.ClientServiceProvider;
 import org.apache.rocketmq.client.apis.producer.Producer;
 import org.apache.rocketmq.client.apis.producer.SendReceipt;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A plain {@code java -jar} stays small on a machine with much memory. Without {@link SmallHeap},
  * the process takes 580 MiB here instead of 370.
  */
+@Tag("long")
 class MemoryIT {
   private static final long MOST_KIBIBYTES = 520 * 1024;
   private static final int MESSAGES = 3_000;

@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  */
 @EnabledIfSystemProperty(named = "lanekeeper.broker", matches = "local")
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("long")
 class BrokerRestartIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 

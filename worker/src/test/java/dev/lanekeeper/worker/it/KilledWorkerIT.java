@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -97,6 +98,7 @@ class KilledWorkerIT {
 
   @Test
   @Execution(ExecutionMode.CONCURRENT)
+  @Tag("long")
   void killedWorkerOnTheEmbeddedDatabaseFinishesAfterARestart(TestBroker broker)
       throws InterruptedException {
     String name = "kill-h2";

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -52,6 +53,7 @@ class OutageIT {
   @Execution(ExecutionMode.CONCURRENT)
   @Test
   @DisplayName("the database stalls without a reset: nothing is parked, all is applied in order")
+  @Tag("long")
   void stalledDatabaseParksNothing(TestBroker broker) throws InterruptedException {
     assertSurvivesDatabaseOutage(
         "outage-stall", "simple", Fault.STALLED, Duration.ofSeconds(4), broker);
@@ -197,6 +199,7 @@ class OutageIT {
   @Test
   @DisplayName(
       "answers are lost without a reset: in both modes the client connects again, and receives")
+  @Tag("long")
   void clientReconnectsWhenResponsesAreLost(TestBroker broker) throws InterruptedException {
     String topic = "outage-silent";
     broker.createTopic(topic, 2);

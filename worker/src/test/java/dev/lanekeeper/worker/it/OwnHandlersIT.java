@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +30,7 @@ class OwnHandlersIT {
   @TempDir Path folder = Path.of("");
 
   @Test
+  @Tag("long")
   void manualExamplesApplyEventsOnceAndInOrder(TestBroker broker) throws Exception {
     ManualPage page = new ManualPage("api/README.md");
     broker.createTopic("shop", 2);

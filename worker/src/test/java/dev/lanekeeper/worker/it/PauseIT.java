@@ -15,12 +15,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The database is stopped and started while its workers are paused, in both modes. */
 @ExtendWith(BrokerExtension.class)
+@Tag("long")
 class PauseIT {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final int ORDERS = 100;

@@ -13,6 +13,7 @@ import dev.lanekeeper.worker.testing.TestLedger;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests a message whose handler crashes the process. */
 @ExtendWith(BrokerExtension.class)
+@Tag("long")
 class PoisonIT {
   private static final int HALTED = 137;
   private static final int MAX_ATTEMPTS = 3;

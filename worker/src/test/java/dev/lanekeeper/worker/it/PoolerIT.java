@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jdbi.v3.core.Jdbi;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The packaged programs share PgBouncer's sessions with an application that has equal table names.
  */
 @ExtendWith(BrokerExtension.class)
+@Tag("long")
 class PoolerIT {
   private static final String NAME = "pooler";
   private static final Duration TIMEOUT = Duration.ofMinutes(2);

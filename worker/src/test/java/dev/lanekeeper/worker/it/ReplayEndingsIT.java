@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -78,6 +79,7 @@ class ReplayEndingsIT {
   }
 
   @Test
+  @Tag("long")
   void brokerCrashIsReportedAsAPartialSendWithItsProgress() throws Exception {
     try (LocalTestBroker ownBroker = LocalTestBroker.start()) {
       ownBroker.createTopic("dies", 4);

@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -148,6 +149,7 @@ class RestoreIT {
   }
 
   @Test
+  @Tag("long")
   void workerThatStartsOnABackupWaitsForARewind() throws Exception {
     send(10);
     try (JavaProcess worker = startWorker(programs)) {

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Two workers under load that are replaced one after the other, as in a rollout. */
 @ExtendWith(BrokerExtension.class)
+@Tag("long")
 class RollingRestartIT {
   private static final int ORDERS = 40;
   private static final int BASELINE_MESSAGES = 75;

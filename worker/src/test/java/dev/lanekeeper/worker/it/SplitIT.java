@@ -18,6 +18,7 @@ import org.apache.rocketmq.client.apis.ClientConfiguration;
 import org.apache.rocketmq.client.apis.ClientServiceProvider;
 import org.apache.rocketmq.client.apis.producer.Producer;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +35,7 @@ class SplitIT {
   @Execution(ExecutionMode.CONCURRENT)
   @Test
   @DisplayName("split is stopped and killed half way; every operation is applied once and in order")
+  @Tag("long")
   void killedSplitResumesOnceAndInOrder(TestBroker broker) throws Exception {
     Programs programs = programs(broker, "split");
     LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);

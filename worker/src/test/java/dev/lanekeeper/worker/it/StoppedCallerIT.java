@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * message, and then the first one resumes.
  */
 @ExtendWith(BrokerExtension.class)
+@Tag("long")
 class StoppedCallerIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
 

@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
     named = "lanekeeper.broker",
     matches = "local",
     disabledReason = "it kills its broker and starts it again, which only the local one can do")
+@Tag("long")
 class ModelIT {
   private static final String MODE = System.getProperty("model.mode", "simple");
   private static final String DATABASE = System.getProperty("model.database", "");
