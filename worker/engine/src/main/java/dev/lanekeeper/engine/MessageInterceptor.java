@@ -21,7 +21,7 @@ public interface MessageInterceptor {
   /** The remaining interceptors and the handler. */
   @FunctionalInterface
   interface Invocation {
-    /** Runs them, and throws what they throw. */
+    /** Runs the remaining interceptors and the handler, and propagates their exceptions. */
     void proceed() throws Exception;
   }
 }

@@ -32,7 +32,7 @@ public final class BacklogWatch implements Runnable {
    * Creates the task.
    *
    * @param isOutage whether processing is interrupted for a reason that is already logged
-   * @param record stores each reading
+   * @param record receives the queue states of each reading of the backlog
    */
   public BacklogWatch(
       BacklogReader reader,

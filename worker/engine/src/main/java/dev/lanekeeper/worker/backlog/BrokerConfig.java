@@ -43,7 +43,10 @@ public record BrokerConfig(
     }
   }
 
-  /** {@code MQVersion} has a snapshot and a release for each version from 5.0.0 to 5.9.9. */
+  /**
+   * Converts an ordinal of RocketMQ's {@code MQVersion} enum to a version such as 5.3.3. The enum
+   * has two constants, a snapshot and a release, for each version from 5.0.0 to 5.9.9.
+   */
   private static String versionName(int ordinal) {
     int release = Math.floorDiv(ordinal - ORDINAL_OF_5_0_0 + 1, 2);
     return release < 0 || release > 99 ? "unknown" : "5." + release / 10 + "." + release % 10;

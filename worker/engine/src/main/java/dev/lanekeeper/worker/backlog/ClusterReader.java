@@ -14,7 +14,10 @@ import tools.jackson.databind.JsonNode;
  * them, even one without the topic. Thread-safe.
  */
 public final class ClusterReader {
-  /** The request for a single group would create it if automatic creation is on. */
+  /**
+   * The request code that lists all consumer groups. The request for a single group is avoided,
+   * because it creates a missing group if the broker has automatic creation enabled.
+   */
   private static final int GET_ALL_GROUPS = 201;
 
   private final Brokers brokers;

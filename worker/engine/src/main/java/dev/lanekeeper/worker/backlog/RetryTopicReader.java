@@ -68,7 +68,9 @@ public final class RetryTopicReader {
     for (int queue = 0; queue < maxQueues; queue++) {
       OptionalLong stored = offsets.stored(connection, queue);
       if (stored.isEmpty()) {
-        break; // The broker stores an offset for each queue that it creates; usually there is one.
+        // The broker stores an offset for each retry queue that it creates, so there are no
+        // further queues. A retry topic usually has only one.
+        break;
       }
       long first = Math.max(stored.getAsLong(), offsets.begin(connection, queue));
       long count = offsets.end(connection, queue) - first;

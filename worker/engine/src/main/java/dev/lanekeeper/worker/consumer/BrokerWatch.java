@@ -10,8 +10,9 @@ import java.util.function.Supplier;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * Compares a topic's route with the {@link KnownBrokers}. The two steps run on different threads,
- * so that a slow proxy delays no database task. Each step is called by one thread.
+ * Compares a topic's route with the {@link KnownBrokers}. The two steps, {@link #readRoute} and
+ * {@link #update}, run on different threads, so that a slow proxy delays no database task. Each
+ * step is called by one thread.
  */
 public final class BrokerWatch {
   /** The interval between two readings of the route. A proxy caches it for 20 s. */

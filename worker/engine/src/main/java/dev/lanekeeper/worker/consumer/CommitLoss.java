@@ -3,7 +3,9 @@ package dev.lanekeeper.worker.consumer;
 import java.time.Instant;
 
 /**
- * Commits that the database has lost, and that are neither rewound nor accepted. Immutable.
+ * A record that the database has lost committed transactions, for example in a restore or a
+ * failover. It exists until the consumer group is rewound, so that the broker redelivers the
+ * messages, or an operator accepts the loss. Immutable.
  *
  * @param evidence what a worker found missing; more may be lost
  * @param resetTo a time before the broker stored the first lost message

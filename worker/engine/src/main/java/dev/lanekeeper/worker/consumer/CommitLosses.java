@@ -67,7 +67,8 @@ public record CommitLosses(String consumerGroup) {
   }
 
   /**
-   * Claims the automatic rewind. Returns false without a loss, or if a worker has just tried it.
+   * Claims the right to run the automatic rewind of a topic. Returns false if no loss is recorded,
+   * or if a worker has claimed the rewind within the last 15 seconds.
    */
   public boolean claim(Handle handle, String topic) {
     return update(handle, CLAIM, topic).execute() == 1;

@@ -8,7 +8,10 @@ import org.jdbi.v3.core.Handle;
  */
 public final class OlderWorkers {
 
-  /** A worker without a heartbeat may be frozen or cut off, so it counts for an hour. */
+  /**
+   * Counts the older workers that may still be running. A worker whose heartbeats have stopped may
+   * only be frozen or disconnected, so it is included for an hour after its last heartbeat.
+   */
   private static final String COUNT =
       """
       select count(*)

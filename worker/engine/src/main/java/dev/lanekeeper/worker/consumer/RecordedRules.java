@@ -41,7 +41,11 @@ public final class RecordedRules {
        where consumer_group = :consumer_group and message_group = message_id
       """;
 
-  /** Such a message leaves an ended group, which is named after it and outlives its inbox row. */
+  /**
+   * Finds evidence that an earlier version settled a message that was sent without a message
+   * group. Such a message leaves an ended group that is named after its message id, and that group
+   * is kept longer than the inbox row.
+   */
   private static final String ANY_SETTLED_WITHOUT_GROUP =
       """
       select 1
@@ -60,7 +64,8 @@ public final class RecordedRules {
    * rules that its data shows. For a new consumer group, no rule is set.
    */
   public ConsumerRules read(Handle handle, String consumerGroup) {
-    // This query runs first, because a concurrent worker records its rules before any other row.
+    // Check for earlier use before reading the rules. A worker that starts concurrently records
+    // its rules before any other row, so it cannot be mistaken for an earlier version.
     boolean isUsed =
         exists(handle, ANY_WORKER, consumerGroup) || exists(handle, ANY_GROUP, consumerGroup);
     ConsumerRules recorded = rows(handle, consumerGroup);

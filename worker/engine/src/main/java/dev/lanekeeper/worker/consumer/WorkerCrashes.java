@@ -12,7 +12,9 @@ import org.jdbi.v3.core.Handle;
 public final class WorkerCrashes {
 
   /**
-   * Distinguishes workers from before migration V10, which left no row, from a new consumer group.
+   * Counts the message groups of a consumer group that has no row in {@code worker}. Workers from
+   * before migration V10 did not register, so only their message groups distinguish such a
+   * consumer group from a new one.
    */
   private static final String HAS_UNKNOWN_PAST =
       """

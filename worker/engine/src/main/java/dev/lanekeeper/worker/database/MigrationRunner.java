@@ -69,7 +69,11 @@ final class MigrationRunner {
     }
   }
 
-  /** MariaDB and MySQL commit each change of a table, so an interrupted run may have made it. */
+  /**
+   * Executes a statement, and tolerates the error of MariaDB and MySQL that its change already
+   * exists. These databases commit each DDL statement implicitly, so an interrupted migration may
+   * be partly applied.
+   */
   private void executeUnlessDone(Migration migration, String statement) throws SQLException {
     try {
       execute(connection, statement);

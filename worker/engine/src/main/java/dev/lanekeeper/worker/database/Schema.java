@@ -112,7 +112,10 @@ public final class Schema {
     }
   }
 
-  /** Compares with the generated list, which saves every command a search through the jar. */
+  /**
+   * Returns whether exactly the migrations of this version are applied. Uses the checksums listed
+   * in {@link SchemaParts}, so that commands need not scan the jar for migration files.
+   */
   private boolean isCurrent(SchemaHistory history) {
     return history.checksums().equals(SchemaParts.ofMigrations(database.product()).migrations());
   }

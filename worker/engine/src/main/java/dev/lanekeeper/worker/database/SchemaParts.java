@@ -87,8 +87,8 @@ record SchemaParts(Set<SchemaPart> parts, Set<String> names, Set<String> migrati
     // On MariaDB and MySQL, JDBC calls a schema a catalog.
     String catalog =
         metaData.supportsSchemasInTableDefinitions() ? connection.getCatalog() : schema;
-    // The patterns are not escaped, because NO_BACKSLASH_ESCAPES breaks that. They can match too
-    // much.
+    // getColumns takes LIKE patterns. Their wildcards are not escaped, because that fails in the
+    // SQL mode NO_BACKSLASH_ESCAPES. Other tables can therefore match, and are filtered out below.
     try (ResultSet columns =
         metaData.getColumns(catalog, schema.replace('\\', '_'), stored, null)) {
       while (columns.next()) {

@@ -74,8 +74,9 @@ record BrokerResponses(
   }
 
   /**
-   * Returns the brokers' answer if one of them lacks the group. Asking the proxy could then create
-   * the group there, unordered.
+   * Returns the consumer group's settings as the brokers report them, if at least one broker lacks
+   * the group; otherwise empty. The proxy must not be queried in that case, because the query
+   * could create the group on that broker without ordered delivery.
    */
   private static Optional<ProbeResult<GroupSettings>> incompleteGroup(
       ProbeResult<List<Member>> cluster) {

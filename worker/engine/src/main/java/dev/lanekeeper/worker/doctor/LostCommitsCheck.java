@@ -9,8 +9,9 @@ import java.util.List;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Reports lost commits, and set-ups in which workers can miss them. A loss does not prevent a
- * start: the worker starts paused, and may be the one that rewinds.
+ * Reports lost commits, and configurations in which workers may fail to detect them. A loss does
+ * not prevent a start, because the worker starts paused and may be needed to run the automatic
+ * rewind.
  */
 record LostCommitsCheck(SqlDatabase database, CheckContext context, boolean starting)
     implements Check {

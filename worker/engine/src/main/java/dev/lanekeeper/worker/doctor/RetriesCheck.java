@@ -45,7 +45,7 @@ final class RetriesCheck implements Check {
     String group = context.consumerGroup();
     String what =
         String.format(Locale.ROOT, "consumer group '%s' has retryMaxTimes %d", group, retries);
-    // A group that is not orderly needs the same command.
+    // One mqadmin command both sets the retry limit and makes the consumer group orderly.
     String remedy = Mqadmin.orderlyGroup(group);
     if (retries < 1) {
       return Finding.error(

@@ -52,7 +52,8 @@ final class EffectCall {
    * @param claimedAt a moment before the claim began, by this process's clock
    * @param mayHaveHappened whether an earlier call may have had the effect, which then stays
    *     unknown if this call fails
-   * @throws ClaimedEffectException when the longest call would outlive its claim: none was made
+   * @throws ClaimedEffectException if so much of the claim's time has passed that it could expire
+   *     during the call; the service is not called
    * @throws Exception what the handler threw; whether it had an effect is recorded by then
    */
   EffectResult make(

@@ -18,8 +18,9 @@ public final class HandlerCode {
     } catch (Error error) {
       throw asFailure(error);
     } finally {
-      Thread
-          .interrupted(); // With the flag set, the pool refuses connections and H2 closes its file.
+      // Clear the interrupt flag. While it is set, the connection pool refuses to hand out
+      // connections, and H2 closes its database file.
+      Thread.interrupted();
     }
   }
 

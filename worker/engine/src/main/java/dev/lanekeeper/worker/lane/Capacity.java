@@ -4,8 +4,10 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * Tracks whether a handler is idle, and for how long one has been idle in total. Deferring helps
- * only then, so batches measure their waiting time with this clock. Thread-safe.
+ * Tracks the number of idle handlers, and the total time during which at least one was idle.
+ * Deferring messages unblocks their queue, which helps only if a handler is free to process
+ * further messages. A {@link Batch} therefore measures its wait in this idle time instead of
+ * elapsed time. Thread-safe.
  */
 final class Capacity {
 

@@ -70,7 +70,7 @@ final class Lane {
     enter(State.READY, now);
   }
 
-  /** Marks the lane as running, with this number of its leading tasks. */
+  /** Marks the lane as running its first {@code taskCount} tasks. */
   void run(int taskCount, long now) {
     enter(State.RUNNING, now);
     runningTasks = taskCount;
@@ -107,7 +107,8 @@ final class Lane {
   List<MessageTask> shareable(int limit) {
     List<MessageTask> shareable = new ArrayList<>();
     for (LaneTask task : tasks) {
-      // The database may have further messages between a deferred and a delivered one.
+      // Do not mix deferred and delivered messages in one transaction: the database may have
+      // further deferred messages that must be processed between them.
       if (shareable.size() == limit
           || !(task instanceof MessageTask message)
           || !message.mayShare()
@@ -129,7 +130,8 @@ final class Lane {
       return remove(MessageTask::isDeferred);
     }
     if (task instanceof MessageTask message && outcome instanceof Outcome.Nothing) {
-      // Later deliveries would overtake a returned one. Deferred messages are loaded again.
+      // If a delivered message returns to the broker, the later deliveries must return too, or
+      // they would overtake it. Deferred messages are dropped from memory and loaded again.
       boolean isDeferred = message.isDeferred();
       return remove(later -> later.isDeferred() == isDeferred);
     }
@@ -159,7 +161,10 @@ final class Lane {
     return tasks.stream().filter(MessageTask.class::isInstance).map(MessageTask.class::cast);
   }
 
-  /** Returns the messages that block their queue. */
+  /**
+   * Returns the messages that are not deferred. They are unacknowledged, and so block their queue
+   * in the broker.
+   */
   Stream<MessageTask> delivered() {
     return messages().filter(Lane::isDelivered);
   }
@@ -173,13 +178,18 @@ final class Lane {
     return mustLoad || tasks.peekFirst() instanceof LaneTask.LoadDeferred;
   }
 
-  /** Returns whether these messages can be stored without overtaking a delivered one. */
+  /**
+   * Returns whether the given messages may be deferred. The group must not be full, and they must
+   * be the lane's first delivered messages, because they would otherwise overtake an earlier one.
+   */
   boolean mayDefer(List<MessageTask> messages) {
     return !full && delivered().limit(messages.size()).toList().equals(messages);
   }
 
   /**
-   * Records that these messages are stored. Behind other deferred messages, they leave the memory.
+   * Marks the given messages as deferred after they were stored in the database. If the group
+   * already had deferred messages, the new ones are dropped from memory and loaded later in their
+   * order, unless they are running or first in the lane.
    */
   void deferred(List<MessageTask> stored) {
     if (hasDeferred()) {
@@ -196,7 +206,10 @@ final class Lane {
     mustLoad = true;
   }
 
-  /** Puts a load first if the group's next message may be in the database. */
+  /**
+   * Inserts a {@link LaneTask.LoadDeferred} task at the head of the lane if the group's next
+   * message may be a deferred one that is not in memory.
+   */
   void loadIfNecessary() {
     if (mustLoad && (tasks.isEmpty() || isDelivered(head()))) {
       mustLoad = false;
@@ -205,19 +218,26 @@ final class Lane {
     }
   }
 
-  /** Returns the copies of the messages that this lane has settled since its last load. */
+  /**
+   * Returns the row identifiers of the deferred messages that this lane has settled since it last
+   * loaded messages from the database.
+   */
   Set<DeferredCopy> settledCopies() {
     return Set.copyOf(settledCopies);
   }
 
   /**
-   * Returns whether the next deferred messages may have had attempts that this lane does not know.
+   * Returns whether an earlier lane, possibly of another worker, may already have started attempts
+   * on the next deferred messages.
    */
   boolean isTakenOver() {
     return takenOver;
   }
 
-  /** Replaces the running load by its result. */
+  /**
+   * Replaces the {@link LaneTask.LoadDeferred} task at the head of the lane with the messages that
+   * it has read.
+   */
   void loaded(List<MessageTask> page) {
     tasks.removeFirst();
     for (int i = page.size() - 1; i >= 0; i--) {

@@ -29,7 +29,10 @@ public final class LaneScheduler {
    */
   private static final int TAKEOVERS_PER_HANDLER = 16;
 
-  /** The largest message of a broker with default settings, and so about the largest page. */
+  /**
+   * An estimate of the most memory that one page of deferred messages needs. A page can contain a
+   * message of the broker's default maximum size, 4 MiB.
+   */
   private static final long MAX_PAGE_BYTES = 4 << 20;
 
   private final String consumerGroup;
@@ -123,7 +126,7 @@ public final class LaneScheduler {
    */
   public void continueDeferred() {
     processing.deferrals().renew(lanes.claimsToRenew());
-    // A busy worker takes some too, so that new messages cannot starve deferred ones.
+    // A busy worker also takes over some groups, so that new messages cannot starve deferred ones.
     int groups = Math.max(1, idleHandlers()) * TAKEOVERS_PER_HANDLER;
     long bytes = lanes.freeBytes();
     for (DeferredGroup group : processing.deferrals().refresh().available()) {

@@ -16,7 +16,10 @@ import java.util.OptionalDouble;
 public record LaneSettings(
     int connections, Optional<Duration> deferAfter, int maxDeferred, OptionalDouble maxRate) {
 
-  /** Acknowledges only settled messages, and is limited only by the number of threads. */
+  /**
+   * Settings that never defer messages, so that only settled messages are acknowledged. They limit
+   * neither connections nor the rate; only the number of threads limits concurrency.
+   */
   public static final LaneSettings STRICT =
       new LaneSettings(Integer.MAX_VALUE, Optional.empty(), 0, OptionalDouble.empty());
 }

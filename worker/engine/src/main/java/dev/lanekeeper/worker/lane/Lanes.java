@@ -170,7 +170,10 @@ final class Lanes {
     proceed(lane);
   }
 
-  /** Ends a load with the messages that it has read. */
+  /**
+   * Completes a lane's {@link LaneTask.LoadDeferred} task, and puts the loaded messages at the
+   * head of the lane.
+   */
   synchronized void loaded(GroupKey key, List<MessageTask> page) {
     Lane lane = lane(key);
     lane.loaded(page);
@@ -190,7 +193,10 @@ final class Lanes {
     }
   }
 
-  /** Returns a lane unchanged. */
+  /**
+   * Puts a lane obtained from {@link #take} back into the ready queue without completing its
+   * tasks.
+   */
   synchronized void putBack(GroupKey key) {
     makeReady(lane(key));
   }

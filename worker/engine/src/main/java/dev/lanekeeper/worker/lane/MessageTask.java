@@ -48,7 +48,11 @@ final class MessageTask implements LaneTask {
     return state.mayShare() && state.hasLease();
   }
 
-  /** Returns the answer for the broker. A deferred message has it before its last attempt. */
+  /**
+   * Returns the future outcome that decides whether the message is acknowledged or returned to the
+   * broker. If the message is deferred, the future completes as soon as it is stored, before it is
+   * settled.
+   */
   CompletableFuture<Outcome> outcome() {
     return outcome;
   }

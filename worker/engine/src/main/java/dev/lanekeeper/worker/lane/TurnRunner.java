@@ -20,7 +20,10 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs one turn of the next ready lane, and reports its result to the lanes. Thread-safe. */
+/**
+ * Takes the next ready lane, runs one turn, and reports the result to {@link Lanes}. A turn is the
+ * lane's first task, or its leading messages if they share a transaction. Thread-safe.
+ */
 final class TurnRunner {
 
   private static final Logger log = LoggerFactory.getLogger(TurnRunner.class);
@@ -34,7 +37,8 @@ final class TurnRunner {
   private static final Duration LOAD_RETRY_INTERVAL = Duration.ofMillis(500);
 
   /**
-   * A longer turn suspends sharing, because all groups of a transaction wait for its slowest one.
+   * The duration above which a turn temporarily disables shared transactions. Slow handlers should
+   * not share a transaction, because all its groups wait for the slowest one.
    */
   private static final Duration SLOW_TURN = Duration.ofSeconds(1);
 
@@ -180,7 +184,9 @@ final class TurnRunner {
     wakeAfter(key, delay);
   }
 
-  @SuppressWarnings("FutureReturnValueIgnored") // Waking cannot fail.
+  // The scheduled task only marks the lane as ready and throws no exception, so its future need
+  // not be checked.
+  @SuppressWarnings("FutureReturnValueIgnored")
   private void wakeAfter(GroupKey key, Duration delay) {
     if (!timer.isShutdown()) {
       timer.schedule(() -> lanes.wake(key), delay.toNanos(), TimeUnit.NANOSECONDS);

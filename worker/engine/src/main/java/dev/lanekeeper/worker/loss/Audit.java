@@ -22,24 +22,39 @@ import java.util.TreeMap;
 import org.jdbi.v3.core.Handle;
 
 /**
- * One comparison of the database with a worker's {@link Expectations}. It only reads and takes no
- * locks. Times select the inbox rows that are read first; offsets decide the result. Not
- * thread-safe.
+ * One check for lost commits, which compares the database with a worker's {@link Expectations}. It
+ * only reads and takes no locks. Not thread-safe.
+ *
+ * <p>The audit scans recent inbox rows for their queue offsets, and extends the scan to older rows
+ * if an expected offset is missing. Timestamps only select the rows to scan; the offsets decide
+ * whether commits are lost. {@link Checkpoints} defines the terms.
  */
 final class Audit {
 
-  /** An inbox row has a time before its commit, so consecutive scans overlap. */
+  /**
+   * How far each scan of the inbox overlaps the previous one. A row's timestamp is earlier than
+   * its commit, so the row may not have been visible to the previous scan.
+   */
   private static final Duration SCAN_OVERLAP = Duration.ofMillis(500);
 
   private static final Duration FIRST_LOOK_BACK = Duration.ofSeconds(3);
 
-  /** Keeps each query within the statement timeout. */
+  /**
+   * The longest period that one query for older inbox rows covers, so that it finishes within the
+   * statement timeout.
+   */
   private static final Duration MAX_SCAN_PERIOD = Duration.ofMinutes(15);
 
-  /** Allows for long transactions, and for different clocks of a primary and its replica. */
+  /**
+   * The assumed maximum error of an inbox row's timestamp. It allows for long transactions, and
+   * for clock skew between a primary and its replica.
+   */
   private static final Duration MAX_TIME_ERROR = Duration.ofHours(1);
 
-  /** Allows for a producer whose clock is ahead of the broker's. */
+  /**
+   * The margin that is subtracted from {@link CommitLoss#resetTo}. That time comes from a
+   * producer's clock, which may be ahead of the broker's.
+   */
   private static final Duration RESET_MARGIN = Duration.ofMinutes(1);
 
   private final Handle handle;
@@ -58,14 +73,15 @@ final class Audit {
 
   private boolean foundOlderWorker;
 
-  /** Reads the database. */
+  /** Reads the checkpoints and the recently recorded offsets from the database. */
   Audit(Handle handle, LossSettings settings, Expectations.Snapshot expected) {
     this.handle = handle;
     this.settings = settings;
     this.expected = expected;
     this.now = Dialect.of(handle).now(handle);
-    // A concurrent update moves offsets from each of these three sources to the next, so the order
-    // matters.
+    // Read the time of the last scan, then settled_offset, then the checkpoints. A concurrent
+    // CheckpointWriter moves offsets in the same direction: from the inbox rows still to be
+    // scanned to settled_offset, and from there into a checkpoint. Another order could miss some.
     this.state =
         settings
             .checkpoints()
@@ -105,7 +121,11 @@ final class Audit {
     return state.resolvedAt().isAfter(expected.resolvedAt());
   }
 
-  /** Returns the recorded loss, or otherwise the one that the expectations reveal. */
+  /**
+   * Returns the loss that a worker has already recorded, or else a new loss if an expected commit
+   * is missing from the database. Returns empty if there is neither. Outdated expectations are not
+   * checked.
+   */
   Optional<CommitLoss> findLoss() {
     Optional<CommitLoss> recorded =
         new CommitLosses(settings.consumerGroup()).find(handle, settings.topic());
@@ -159,7 +179,10 @@ final class Audit {
     return Optional.empty();
   }
 
-  /** Reads older inbox rows until the queue reaches the offset, or no such row can exist. */
+  /**
+   * Scans the inbox backwards in growing periods, until all offsets of the queue below {@code
+   * offset} are found or the scan reaches {@code earliest}.
+   */
   private void lookBack(String queue, long offset, Instant earliest) {
     Instant until = scanStart();
     Duration period = FIRST_LOOK_BACK;
@@ -207,12 +230,18 @@ final class Audit {
     return checkpoint != null && checkpoint.exact() && !hasGaps();
   }
 
-  /** Returns whether offsets are currently acknowledged without a record. */
+  /**
+   * Returns whether the recorded offsets may have legitimate gaps, so that an acknowledged offset
+   * without a record does not prove a loss.
+   */
   boolean hasGaps() {
     return state.hasGaps() || hasUnreportedGaps();
   }
 
-  /** Returns whether gaps have a cause that other workers cannot see. */
+  /**
+   * Returns whether this worker knows a cause of gaps that it must publish to the other workers:
+   * its own tag filter, or inbox rows that an older version wrote without offsets.
+   */
   boolean hasUnreportedGaps() {
     return settings.filtersTags() || foundOlderWorker;
   }

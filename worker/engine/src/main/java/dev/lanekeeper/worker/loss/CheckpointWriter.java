@@ -13,15 +13,16 @@ import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Advances the checkpoints after an {@link Audit} that found no loss. An exact checkpoint passes
- * only offsets that the same transaction has seen recorded, so it never hides a loss. Not
- * thread-safe.
+ * Advances the {@link Checkpoints} after an {@link Audit} that found no loss. An exact checkpoint
+ * advances only over offsets whose records the audit has read in the same transaction, so it never
+ * skips a lost commit. Not thread-safe.
  */
 final class CheckpointWriter {
 
   /**
-   * With gaps, a checkpoint follows the broker this many updates late. After a failover, the other
-   * workers need that time to find their own commits missing.
+   * The number of updates by which a checkpoint lags behind the broker's offset while the recorded
+   * offsets have gaps, and so cannot be verified. After a database failover, the delay gives other
+   * workers time to detect that their own commits are missing.
    */
   static final int DELAYED_UPDATES = 10;
 
@@ -84,7 +85,9 @@ final class CheckpointWriter {
   }
 
   /**
-   * Starts a checkpoint at the broker's position if the queue is new, or if its gaps have ended.
+   * Returns a checkpoint that starts at the broker's position if the queue is new or was
+   * recreated, or if its checkpoint is inexact and gaps no longer occur. Otherwise returns the
+   * current checkpoint.
    */
   private static Checkpoint start(
       Audit audit, @Nullable Checkpoint current, BrokerPosition position) {
@@ -98,7 +101,10 @@ final class CheckpointWriter {
         Math.max(current.nextOffset(), position.offset()), true, position.sentAt(), audit.now());
   }
 
-  /** Returns whether the topic was deleted and created again: its first message is a new one. */
+  /**
+   * Returns whether the topic was deleted and created again, which shows as a message at offset 0
+   * that is newer than the queue's checkpoint.
+   */
   private static boolean isRecreated(Checkpoint current, BrokerPosition position) {
     return position.offset() == 0
         && current.nextOffset() > 0
@@ -107,8 +113,9 @@ final class CheckpointWriter {
   }
 
   /**
-   * Deletes the offsets that a checkpoint has passed, and stores those that the next scan would
-   * miss.
+   * Deletes the rows of {@code settled_offset} below a checkpoint, which are no longer needed.
+   * Adds rows for the offsets beyond the checkpoint that were found in the inbox, because the next
+   * audit scans only newer inbox rows and would miss them.
    */
   private void compact(Handle handle, Audit audit, String queue, Checkpoint checkpoint) {
     SettledOffsets offsets = settings.settledOffsets();
@@ -123,7 +130,7 @@ final class CheckpointWriter {
         .forEach(offset -> offsets.add(handle, offset));
   }
 
-  /** Forgets the positions from before a rewind. */
+  /** Discards the remembered broker positions, which a rewind makes invalid. */
   void clear() {
     recentPositions.clear();
   }

@@ -13,10 +13,28 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.PreparedBatch;
 import org.jdbi.v3.core.statement.SqlStatement;
 
-/** The checkpoints of one consumer group and topic. Thread-safe. */
+/**
+ * Reads and writes the checkpoints of one consumer group and topic. Thread-safe.
+ *
+ * <p>The transaction that settles a message also records its queue offset. A queue's
+ * <em>checkpoint</em> is the offset below which the database has the results of all messages. If
+ * an offset beyond it is acknowledged but not recorded, the database has lost commits, for example
+ * in a restore or a failover. A <em>rewind</em> repairs such a loss: it resets the broker's
+ * offsets to the checkpoints, so that the messages are delivered again.
+ *
+ * <p>Tag filters, workers of older versions and unordered deliveries advance the broker's offset
+ * without such records. While these <em>gaps</em> occur, a missing record does not prove a loss,
+ * and the checkpoints are not <em>exact</em>.
+ */
 public record Checkpoints(String consumerGroup, String topic) {
 
-  /** A source of gaps reports every few seconds, and counts for 30 seconds after that. */
+  /**
+   * Selects the {@link TopicState}. Each cause of gaps in the recorded offsets refreshes a
+   * timestamp every few seconds: {@code gaps_at} for a tag filter or inbox rows without offsets,
+   * {@code heartbeat_at} for an older worker, and {@code unordered_at} for unordered deliveries.
+   * Gaps are assumed if one of these is no earlier than 30 seconds before the last inbox scan. A
+   * worker that stopped cleanly before that scan is ignored.
+   */
   private static final String SELECT_TOPIC =
       """
       select scanned_at, resolved_at, retention_seconds,
@@ -101,7 +119,10 @@ public record Checkpoints(String consumerGroup, String topic) {
        where consumer_group = :consumer_group and topic = :topic
       """;
 
-  /** Only earlier versions write this table. */
+  /**
+   * Selects the offsets in {@code queue_progress}, which only earlier versions write. They are the
+   * fallback for queues without a checkpoint.
+   */
   private static final String SELECT_PROGRESS =
       """
       select broker, queue, next_offset
@@ -112,25 +133,29 @@ public record Checkpoints(String consumerGroup, String topic) {
   /**
    * The checkpoint of one queue.
    *
-   * @param nextOffset the database has the results of all lower offsets
+   * @param nextOffset the offset below which the database has the results of all messages
    * @param exact whether every later offset is recorded before it is acknowledged
    * @param sentAt a time before the broker stored the message at {@code nextOffset}
    */
   record Checkpoint(long nextOffset, boolean exact, Instant sentAt, Instant advancedAt) {}
 
   /**
-   * What the checkpoints of a topic share.
+   * The state that is common to all checkpoints of a topic.
    *
    * @param scannedAt when the checkpoints were last compared with the inbox
-   * @param resolvedAt when lost commits were last rewound or accepted; the epoch for never
-   * @param hasGaps whether a tag filter, an older worker or an unordered delivery may have passed
-   *     offsets without a record since that comparison
-   * @param inboxRetention the setting of the workers; empty if they delete nothing
+   * @param resolvedAt when a loss of commits was last repaired by a rewind or accepted by an
+   *     operator; {@link Instant#EPOCH} if never
+   * @param hasGaps whether a tag filter, an older worker or an unordered delivery may have left
+   *     acknowledged offsets unrecorded since {@code scannedAt}
+   * @param inboxRetention how long the workers keep inbox rows; empty if they never delete them
    */
   public record TopicState(
       Instant scannedAt, Instant resolvedAt, boolean hasGaps, Optional<Duration> inboxRetention) {}
 
-  /** Returns the shared state; empty if only earlier versions have used the database. */
+  /**
+   * Returns the state of the topic's checkpoints; empty if only earlier versions have used the
+   * database.
+   */
   public Optional<TopicState> state(Handle handle) {
     return bind(handle.createQuery(SELECT_TOPIC))
         .map(
@@ -146,7 +171,10 @@ public record Checkpoints(String consumerGroup, String topic) {
         .findOne();
   }
 
-  /** Returns the offset from which each queue must be delivered again after a loss. */
+  /**
+   * Returns the offset from which each queue must be delivered again if the database has lost
+   * commits.
+   */
   public Map<String, Long> recoveryPoint(Handle handle) {
     Map<String, Long> offsets = new TreeMap<>();
     bind(handle.createQuery(SELECT_PROGRESS))
@@ -161,8 +189,10 @@ public record Checkpoints(String consumerGroup, String topic) {
   }
 
   /**
-   * Ends a loss after the broker's offsets were reset. Workers then forget what they expected. They
-   * report a new loss if a queue continues beyond its checkpoint.
+   * Marks the topic's loss of commits as resolved, and deletes its record. Call this after the
+   * broker's offsets were reset. Workers see the new resolution time and discard their {@link
+   * Expectations}, which still include the lost commits. They report a new loss if a queue resumes
+   * beyond its checkpoint, because the reset then did not go back far enough.
    */
   public void resolveLoss(Handle handle) {
     create(handle, Optional.of(Retention.DEFAULT_INBOX));
@@ -170,7 +200,11 @@ public record Checkpoints(String consumerGroup, String topic) {
     new CommitLosses(consumerGroup).remove(handle, topic);
   }
 
-  /** Ends a loss without repairing it. Each checkpoint restarts at its queue's next delivery. */
+  /**
+   * Marks the topic's loss of commits as resolved although the lost messages are not redelivered.
+   * All checkpoints become inexact, so that each restarts at the offset of its queue's next
+   * delivery, and the missing offsets are not reported again.
+   */
   public void acceptLoss(Handle handle) {
     resolveLoss(handle);
     bind(handle.createUpdate(MARK_INEXACT)).execute();

@@ -15,9 +15,11 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 
 /**
- * What this worker knows to be committed, from the broker and from its own transactions. A replica
- * or backup has the commits up to some moment, so the latest commits stand for all earlier ones.
- * Thread-safe.
+ * The commits that this worker expects to find in the database, as known from the broker's
+ * acknowledged offsets and from its own transactions. An {@link Audit} verifies them. Thread-safe.
+ *
+ * <p>Only the latest applied messages are kept. A replica or backup contains all commits up to
+ * some moment, so if it has the latest commits, it also has the earlier ones.
  */
 final class Expectations {
 
@@ -72,7 +74,8 @@ final class Expectations {
   }
 
   /**
-   * Records a commit, and drops those that certainly came before it.
+   * Records that the transaction which applied a message has committed. Discards the commits that
+   * are known to precede it, because verifying this commit also verifies them.
    *
    * @param earlierCommits the value of {@link #commitCount} while the transaction was open
    */
@@ -96,7 +99,8 @@ final class Expectations {
   }
 
   synchronized Snapshot snapshot() {
-    // An inbox row that retention may have deleted proves nothing.
+    // Stop expecting commits that are older than half the inbox retention. Their inbox rows will
+    // be purged, and a purged row must not be mistaken for a lost commit.
     inboxRetention.ifPresent(
         retention ->
             commits.removeIf(
@@ -113,7 +117,10 @@ final class Expectations {
         resolvedAt);
   }
 
-  /** Forgets everything from before a rewind or an accepted loss. */
+  /**
+   * Discards all expectations, because a loss was resolved at the given time by a rewind or by
+   * accepting it.
+   */
   synchronized void clear(Instant resolution) {
     positions.clear();
     startingPoints.clear();

@@ -23,13 +23,15 @@ import org.jdbi.v3.core.ConnectionException;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Keeps a worker from processing messages on top of lost commits. Thread-safe.
+ * Prevents a worker from processing messages after the database has lost commits, because they
+ * could overtake their lost predecessors. Thread-safe.
  *
- * <p>A restored or promoted database is reached through a new connection. The first transaction on
- * each connection therefore runs an {@link Audit}, which protects the messages in memory. So does
- * the first transaction after the next batch of each queue, whose offset shows what other workers
- * have acknowledged. All other transactions need no statement. After a finding, every transaction
- * fails until {@link LossWatch} releases the guard.
+ * <p>A restored database or a promoted replica is always reached through a new connection. The
+ * first transaction on each connection therefore runs an {@link Audit}, which protects the
+ * messages that the worker has already received. Another audit runs when each queue delivers its
+ * next batch, because the batch's offset shows what other workers have acknowledged. All other
+ * transactions execute no additional SQL. Once an audit has found a loss, every guarded
+ * transaction fails until {@link LossWatch} releases the guard.
  */
 public final class LossGuard implements CommitGuard {
 
@@ -67,7 +69,10 @@ public final class LossGuard implements CommitGuard {
     this.expectations = new Expectations(settings.inboxRetention(), nanoTime);
   }
 
-  /** Records the first message that a batch has of a queue, before the batch is processed. */
+  /**
+   * Records the offset at which a delivered batch starts in a queue, which implies that all lower
+   * offsets are acknowledged. Must be called before the batch is processed.
+   */
   public synchronized void delivered(QueueOffset first, Instant bornAt) {
     acknowledgedBelow(first, bornAt);
     if (deliveredQueues.add(first.queue())) {
@@ -171,8 +176,9 @@ public final class LossGuard implements CommitGuard {
         () -> {
           expectation.run();
           if (newConnections.get() != before) {
-            requestedAudits
-                .incrementAndGet(); // The new connection's audit did not know this commit.
+            // A new connection appeared during this transaction. Its audit could not yet check
+            // this commit, so request another audit.
+            requestedAudits.incrementAndGet();
           }
         });
   }
@@ -182,7 +188,10 @@ public final class LossGuard implements CommitGuard {
     return loss;
   }
 
-  /** Forgets the expectations and allows transactions. No message may be left in memory. */
+  /**
+   * Discards the {@link Expectations} and allows transactions again. The worker must have no
+   * received messages left in memory, because they could overtake the redelivered ones.
+   */
   synchronized void release(Instant resolvedAt) {
     expectations.clear(resolvedAt);
     deliveredQueues.clear();

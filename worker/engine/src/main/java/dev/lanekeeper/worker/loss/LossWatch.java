@@ -12,15 +12,19 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * Audits the database periodically, also during a pause. Without a finding it advances the
- * checkpoints. Otherwise it records the loss and pauses the consumer group. After the loss is
- * resolved, it releases the {@link LossGuard}. One thread runs it every {@link #POLL_INTERVAL}.
+ * Checks periodically for lost commits, also during a pause. If the {@link Audit} finds none, this
+ * task advances the {@link Checkpoints}. Otherwise it records the loss and pauses the consumer
+ * group. After the loss is resolved, it releases the {@link LossGuard}. One thread runs it every
+ * {@link #POLL_INTERVAL}.
  */
 public final class LossWatch implements Runnable {
 
   public static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
-  /** The reason of the pause, by which an automatic rewind recognizes it. */
+  /**
+   * The reason that is stored when lost commits pause the consumer group. An automatic rewind uses
+   * it to distinguish this pause from an operator's.
+   */
   public static final String PAUSE_REASON =
       "the database has lost commits; see ops/README.md#the-database-was-restored";
 
@@ -60,7 +64,10 @@ public final class LossWatch implements Runnable {
     this.nanoTime = nanoTime;
   }
 
-  /** Installs the guard and runs the first audit. Call this before the worker receives. */
+  /**
+   * Installs the {@link LossGuard} in Jdbi and runs the first audit. Call this before the worker
+   * receives.
+   */
   public void start() {
     jdbi.withHandle(settings.checkpoints()::state)
         .ifPresent(state -> guard.release(state.resolvedAt()));
@@ -110,7 +117,10 @@ public final class LossWatch implements Runnable {
     return audit;
   }
 
-  /** Keeps an operator's own pause, which an automatic rewind must not end. */
+  /**
+   * Records the loss, and pauses the consumer group unless it is already paused. An operator's
+   * pause is not replaced, because an automatic rewind would then end it.
+   */
   private void recordAndPause(Handle handle, CommitLoss loss) {
     new CommitLosses(settings.consumerGroup()).add(handle, loss);
     ConsumerPauses pauses = new ConsumerPauses();

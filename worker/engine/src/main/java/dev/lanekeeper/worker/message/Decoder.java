@@ -19,7 +19,8 @@ public final class Decoder {
   public Decoder(String consumerGroup, KeyRules rules) {
     this.consumerGroup = consumerGroup;
     this.rules = rules;
-    // With an id from outside the body, existing handlers expect the body as it was sent.
+    // Structured CloudEvents are not unwrapped if the configured dedup key comes from outside the
+    // body, because existing handlers with that configuration expect the body as it was sent.
     this.readsStructuredEvents = rules.dedupKey().map(KeyExpression::readsBody).orElse(true);
   }
 
@@ -54,7 +55,9 @@ public final class Decoder {
             event, readOr(() -> dedupKey(event), raw.copyKey()), type, sequenceIfValid(event));
       }
       if (raw.isGroupedByQueue()) {
-        rules.groupKey().groupOf(raw); // Throws if the message is here for lack of a group key.
+        // Called only to validate: throws if the message stayed in its queue's group because it
+        // has no value for the group key.
+        rules.groupKey().groupOf(raw);
       }
       return decoded(event, dedupKey(event), type, sequence(event));
     } catch (UndecodableMessageException problem) {
@@ -126,7 +129,8 @@ public final class Decoder {
     if (rules.sequenceRule() == SequenceRule.NONE || raw.isUngrouped()) {
       return false;
     }
-    // A queue mixes the sequences of many entities, so it has one only if the rules ask for that.
+    // A group that stands for a whole queue mixes the sequence numbers of many entities. They are
+    // read only if the rules group by queue and explicitly set a sequence key.
     return !raw.isGroupedByQueue()
         || (rules.groupKey() instanceof GroupKeyRule.ByQueue && rules.sequenceKey().isPresent());
   }

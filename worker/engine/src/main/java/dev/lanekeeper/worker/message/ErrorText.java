@@ -61,7 +61,8 @@ public final class ErrorText {
   }
 
   /**
-   * Ends a text after the status of an HTTP response, because the end of its body is not marked.
+   * Removes the body of an HTTP response from an error text. Everything after the HTTP status is
+   * removed, because the text does not mark where the body ends.
    */
   public static String withoutResponse(String text) {
     return RESPONSE.matcher(text).replaceFirst("");

@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 record Extensions(Map<String, String> properties) {
 
   /**
-   * Returns the position of the message in its group.
+   * Returns the message's sequence number in its group, or empty if it has none.
    *
-   * @throws UndecodableMessageException if it is not an integer from {@code min}, or its two forms
-   *     differ
+   * @throws UndecodableMessageException if the value is not an integer greater than or equal to
+   *     {@code min}, or if the prefixed and the unprefixed property have different values
    */
   OptionalLong sequence(int min) {
     Long sequence =
@@ -30,15 +30,16 @@ record Extensions(Map<String, String> properties) {
   /**
    * Returns whether the group ends with the message.
    *
-   * @throws UndecodableMessageException if the value is not a boolean, or its two forms differ
+   * @throws UndecodableMessageException if the value is not a boolean, or if the prefixed and the
+   *     unprefixed property have different values
    */
   boolean lastInSequence() {
     return Boolean.TRUE.equals(read(MessageAttributes.LAST_IN_SEQUENCE, Extensions::last));
   }
 
   /**
-   * Returns the W3C trace context. Its two forms may differ: one can belong to the event, and one
-   * to the request that sent it.
+   * Returns the W3C trace context. The prefixed and the unprefixed property may differ: one can
+   * belong to the event, and one to the request that sent it.
    */
   Optional<String> traceParent() {
     String name = MessageAttributes.TRACE_PARENT;
@@ -46,7 +47,10 @@ record Extensions(Map<String, String> properties) {
         .or(() -> Optional.ofNullable(properties.get(MessageAttributes.PREFIX + name)));
   }
 
-  /** Returns whether either form marks the last message, without validating them. */
+  /**
+   * Returns whether the prefixed or the unprefixed property marks the message as the last of its
+   * group. Does not validate the values.
+   */
   boolean isMarkedLast() {
     String name = MessageAttributes.LAST_IN_SEQUENCE;
     return "true".equals(properties.get(name))

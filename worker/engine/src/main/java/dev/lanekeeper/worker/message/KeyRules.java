@@ -4,8 +4,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Where the keys of a message are. An empty expression stands for the CloudEvents attribute.
- * Immutable.
+ * The rules for extracting the group, dedup key, sequence number and type from a message. Where an
+ * expression is absent, the corresponding CloudEvents attribute is used. Immutable.
  *
  * @param minSequence the lowest valid sequence number, 0 or 1
  * @param ignoredTypes the types that are settled without the handler

@@ -35,7 +35,10 @@ public final class ProducerHints {
       options = Collections.unmodifiableMap(new TreeMap<>(options));
     }
 
-    /** Returns the options as a command line has them, followed by the caveat. */
+    /**
+     * Formats the options as command-line arguments ({@code --name value}), followed by the caveat
+     * in parentheses.
+     */
     public String settings() {
       StringBuilder text = new StringBuilder();
       options.forEach((name, value) -> text.append(name).append(' ').append(value).append(' '));
@@ -152,7 +155,10 @@ public final class ProducerHints {
         "a change that arrives after a newer one of its row is recorded as stale");
   }
 
-  /** Returns the pointers of the first level, then those of the second. */
+  /**
+   * Returns the JSON Pointers of an object's top-level properties, such as {@code /order},
+   * followed by those of their direct children, such as {@code /order/id}.
+   */
   private static Stream<String> pointers(JsonNode json) {
     return Stream.concat(
         json.propertyNames().stream().map(ProducerHints::pointer),

@@ -23,11 +23,12 @@ final class SequenceNumbers {
    * Parses one number.
    *
    * @param origin the property or rule that the text came from, for the error message
-   * @throws UndecodableMessageException if the text is not an integer from {@code min}
+   * @throws UndecodableMessageException if the text is not a decimal integer that is at least
+   *     {@code min} and less than {@link Long#MAX_VALUE}
    */
   static long parse(Object origin, String text, int min) {
     long number = DECIMAL.matcher(text).matches() ? Long.parseUnsignedLong(text) : -1;
-    // The database must be able to compute the successor.
+    // Long.MAX_VALUE is rejected, because last_sequence + 1 would overflow in SQL.
     if (number < min || number == Long.MAX_VALUE) {
       throw new UndecodableMessageException(
           origin

@@ -74,8 +74,9 @@ public record HeadOfLine(List<Head> heads) {
     }
 
     /**
-     * Adds deferred messages. A hot group's head changes often, so the age of the oldest one
-     * counts.
+     * Returns a copy that includes the group's deferred messages. The waiting time is at least the
+     * age of the oldest deferred message, because the first message of a busy group changes too
+     * often to show the delay.
      */
     private Head withDeferred(Head stored) {
       return new Head(

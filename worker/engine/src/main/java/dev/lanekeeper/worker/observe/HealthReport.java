@@ -58,7 +58,8 @@ public final class HealthReport implements Supplier<WorkerHealth> {
     if (!hanging.isEmpty()) {
       conditions.add(hangingHandlers(hanging));
     }
-    // A reading lacks the messages of a missing broker.
+    // Report the backlog as unknown while a broker is missing, because the count would not include
+    // that broker's messages.
     return new WorkerHealth(
         conditions,
         backlog.isPresent() && missing.isEmpty() ? backlog.get().backlog() : OptionalLong.empty());

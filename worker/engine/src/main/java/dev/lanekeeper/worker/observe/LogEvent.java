@@ -114,7 +114,7 @@ public enum LogEvent {
     return meaning;
   }
 
-  /** Begins a line of the log. */
+  /** Returns a builder for a log entry of this event at its default level. */
   public LoggingEventBuilder line() {
     return line(level);
   }

@@ -28,7 +28,8 @@ final class MessageFields {
     builder = add(builder, "source", properties.get("CE_source"));
     builder = add(builder, "event_id", properties.get("CE_id"));
     builder = add(builder, "sequence", properties.get("sequence"));
-    boolean hasSpan = Span.current().getSpanContext().isValid(); // LogEvent then adds the trace ID.
+    // If a span is active, LogEvent adds the trace ID, so it must not be added here too.
+    boolean hasSpan = Span.current().getSpanContext().isValid();
     return hasSpan ? builder : add(builder, LogEvent.TRACE_ID, traceId(properties).orElse(null));
   }
 

@@ -18,7 +18,10 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class OutageLog implements CircuitBreaker.Listener {
   private final Map<CircuitBreaker.Side, String> causes = new ConcurrentHashMap<>();
 
-  /** Returns the cause of the open outage of a side, if it has one. */
+  /**
+   * Returns the cause of the current outage of receiving or settling; empty if that side has no
+   * outage.
+   */
   Optional<String> cause(CircuitBreaker.Side side) {
     return Optional.ofNullable(causes.get(side));
   }
@@ -69,7 +72,8 @@ public final class OutageLog implements CircuitBreaker.Listener {
 
   private static String line(Throwable cause) {
     if (cause instanceof UnusableTablesException) {
-      return String.valueOf(cause.getMessage()); // Includes the remedy.
+      // Use the exception's own message, because it tells the operator how to fix the tables.
+      return String.valueOf(cause.getMessage());
     }
     return SqlFailures.reason(cause).orElseGet(() -> ErrorText.brief(cause));
   }

@@ -10,9 +10,10 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * Repairs a recorded loss without an operator. When all workers have paused, one of them rewinds
- * and ends the pause. If that would not bring back every message, the pause stays. One thread runs
- * it periodically.
+ * Recovers from lost database commits without an operator. When all workers have paused, one of
+ * them resets the broker's offsets to the checkpoints with a {@link Rewind}, and ends the pause.
+ * If the broker could not redeliver every lost message, the consumer group stays paused. One
+ * thread runs this task periodically.
  */
 public final class AutomaticRewind implements Runnable {
 

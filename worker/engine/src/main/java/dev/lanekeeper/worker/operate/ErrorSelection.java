@@ -53,7 +53,10 @@ final class ErrorSelection {
     }
   }
 
-  /** Takes groups into account that are outside the searched period. */
+  /**
+   * Records whether the search text equals the error pattern of a cause. Groups outside the
+   * searched period thus also decide whether the text is matched exactly or as a substring.
+   */
   void addCause(BlockedGroups.Cause cause) {
     if (text.equals(Optional.of(cause.error()))) {
       scopesWithExactMatch.add(new Scope(cause.topic(), cause.state()));

@@ -24,7 +24,10 @@ import org.jdbi.v3.core.Jdbi;
 
 /** Reads message groups for operators. Takes no locks, so results can be outdated. */
 public final class GroupReport {
-  /** The missing sequence is null if a held message can be processed next. */
+  /**
+   * The select and from clauses for groups. {@code missing_sequence} is the number that a group
+   * with a gap waits for; it is null if a held message can be processed next.
+   */
   private static final String COLUMNS =
       """
       select known.consumer_group, known.topic, known.name, known.state, known.last_sequence,

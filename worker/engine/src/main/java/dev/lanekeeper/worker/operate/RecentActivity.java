@@ -18,7 +18,10 @@ import org.jdbi.v3.core.Jdbi;
  */
 public record RecentActivity(Instant until, Map<Instant, Long> applied, Map<Instant, Long> failed) {
 
-  /** The range is shorter than an hour, so the minute of the hour is a unique key. */
+  /**
+   * Counts the applied messages per minute. The range is shorter than an hour, so grouping by the
+   * minute of the hour never merges two different minutes.
+   */
   private static final String APPLIED =
       """
       select min(settled_at) as since, count(*) as number

@@ -132,7 +132,11 @@ public final class Rewind {
     return positions;
   }
 
-  /** A backup of an earlier version names its brokers only in the names of its queues. */
+  /**
+   * Returns the names of the brokers that have served the topic. A database restored from an
+   * earlier version has no {@link KnownBrokers}, so the names are then taken from its queue names,
+   * {@code BROKER/QUEUE}.
+   */
   private List<String> knownBrokers(Handle handle) {
     List<KnownBroker> known = new KnownBrokers().list(handle, consumerGroup, topic);
     return known.isEmpty()

@@ -108,8 +108,9 @@ public final class QueueOrder {
         nextOffset = Math.max(nextOffset, position.nextOffset());
       }
     }
-    // Normally another worker has settled the offsets in between. While a proxy delivers unordered,
-    // that worker may instead be about to store them.
+    // If the batch skips offsets, another worker has normally settled them. After a recent
+    // unordered delivery, that worker may instead be about to store the skipped messages, so this
+    // batch must wait.
     return offset <= nextOffset || recorded.stream().noneMatch(Position::recentlyUnordered);
   }
 
@@ -187,7 +188,8 @@ public final class QueueOrder {
   List<Position> refresh() {
     int before = storedCount();
     List<Position> recorded = database.reading().withHandle(positions::read);
-    // Adding the difference keeps batches that were stored during the query.
+    // Add the difference instead of overwriting the counter, so that increments for batches stored
+    // during the query are not lost.
     storedCount.addAndGet(recorded.stream().mapToInt(Position::storedCount).sum() - before);
     synchronized (this) {
       notifyAll();

@@ -31,7 +31,7 @@ import org.jdbi.v3.core.Jdbi;
 public final class UnorderedReplay implements Runnable {
   public static final Duration INTERVAL = Duration.ofMillis(100);
 
-  /** How often the database is used while no stored message is ready. */
+  /** How often the database is polled while no stored message is ready. */
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
   /** The time that other workers get to publish their positions and to store their batches. */
@@ -51,7 +51,10 @@ public final class UnorderedReplay implements Runnable {
   private final LongSupplier nanoTime;
   private long lastPoll;
 
-  /** A message that may be processed, and the position of its queue after it. */
+  /**
+   * A message that may be processed, and the offset that its queue expects next once the message
+   * is settled.
+   */
   private record Ready(Entry entry, long nextOffset) {}
 
   private record Submission(Ready message, CompletableFuture<Outcome> outcome) {}
@@ -87,7 +90,9 @@ public final class UnorderedReplay implements Runnable {
   @Override
   public void run() {
     if (hasElapsed(MAX_INTERRUPTION, lastPoll)) {
-      waits.clear(); // Missing messages cannot arrive during a pause or an outage.
+      // Restart the gap timeouts, because missing messages could not arrive during the pause or
+      // outage that interrupted polling.
+      waits.clear();
     }
     if (lanes.isHalted()) {
       return;
@@ -170,7 +175,9 @@ public final class UnorderedReplay implements Runnable {
     long nextOffset = wait.nextOffset();
     for (Entry entry : stored) {
       boolean isNext = entry.offset() == nextOffset && !entry.queue().isRetryTopic();
-      // Removing a message after a gap leaves a second gap, so the first one gets time to close.
+      // If earlier offsets are missing, wait briefly for them even if this message is exempt from
+      // ordering. Processing it now would delete its row without advancing the queue's position,
+      // so its own offset would later appear to be missing too.
       boolean gapMayClose =
           entry.offset() > nextOffset && !hasElapsed(GRACE_PERIOD, wait.advancedAt());
       if (isNext || entry.status() == Status.RELEASED) {
@@ -199,7 +206,10 @@ public final class UnorderedReplay implements Runnable {
             .toList());
   }
 
-  /** Pauses only once for the same messages, because the workers must run to repair the order. */
+  /**
+   * Pauses the consumer group because the order of a queue cannot be restored. The same stored
+   * messages cause only one pause, because the workers must run again to repair the order.
+   */
   private void pause(Entry head, long nextOffset) {
     String reason =
         String.format(

@@ -84,7 +84,9 @@ final class AttemptRecorder {
     if (!candidate.getsOneAttempt()) {
       if (failures.isExhaustedAfter(before)) {
         state.begin(before);
-        effects.keep(handle, state.effect()); // First, so the effect is not seen as unknown.
+        // Record a completed effect before choosing the reason, which would otherwise report the
+        // effect as unknown.
+        effects.keep(handle, state.effect());
         Reason reason = effects.reason(handle, candidate.incoming(), Reason.ATTEMPTS);
         String error = state.lastError().orElseGet(() -> unfinishedAttemptError(known));
         return Optional.of(candidate.giveUp(handle, group, reason, before, error));
@@ -151,7 +153,8 @@ final class AttemptRecorder {
             history.record(handle, candidate.incoming(), GroupEvent.FAILED, "", number, error);
           });
     } catch (RuntimeException unavailable) {
-      failure.addSuppressed(unavailable); // The next start records the error from the state.
+      // The error remains in the ProcessingState, and is recorded when the next attempt starts.
+      failure.addSuppressed(unavailable);
     }
   }
 

@@ -72,7 +72,8 @@ final class AttemptRunner {
             ? attempt(message, state)
             : spans.around(() -> attempt(message, state), message.incoming().raw(), state);
     if (outcome instanceof Outcome.TryAgain again && message.getsOneAttempt()) {
-      effects.keep(state.unrecordedEffect(), again.cause()); // No retry will record the effect.
+      // This message is not retried, so record its completed external effect now.
+      effects.keep(state.unrecordedEffect(), again.cause());
     }
     if (outcome instanceof Outcome.Settled settled) {
       faults.passed(message.settledStep());
@@ -205,7 +206,8 @@ final class AttemptRunner {
       Handle handle, MessageGroup group, Candidate message, ProcessingState state) {
     Optional<Outcome> settled = message.settleUnlessNext(handle, group);
     if (settled.isPresent()) {
-      effects.keep(handle, state.effect()); // An effect is recorded whatever the fate is.
+      // An external effect that has happened must be recorded even if its message is not applied.
+      effects.keep(handle, state.effect());
     }
     return settled;
   }

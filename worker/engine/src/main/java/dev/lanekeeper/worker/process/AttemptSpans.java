@@ -26,7 +26,8 @@ final class AttemptSpans {
     this.traces = traces;
   }
 
-  @SuppressWarnings("try") // The scope is only needed to be closed.
+  // The Scope variable is never read; it exists only so that try-with-resources closes it.
+  @SuppressWarnings("try")
   Outcome around(Supplier<Outcome> attempt, RawMessage raw, ProcessingState state) {
     Span span = traces.process(raw);
     try (Scope ignored = span.makeCurrent()) {

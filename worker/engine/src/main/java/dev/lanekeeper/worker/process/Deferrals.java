@@ -39,7 +39,10 @@ public final class Deferrals {
 
   private static final Logger log = LoggerFactory.getLogger(Deferrals.class);
 
-  /** All groups together may have as many messages as this number of full groups. */
+  /**
+   * The limit on the deferred messages of the whole consumer group, as a multiple of the limit for
+   * one message group.
+   */
   private static final int MAX_FULL_GROUPS = 20;
 
   private static final long MAX_TOTAL_BYTES = 1L << 30;
@@ -99,8 +102,8 @@ public final class Deferrals {
         return false;
       }
     } catch (RuntimeException failure) {
-      // If the commit succeeded after all, the copies settle first and the deliveries are
-      // duplicates.
+      // Treat the messages as not deferred. This is safe even if the commit succeeded: the stored
+      // copies are then settled first, and the delivered messages are recognized as duplicates.
       requests.forEach(request -> request.state().setDeferredCopy(null));
       return !classifier.isOutage(failure) && refuse(first, ErrorText.brief(failure));
     }
@@ -122,7 +125,8 @@ public final class Deferrals {
     List<DeferredCopy> copies =
         messages.add(
             handle, claims.consumerGroup(), requests.stream().map(this::toMessage).toList());
-    // A running attempt must know its own row before it can see it.
+    // Tell each message its row before the commit makes the row visible. A running attempt would
+    // otherwise mistake its own row for an earlier deferred message.
     for (int i = 0; i < copies.size(); i++) {
       requests.get(i).state().setDeferredCopy(copies.get(i));
     }
@@ -162,7 +166,8 @@ public final class Deferrals {
         faults.passed(Step.DEFERRED_LOADED);
         return page;
       }
-      // Another worker may have added messages just before the release, and left them to this one.
+      // Check again after releasing the claim. Another worker may have deferred messages just
+      // before the release, and relied on this worker's claim to process them.
       if (jdbi.withHandle(handle -> messages.count(handle, key)) == 0) {
         return page;
       }
@@ -188,7 +193,10 @@ public final class Deferrals {
     return Optional.of(page);
   }
 
-  /** Asks the database, because a failover may have lost the commit that this process remembers. */
+  /**
+   * Returns whether a deferred message is already in the inbox or among the held messages. Queries
+   * the database, because a failover may have lost a commit that this process remembers.
+   */
   private boolean hasResult(Handle handle, GroupKey key, DeferredMessage message) {
     IncomingMessage incoming = IncomingMessage.of(decoder.decode(message.raw()), message.age());
     return Stream.concat(

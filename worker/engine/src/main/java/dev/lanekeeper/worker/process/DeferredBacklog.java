@@ -41,7 +41,8 @@ public record DeferredBacklog(
   }
 
   /**
-   * Returns the groups that no other worker continues, and those with only an expired claim left.
+   * Returns the groups that this worker may take over: those with deferred messages that no other
+   * worker has claimed, followed by those with an expired claim, which may have no messages left.
    */
   public List<DeferredGroup> available() {
     Stream<DeferredGroup> expired =

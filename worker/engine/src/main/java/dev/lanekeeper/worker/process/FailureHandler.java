@@ -121,7 +121,9 @@ final class FailureHandler {
 
   private Duration delay(Throwable failure, int failures) {
     if (classifier.isCausedBy(EnvironmentFailure.TABLE_CHANGED, failure)) {
-      return retryPolicy.delayAfter(1); // Each pooled connection can fail once.
+      // Do not back off: after a table was altered, each pooled connection can fail once on an
+      // outdated prepared statement.
+      return retryPolicy.delayAfter(1);
     }
     return classifier
         .requestedDelay(failure)

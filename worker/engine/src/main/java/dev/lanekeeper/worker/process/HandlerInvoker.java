@@ -113,7 +113,9 @@ final class HandlerInvoker {
         message,
         (handle, group) -> {
           if (message.settleUnlessNext(handle, group).isPresent()) {
-            throw ClaimedEffectException.changed(); // Rolls back; the next attempt settles it.
+            // The message is no longer next. Throwing rolls this transaction back, and the next
+            // attempt settles the message.
+            throw ClaimedEffectException.changed();
           }
           state.requireLease();
           return claim.in(handle);
@@ -145,7 +147,8 @@ final class HandlerInvoker {
               throw failure;
             }
           }
-          // Last, so that these rows are not locked while handlers run.
+          // Delete the rows of deferred messages last, so that they are not locked while handlers
+          // run.
           attempts.forEach(attempt -> removeDeferredCopy(handle, attempt));
         },
         onUnverified);
@@ -188,7 +191,9 @@ final class HandlerInvoker {
 
   private Optional<String> apply(Handle handle, Message message) throws Exception {
     if (effects.hasEffect(message)) {
-      throw ClaimedEffectException.changed(); // The message was not next at the time of the call.
+      // The external call was skipped, because the message was not next in its group at that time.
+      // Retry, so that the call is made before the message is applied.
+      throw ClaimedEffectException.changed();
     }
     requireOwnGroup(message);
     return HandlerCode.timed(listeners, () -> handler.handle(message, handle));

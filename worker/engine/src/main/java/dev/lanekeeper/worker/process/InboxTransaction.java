@@ -69,7 +69,8 @@ final class InboxTransaction {
 
   /** Settles a delivered message that is not next. Returns empty if its handler may run. */
   Optional<Outcome> settleUnlessNext(Handle handle, IncomingMessage message, MessageGroup row) {
-    // With any first sequence, a held message that arrived earlier decides the start.
+    // With --first-sequence any, the first message to arrive sets the start of a consecutive
+    // sequence. Held messages arrived earlier, so this one must not set it if there are any.
     boolean mayStart =
         row.heldCount() == 0
             || rules.sequences().first() != FirstSequence.ANY
@@ -234,7 +235,9 @@ final class InboxTransaction {
       throw new GroupFullException(key, group.heldCount());
     }
     if (group.heldCount() > 0 && !rules.sequences().isConsecutive()) {
-      heldKeys.stopWaitingForGaps(handle, key); // Otherwise this message would overtake them.
+      // Messages that were held under the consecutive rule must stop waiting for missing numbers,
+      // or this message would overtake them.
+      heldKeys.stopWaitingForGaps(handle, key);
     }
     int started = new Attempts(message.message()).read(handle).started();
     heldMessages.keep(handle, message, HeldStatus.HELD, reason, started, Optional.empty());

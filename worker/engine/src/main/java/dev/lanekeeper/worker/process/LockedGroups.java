@@ -71,7 +71,9 @@ final class LockedGroups {
     if (message.incoming().deferredPosition() == incoming.deferredPosition()) {
       throw new BehindDeferredException();
     }
-    return lock(handle, message); // The query may have seen the message's own new copy.
+    // The message's deferred position changed during the query, which may have mistaken the
+    // message's own new row for a predecessor. Retry with the new position.
+    return lock(handle, message);
   }
 
   /** Sets the group's last settled sequence. */

@@ -88,7 +88,8 @@ public final class MessageProcessor {
     public Optional<Outcome> settleUnlessNext(Handle handle, MessageGroup group) {
       if (state.isDeferred()
           && !deferred.contains(handle, incoming.key(), state.deferredCopy().orElseThrow())) {
-        return Optional.of(new Outcome.Nothing()); // Another worker has settled it.
+        // The deferred message's row is gone, so another worker has settled the message.
+        return Optional.of(new Outcome.Nothing());
       }
       Optional<Outcome> settled = transaction.settleUnlessNext(handle, incoming, group);
       if (settled.isPresent()) {

@@ -64,7 +64,8 @@ record OrderDecision(Order order, Optional<KnownMessage> known, Optional<Reason>
       if (!known.isSame(message)) {
         return known(Order.CONFLICT, known);
       }
-      // Passing a rising number would make the held messages before it stale.
+      // With rising sequences, a duplicate must not advance the group while messages are held,
+      // because held messages with lower numbers would become stale.
       boolean advances = isNext && (sequences.isConsecutive() || group.heldCount() == 0);
       return known(advances ? Order.DUPLICATE_IN_ORDER : Order.DUPLICATE, known);
     }
@@ -72,7 +73,8 @@ record OrderDecision(Order order, Optional<KnownMessage> known, Optional<Reason>
       return known(Order.CONFLICT, held.get(0));
     }
     if (sequence.isPresent() && sequence.getAsLong() <= group.lastSequence()) {
-      // A number that the group has settled is unknown only because its inbox row was purged.
+      // The group is past this number, but the inbox has no row for it. If the group has settled
+      // the number, the row was purged and the message is a duplicate. Otherwise it is stale.
       Order order = sequences.isStale(group, sequence.getAsLong()) ? Order.STALE : Order.DUPLICATE;
       return new OrderDecision(order, Optional.empty(), Optional.empty());
     }

@@ -52,9 +52,11 @@ final class PartialCommits {
   }
 
   /**
-   * Examines the registered attempts of a group, if there are any.
+   * Checks whether the group's registered attempts have committed a part of their work, and parks
+   * the group if so.
    *
-   * @return the outcome of the message with this state, if it was parked
+   * @return the outcome of the message to which {@code state} belongs if it was partly applied;
+   *     otherwise empty
    */
   Optional<Outcome> resolve(GroupKey key, ProcessingState state) {
     pendingWrites.flush(key);

@@ -38,7 +38,10 @@ public final class ProcessingState {
   private volatile @Nullable DeferredCopy deferredCopy;
   private volatile boolean deferred;
 
-  /** An attempt that is recorded and was not used up. */
+  /**
+   * An attempt whose start is recorded in the database, but which can still be released so that it
+   * does not count toward the limit.
+   */
   record RecordedAttempt(Candidate candidate, int number) {
     void release(Handle handle, String process) {
       candidate.attempts().release(handle, number, process);

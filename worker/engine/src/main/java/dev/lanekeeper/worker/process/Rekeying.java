@@ -63,7 +63,8 @@ final class Rekeying {
    * @return whether the group's held messages may have changed
    */
   boolean rekey(GroupKey key, HeldRow head) {
-    // A handler that names the group of each message accepts none from the group of a queue.
+    // A handler that derives the group from the body rejects every message that is grouped by its
+    // queue as misrouted. Such messages need a group key although they could be decoded.
     boolean lacksGroupKeys =
         head.message().raw().isGroupedByQueue()
             && jdbi.withHandle(handle -> groupRows.read(handle, key))

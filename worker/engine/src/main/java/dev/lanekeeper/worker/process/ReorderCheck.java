@@ -40,7 +40,9 @@ final class ReorderCheck {
     }
     String explanation = report(handle, message, group);
     Outcome parked = park.settle(handle, message, group, Reason.REORDERED, 0, explanation);
-    if (group.state() == GroupState.PARKED) { // A redrive ends here, and shows the new reason.
+    // If the group was already parked, a redrive stops at this message. Update the group's reason,
+    // so that the operator sees why.
+    if (group.state() == GroupState.PARKED) {
       groups.change(
           handle,
           message.key(),

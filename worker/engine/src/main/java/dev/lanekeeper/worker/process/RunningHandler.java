@@ -84,7 +84,9 @@ final class RunningHandler {
       return;
     }
     timeout = snapshot(reason);
-    abort.accept(timeout); // First, because H2 closes its file if a statement is interrupted.
+    // Abort the transaction before interrupting the thread, because H2 closes its database file if
+    // a statement is interrupted.
+    abort.accept(timeout);
     thread.interrupt();
     attempt.state().timedOut(timeout);
     abandoned = attempt.state().slot().abandon();

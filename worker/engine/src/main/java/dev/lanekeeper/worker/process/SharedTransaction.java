@@ -133,7 +133,8 @@ public final class SharedTransaction {
     List<Ranked> ranked = new ArrayList<>();
     for (Part part : parts) {
       int rank = counts.merge(part.raw().messageGroup(), 1, Integer::sum);
-      // The rows of a group's earlier parts are removed only at the end of the transaction.
+      // Use the deferred position of the group's first message for all its messages. Their rows
+      // are deleted only at the end of the transaction, and would otherwise block the later ones.
       long position =
           positions.computeIfAbsent(
               part.raw().messageGroup(), group -> part.run().deferredPosition());
@@ -164,7 +165,9 @@ public final class SharedTransaction {
               .atDeferredPosition(deferredPosition);
       return Optional.of(new Attempt(rules.inboxBody().of(incoming), part.run(), 1));
     } catch (Exception failure) {
-      return Optional.empty(); // The message's own attempt fails in the same way, and reports it.
+      // Exclude the message from the shared transaction. Its separate attempt fails in the same
+      // way, and reports the failure.
+      return Optional.empty();
     }
   }
 

@@ -11,8 +11,9 @@ import org.apache.rocketmq.client.apis.message.MessageView;
 import org.apache.rocketmq.client.java.impl.ClientImpl;
 
 /**
- * Answers the broker for received messages, in either mode. The client's own time limits do not
- * work if it is closed during a call, so callers wait for at most {@link #limit}. Thread-safe.
+ * Acknowledges received messages or returns them to the broker, in both simple and push mode. The
+ * client's own time limits do not work if it is closed during a call, so callers wait for at most
+ * {@link #limit}. Thread-safe.
  */
 final class BrokerCalls {
 
@@ -57,7 +58,10 @@ final class BrokerCalls {
         requestTimeout);
   }
 
-  /** Applies the filter. Every received batch must pass it before anything else is done with it. */
+  /**
+   * Returns the messages that the {@link DeliveryFilter} admits. Every received batch must go
+   * through this method before it is processed, acknowledged or returned.
+   */
   List<MessageView> admit(List<MessageView> batch) throws InterruptedException {
     return filter.admit(batch, client);
   }

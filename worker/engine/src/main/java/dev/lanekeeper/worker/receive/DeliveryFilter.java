@@ -8,7 +8,7 @@ import org.apache.rocketmq.client.apis.message.MessageView;
 public interface DeliveryFilter {
   /**
    * Returns the messages of a batch that the receiver must process and acknowledge. The filter has
-   * answered the broker for the others. May wait for the database.
+   * already acknowledged the others or returned them to the broker. May wait for the database.
    */
   List<MessageView> admit(List<MessageView> batch, DeliveryCalls calls) throws InterruptedException;
 

@@ -22,9 +22,10 @@ import java.util.function.Function;
 import org.apache.rocketmq.client.apis.message.MessageView;
 
 /**
- * Takes received messages through the lanes and answers the broker, in either mode. The messages of
- * each queue get their own thread, so a blocked queue blocks nothing else. The broker delivers one
- * batch of a queue at a time, which bounds the threads and the memory. Thread-safe.
+ * Submits received messages to the lanes, and then acknowledges them or returns them to the
+ * broker, in both simple and push mode. The messages of each queue get their own thread, so a
+ * blocked queue blocks nothing else. The broker delivers one batch of a queue at a time, which
+ * bounds the threads and the memory. Thread-safe.
  *
  * <p>Messages settle in any order, but are acknowledged in the order of receipt. If the broker has
  * lost its queue lock, a later acknowledgement would move the offset past an unsettled message.
@@ -86,13 +87,18 @@ final class Dispatcher {
   }
 
   /** Dispatches in another thread. The result completes when the messages are in their lanes. */
-  @SuppressWarnings("FutureReturnValueIgnored") // Failures go to onFatal.
+  // The future need not be checked, because failures are reported to the onFatal callback.
+  @SuppressWarnings("FutureReturnValueIgnored")
   CompletableFuture<Void> dispatchAsync(List<MessageView> received) {
     return start(() -> dispatch(received, parts.traces().now()));
   }
 
-  /** Returns messages that arrived after their receive call was given up. Does not block. */
-  @SuppressWarnings("FutureReturnValueIgnored") // Failures go to onFatal.
+  /**
+   * Hands messages back to the broker that arrived after their receive call was abandoned. Does
+   * not block.
+   */
+  // The future need not be checked, because failures are reported to the onFatal callback.
+  @SuppressWarnings("FutureReturnValueIgnored")
   void handBackLate(List<MessageView> received) {
     start(() -> calls.admit(received).forEach(calls::handBack));
   }
@@ -139,7 +145,9 @@ final class Dispatcher {
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
     } catch (Throwable failure) {
-      parts.onFatal().accept(failure); // Unanswered messages would block their queues.
+      // Stop the worker, because messages that are neither acknowledged nor returned to the broker
+      // would block their queues.
+      parts.onFatal().accept(failure);
     } finally {
       finished();
     }

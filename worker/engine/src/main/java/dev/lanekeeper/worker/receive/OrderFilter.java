@@ -107,7 +107,10 @@ public final class OrderFilter implements DeliveryFilter {
     ReceiptHandle.of(message).filter(ReceiptHandle::ordered).ifPresent(order::settled);
   }
 
-  /** Returns a message. The delay grows, because each delivery uses one of the group's retries. */
+  /**
+   * Hands a message back to the broker for a delayed redelivery. The delay grows with each
+   * delivery, because each uses up one of the consumer group's retries.
+   */
   private CompletableFuture<Void> postpone(MessageView message, DeliveryCalls calls) {
     Duration delay =
         Duration.ofSeconds(Math.min(message.getDeliveryAttempt(), MAX_POSTPONE_SECONDS));
@@ -130,7 +133,9 @@ public final class OrderFilter implements DeliveryFilter {
     }
     acknowledge(batch, calls);
     if (hadOrderedDelivery) {
-      // The broker ignores the acknowledgements of an ordered batch that this one has passed.
+      // This unordered batch may have moved the offset past an ordered batch in flight. The broker
+      // then ignores that batch's acknowledgements, so its queue can stay locked until its lease
+      // ends.
       listeners.notifyListeners(listener -> listener.queueMayBeLocked(invisibleTime));
     }
   }

@@ -93,7 +93,9 @@ final class ReceiveLoop implements Runnable {
   }
 
   /**
-   * Returns true when the batch is answered, and false if it is blocked while a handler is idle.
+   * Waits until all messages of the batch are acknowledged or returned to the broker, and returns
+   * true. Returns false earlier if the batch is slow and a handler is idle, so that the loop can
+   * receive more messages.
    */
   private boolean awaitAnswerOrIdleHandler(CompletableFuture<Void> answered)
       throws InterruptedException, ExecutionException {

@@ -11,7 +11,10 @@ final class ReceiveSwitch {
   private boolean paused;
 
   /**
-   * @param watchdog does not count the time of a pause
+   * Creates the switch.
+   *
+   * @param watchdog the watchdog of receive calls, which must not count a pause as time without a
+   *     response
    */
   ReceiveSwitch(ClientWatchdog watchdog) {
     this.watchdog = watchdog;

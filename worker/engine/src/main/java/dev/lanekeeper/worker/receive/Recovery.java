@@ -23,7 +23,10 @@ public final class Recovery implements Runnable {
   private static final Logger log = LoggerFactory.getLogger(Recovery.class);
   private static final Duration QUIET_TRIAL_TIME = Duration.ofSeconds(5);
 
-  /** Exceeds the default timeouts of the database. */
+  /**
+   * How long a trial must run without a failure before the outage ends. It exceeds the default
+   * database timeouts, so that a hanging statement fails within the trial.
+   */
   private static final Duration MAX_TRIAL_TIME = Duration.ofMinutes(2);
 
   private static final IntervalFunction PROBE_BACKOFF =

@@ -20,9 +20,13 @@ final class BacklogParts {
   private BacklogParts() {}
 
   /**
-   * Creates the task that reads the backlog and reports the offsets to the guard.
+   * Creates the task that periodically reads the backlog from the brokers. It also reports each
+   * queue's acknowledged offset to the {@link LossGuard}, which compares it with the database to
+   * detect lost commits.
    *
-   * @param isOutage whether messages cannot move, or the database is not to be used
+   * @param isOutage whether receiving or settling has an outage, or the consumer group is paused.
+   *     Queues are not expected to advance then, so that time does not count toward reporting them
+   *     as blocked, and no offsets are passed to the guard
    */
   static BacklogWatch create(
       NameServers nameServers,

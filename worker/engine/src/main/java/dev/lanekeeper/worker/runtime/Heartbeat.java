@@ -112,7 +112,8 @@ final class Heartbeat implements Runnable {
 
         return;
       }
-      hasRow = false; // The database was restored from a backup.
+      // This worker's row is gone, as after a restore from a backup, so register again.
+      hasRow = false;
     }
     jdbi.useTransaction(
         handle -> {

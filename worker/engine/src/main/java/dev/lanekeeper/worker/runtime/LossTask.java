@@ -32,7 +32,10 @@ final class LossTask {
 
   private static final Duration REWIND_INTERVAL = Duration.ofSeconds(1);
 
-  /** The next worker can write the last checkpoints too, so they hardly delay a stop. */
+  /**
+   * How long a stopping worker waits for its final checkpoints to be written. The wait is short,
+   * because the next worker can write them too.
+   */
   private static final Duration MAX_STOP_TIME = Duration.ofSeconds(1);
 
   private final ScheduledExecutorService thread;
@@ -81,9 +84,11 @@ final class LossTask {
   }
 
   /**
-   * Unlike a {@link MaintenanceTask}, the task continues in an outage, which a pause can prolong.
+   * Schedules a task with a fixed delay. Unlike a {@link MaintenanceTask}, it also runs during an
+   * outage, because an outage can remain open for as long as the consumer group is paused.
    */
-  @SuppressWarnings("FutureReturnValueIgnored") // The task reports failures.
+  // The future need not be checked, because the scheduled task reports its own failures.
+  @SuppressWarnings("FutureReturnValueIgnored")
   private void every(Duration interval, Runnable task, Consumer<Throwable> onFatal) {
     thread.scheduleWithFixedDelay(
         () -> {

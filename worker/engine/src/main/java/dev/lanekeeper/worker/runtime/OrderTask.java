@@ -49,7 +49,8 @@ final class OrderTask {
     return order;
   }
 
-  @SuppressWarnings("FutureReturnValueIgnored") // The task reports failures.
+  // The future need not be checked, because MaintenanceTask reports its own failures.
+  @SuppressWarnings("FutureReturnValueIgnored")
   void start(CircuitBreaker settling, Consumer<Throwable> onFatal) {
     thread.scheduleWithFixedDelay(
         new MaintenanceTask("queue positions", List.of(replay), settling, onFatal),

@@ -152,7 +152,7 @@ final class PeriodicTasks {
     return counts;
   }
 
-  /** Begins no further message of a parked group. */
+  /** Stops redrives and other operator requests after their current message. */
   void stopRedrives() {
     requests.stop();
   }

@@ -68,7 +68,11 @@ final class RequestTasks {
             TimeUnit.MILLISECONDS);
   }
 
-  /** Counts the task before it checks for a pause, so that no heartbeat can miss a transaction. */
+  /**
+   * Runs a task unless the worker is paused or stopping. The task is counted as running before
+   * that check, so that a heartbeat cannot report a paused worker as idle while the task is about
+   * to open a transaction.
+   */
   private void runUnlessPaused(Runnable task) {
     runningTasks.incrementAndGet();
     try {

@@ -5,8 +5,10 @@ import dev.lanekeeper.worker.observe.LogEvent;
 import dev.lanekeeper.worker.operate.KnownGroups;
 
 /**
- * Warns where a consumer group begins with another topic. That is right after a move; two topics at
- * once need different CloudEvents sources, since the inbox knows a message by source and id.
+ * Logs a warning if a consumer group starts on a topic after it has processed another one. This is
+ * expected if the events have moved to a new topic. Two topics that are consumed at the same time
+ * need different CloudEvents sources, because the inbox identifies a message by source and id,
+ * regardless of its topic.
  */
 final class SecondTopicWarning {
   private SecondTopicWarning() {}

@@ -332,7 +332,10 @@ final class WorkerParts {
     return settling.isOpen() || receiving.isOpen();
   }
 
-  /** During a pause, the database or the broker may be down on purpose. */
+  /**
+   * Returns whether a circuit breaker is open while the consumer group is not paused. During a
+   * pause, the database or the broker may be down on purpose.
+   */
   private boolean isOutage(CircuitBreaker side) {
     return side.isOpen() && !pause.isPaused();
   }

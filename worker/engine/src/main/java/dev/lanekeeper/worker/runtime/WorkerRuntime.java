@@ -70,7 +70,9 @@ public final class WorkerRuntime {
     return view.add(target);
   }
 
-  @SuppressWarnings("FutureReturnValueIgnored") // If the liveness task fails, so does the probe.
+  // The future of the liveness task need not be checked: if the task dies, the liveness probe
+  // fails.
+  @SuppressWarnings("FutureReturnValueIgnored")
   synchronized void start() {
     if (started || isStopping()) {
       return;
@@ -133,7 +135,9 @@ public final class WorkerRuntime {
       return drained;
     }
     Deadline deadline = beginStop();
-    boolean interrupted = Thread.interrupted(); // Applications often close because of an interrupt.
+    // Applications often shut down in response to an interrupt. Clear the flag while stopping, so
+    // that the worker can still wait for its running messages.
+    boolean interrupted = Thread.interrupted();
     try {
       drained = !started || drain(deadline);
     } catch (InterruptedException hurried) {

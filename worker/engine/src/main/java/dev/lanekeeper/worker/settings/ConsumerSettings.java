@@ -257,7 +257,8 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
 
   /** Checks each rule, and then their combination. */
   public static void checkKeyRules(ConsumerRules rules) {
-    // Every valid key is allowed with rising sequences.
+    // Validate each rule separately against rising sequences, which allow every valid key, so that
+    // an error here is caused by that rule alone.
     ConsumerRules lenient = ConsumerRules.DEFAULT.with(Rule.SEQUENCE_RULE, "rising");
     Problems problems = new Problems();
     for (Rule rule : Rule.values()) {

@@ -97,7 +97,10 @@ public record Attempts(Message message) implements AttemptCounter {
         .execute();
   }
 
-  /** Removes the count: the message is settled, and the inbox keeps the number. */
+  /**
+   * Deletes the attempt counter of a settled message, whose inbox row keeps the number of
+   * attempts.
+   */
   public void forget(Handle handle) {
     bind(handle.createUpdate(FORGET)).execute();
   }

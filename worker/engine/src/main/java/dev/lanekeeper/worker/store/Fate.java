@@ -17,7 +17,7 @@ public enum Fate {
 
   private final String label = name().toLowerCase(Locale.ROOT).replace('_', '-');
 
-  /** Returns the word in the database, in logs and in metrics. */
+  /** Returns the label that represents this fate in the database, in logs and in metrics. */
   public String label() {
     return label;
   }

@@ -27,7 +27,7 @@ public enum GroupEvent {
     this.isAggregated = isAggregated;
   }
 
-  /** Returns the word in the database and on the command line. */
+  /** Returns the label that represents this event in the database and on the command line. */
   public String label() {
     return label;
   }

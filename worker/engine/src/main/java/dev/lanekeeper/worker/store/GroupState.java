@@ -17,7 +17,7 @@ public enum GroupState {
 
   private final String label = name().toLowerCase(Locale.ROOT);
 
-  /** Returns the word in the database, in logs and in metrics. */
+  /** Returns the label that represents this state in the database, in logs and in metrics. */
   public String label() {
     return label;
   }

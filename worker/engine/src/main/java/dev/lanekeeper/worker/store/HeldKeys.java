@@ -60,7 +60,10 @@ public final class HeldKeys {
       """
           + HeldMessages.AT_POSITION;
 
-  /** Copies of one event have the same keys and content, so they do not count. */
+  /**
+   * Finds RocketMQ keys that are shared by undecodable messages with a different payload, tag or
+   * group. Copies of one event are equal in all of these, so they do not count as a repeated key.
+   */
   private static final String REPEATED_KEYS =
       """
       select count(*)

@@ -13,7 +13,7 @@ public enum HeldStatus {
 
   private final String label = name().toLowerCase(Locale.ROOT);
 
-  /** Returns the word in the database. */
+  /** Returns the value that is stored in the {@code status} column. */
   public String label() {
     return label;
   }

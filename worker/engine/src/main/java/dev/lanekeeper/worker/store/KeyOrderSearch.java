@@ -71,7 +71,10 @@ final class KeyOrderSearch {
         .findFirst();
   }
 
-  /** Returns whether an id continues these keys. In byte order, "!" follows the space. */
+  /**
+   * Returns whether the inbox has an id that starts with the given keys and a space. The prefix
+   * search is a range that ends at "!", the character after the space in byte order.
+   */
   private boolean hasIdAfter(String keys) {
     return query(FIND_IN_RANGE)
         .bind("lowest", keys + " ")

@@ -76,7 +76,10 @@ public final class MessageGroups {
        where consumer_group = :consumer_group and topic = :topic and name = :message_group
       """;
 
-  /** Also considers existing rows, which a group can have if it was purged and started again. */
+  /**
+   * Allocates the position of a group's next held message. The position also exceeds those in
+   * {@code held_message}, where rows can remain if the group was purged and started again.
+   */
   private static final String TAKE_POSITION =
       """
       update message_group

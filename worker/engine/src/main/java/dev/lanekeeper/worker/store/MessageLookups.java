@@ -166,7 +166,8 @@ public final class MessageLookups {
           list(
               FoundMessage.Table.HELD,
               query(HELD + IN_GROUP + NEWEST_ROWS, text).bind("topic", topic)));
-      found.addAll(byDedupKey(new DedupKey(topic, text))); // Key rules use the topic as the source.
+      // A dedup key that was extracted by --dedup-key has the topic as its source.
+      found.addAll(byDedupKey(new DedupKey(topic, text)));
     }
     return found;
   }

@@ -36,7 +36,7 @@ public enum Reason {
 
   private final String label = name().toLowerCase(Locale.ROOT).replace('_', ' ');
 
-  /** Returns the word in the database, in logs and in metrics. */
+  /** Returns the label that represents this reason in the database, in logs and in metrics. */
   public String label() {
     return label;
   }

@@ -86,7 +86,8 @@ public record SettledOffsets(String consumerGroup, String topic) {
   }
 
   /**
-   * Passes on the offsets of the messages that were applied in a period.
+   * Calls {@code action} with the queue offset of each message that was applied in the given
+   * period.
    *
    * @return false if an older worker has applied a message without recording its offset
    */
@@ -101,7 +102,8 @@ public record SettledOffsets(String consumerGroup, String topic) {
         .reduceResultSet(
             true,
             (complete, row, context) -> {
-              // In SQL, this condition would let the planner read the topic's whole index.
+              // Filter by topic in Java. With this condition in SQL, the query planner could scan
+              // all index entries of the topic instead of only the period.
               if (!topic.equals(row.getString("topic"))) {
                 return complete;
               }

@@ -205,7 +205,8 @@ public final class MessageTransaction {
 
   private void rollBack() {
     try {
-      connection.setAutoCommit(false); // A handler may have turned it on.
+      // A handler may have enabled auto-commit, in which mode JDBC does not allow a rollback.
+      connection.setAutoCommit(false);
       handle.rollback();
     } catch (SQLException | JdbiException failure) {
       throw new RollbackFailedException(failure);

@@ -57,7 +57,8 @@ public final class ProvidedTransaction implements InvocationHandler, Transaction
           ? Optional.of(connection.unwrap(ProvidedTransaction.class))
           : Optional.empty();
     } catch (SQLException closed) {
-      return Optional.empty(); // The verification then reports the closed connection.
+      // The closed connection is reported later, when the transaction is verified.
+      return Optional.empty();
     }
   }
 
@@ -152,8 +153,9 @@ public final class ProvidedTransaction implements InvocationHandler, Transaction
   }
 
   /**
-   * Fails on a lost connection, as a driver does, because that reveals a message that always loses
-   * it.
+   * Rolls the provider's transaction back. Like a JDBC driver, throws if the connection was lost
+   * during the commit. The engine relies on the failed rollback to recognize a message that loses
+   * its connection in every attempt.
    */
   private void rollback() throws SQLException {
     if (lostAtCommit) {
@@ -179,7 +181,9 @@ public final class ProvidedTransaction implements InvocationHandler, Transaction
       verification.run();
       verified = true;
     } catch (RuntimeException failure) {
-      verificationFailure = failure; // A failure of the following rollback could hide it.
+      // Keep the failure, because the provider now rolls back, and could throw an exception from
+      // that rollback in its place.
+      verificationFailure = failure;
       throw failure;
     }
   }

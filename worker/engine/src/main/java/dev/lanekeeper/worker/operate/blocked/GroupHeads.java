@@ -61,7 +61,10 @@ public final class GroupHeads {
         from
       """;
 
-  /** A subquery for the position of the head of the group {@code known}. */
+  /**
+   * A correlated subquery for the position of a group's head. The outer query must give {@code
+   * message_group} the alias {@code known}.
+   */
   public static final String HEAD_POSITION =
       """
       select position

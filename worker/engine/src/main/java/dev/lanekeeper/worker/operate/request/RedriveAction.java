@@ -23,7 +23,8 @@ import org.jdbi.v3.core.Jdbi;
 /** Processes the held messages of a parked group in order, until one fails. Thread-safe. */
 final class RedriveAction implements ItemAction {
   /**
-   * The old reason described a message that is settled now, and would be wrong for the next one.
+   * Marks a parked group as partly redriven once no held message has the group's parking reason.
+   * That reason described a message that is now settled, and would be wrong for the next one.
    */
   private static final String MARK_UNFINISHED =
       """

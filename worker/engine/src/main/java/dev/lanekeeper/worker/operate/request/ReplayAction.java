@@ -29,7 +29,9 @@ final class ReplayAction implements ItemAction {
   @Override
   public StepResult step(ItemContext context) {
     if (context.row().processed() > 0) {
-      return APPLIED; // An earlier owner died after the commit.
+      // A process that executed this request earlier committed the message, but died before it
+      // recorded the item's result.
+      return APPLIED;
     }
     RequestItem item = context.row().item();
     return new DeadLetters(jdbi)

@@ -73,7 +73,9 @@ final class RequestExecution {
               handle -> {
                 requireOwnership(handle);
                 if (request.kind() == Request.Kind.AUTOMATIC_REDRIVE && state != State.STARTED) {
-                  requests.delete(handle, request.id()); // No command waits for its result.
+                  // No command waits for the result of an automatic redrive, so its request need
+                  // not be kept.
+                  requests.delete(handle, request.id());
                 } else {
                   requests.release(handle, request.id(), owner, state);
                 }

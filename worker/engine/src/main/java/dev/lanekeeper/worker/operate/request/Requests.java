@@ -65,7 +65,8 @@ public final class Requests {
   }
 
   /**
-   * Returns the groups whose redrive is unfinished, and that were parked for a reason before it.
+   * Returns the groups whose redrive is unfinished, and whose parking reason before that redrive
+   * was {@code parkedFor}.
    */
   public List<GroupKey> unfinishedRedrives(String topic, String parkedFor) {
     return database
