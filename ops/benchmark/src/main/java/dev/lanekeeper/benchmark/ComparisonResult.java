@@ -43,7 +43,10 @@ record ComparisonResult(
             conditions.text()));
   }
 
-  /** Returns the subjects that run the same business transaction. */
+  /**
+   * Returns the subjects that use a database. They all run the same business transaction, so their
+   * results are comparable.
+   */
   List<Subject> comparableSubjects() {
     return runs.keySet().stream().filter(Subject::usesDatabase).toList();
   }

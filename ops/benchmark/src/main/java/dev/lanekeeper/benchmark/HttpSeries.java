@@ -56,7 +56,8 @@ record HttpSeries(BenchmarkEnvironment environment, Workload workload) {
                 deployment.product(),
                 QUEUES,
                 workload.groups)) {
-      // A call takes more than a second, so this backlog outlasts the measurement.
+      // Each HTTP call takes more than a second, so the workers cannot drain a backlog of this
+      // size before the measurement ends.
       int backlog =
           deployment.workers() * CONCURRENCY * (RAMP_UP_SECONDS + workload.steadySeconds + 2);
       SentEvents events = new SentEvents(workload.groups);

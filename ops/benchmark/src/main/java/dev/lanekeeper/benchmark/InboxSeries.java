@@ -114,7 +114,8 @@ record InboxSeries(BenchmarkEnvironment environment, Workload workload, List<Lon
   private WriteResult write(InMemoryWorker worker, String database, Supplier<Operation> operations)
       throws InterruptedException {
     environment.postgres().startCounting();
-    int warmUp = workload.messages / 5; // Not timed.
+    // The warm-up messages are excluded from the throughput measurement.
+    int warmUp = workload.messages / 5;
     worker.apply(operations, warmUp);
     long begin = System.nanoTime();
     worker.apply(operations, workload.messages - warmUp);

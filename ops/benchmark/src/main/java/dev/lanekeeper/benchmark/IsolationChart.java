@@ -65,7 +65,10 @@ final class IsolationChart {
         content.toString());
   }
 
-  /** Selects the listener and the Lanekeeper closest to the defaults, on the first database. */
+  /**
+   * Selects the deployments that the chart shows: the hand-written listener, and the Lanekeeper
+   * deployment whose settings are closest to the defaults. Both use the first measured database.
+   */
   private static List<Deployment> shownDeployments(List<Deployment> all) {
     DatabaseProduct product = all.get(0).product();
     Optional<Deployment> lanekeeper =

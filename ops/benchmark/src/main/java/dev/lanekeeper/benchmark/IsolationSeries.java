@@ -137,7 +137,8 @@ record IsolationSeries(
       if (scenario == Disturbance.POISON && !deployment.subject().isLanekeeper()) {
         return workers.reaches(this::appliedHealthyEvents, healthy, LISTENER_STALL_TIMEOUT);
       }
-      // The commit logs can be polled without load on the database, but they count duplicates.
+      // Poll the commit logs first, which puts no load on the database. They also count duplicate
+      // commits, so confirm the count in the handler's table afterwards.
       workers.await(healthy);
       workers.await(this::appliedHealthyEvents, healthy);
       return true;

@@ -64,7 +64,8 @@ final class WorkerSet implements AutoCloseable {
    */
   void startWarm(int workers, int messages) throws IOException, InterruptedException {
     int warmUp = workload.warmUp * workers;
-    // Some warm-up messages pause, or the JIT would recompile at the first measured pause.
+    // Some warm-up messages make the handler sleep. Otherwise that branch would first run during
+    // the measurement, and the JIT would recompile the handler then.
     int waiting = warmUp / 10;
     send(Distribution.UNIFORM, Duration.ofMillis(1), waiting);
     send(Distribution.UNIFORM, Duration.ZERO, warmUp - waiting);
@@ -186,7 +187,9 @@ final class WorkerSet implements AutoCloseable {
     return databaseUrl;
   }
 
-  /** Waits for this many commits since the start, of all processes together. */
+  /**
+   * Waits until all processes together have made the given number of commits since they started.
+   */
   void await(int commits) throws InterruptedException {
     await(this::committed, commits);
   }

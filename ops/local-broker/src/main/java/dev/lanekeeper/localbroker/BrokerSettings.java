@@ -29,7 +29,8 @@ final class BrokerSettings {
     // Applies in LOCAL mode, where the proxy shares the broker's client table.
     config.setChannelExpiredTimeout(deadClientTimeout.duration().toMillis());
     config.setFlushConsumerOffsetInterval((int) TimeUnit.SECONDS.toMillis(1));
-    // The flush thread spins until this interval has passed once.
+    // RocketMQ's flush thread for transaction metrics busy-waits until this interval has elapsed
+    // for the first time, so keep the interval short.
     config.setTransactionMetricFlushInterval(TimeUnit.SECONDS.toMillis(1));
     // The default of 200 ms rejects messages on a busy development machine.
     config.setWaitTimeMillsInSendQueue(TimeUnit.SECONDS.toMillis(5));
@@ -60,7 +61,8 @@ final class BrokerSettings {
     config.setMaxHashSlotNum(1_000);
     config.setMaxIndexNum(4_000);
     config.setEnableCompaction(false);
-    // Each flush compares the timer wheel's 37 MiB with their copy on disk.
+    // Flush RocketMQ's timer wheel (its index of delayed messages) rarely, because each flush
+    // compares all 37 MiB of it with the copy on disk.
     config.setTimerFlushIntervalMs((int) TimeUnit.MINUTES.toMillis(1));
     config.setFileReservedTime(YEAR_IN_HOURS);
     config.setCleanFileForciblyEnable(false);

@@ -16,7 +16,9 @@ import org.apache.rocketmq.remoting.protocol.subscription.SubscriptionGroupConfi
  */
 final class Catalog {
   /**
-   * The retry delays. Clients use all; the broker skips the first two (index reconsumeTimes + 2).
+   * The retry delays of a consumer group. Retries within a client start at the first entry.
+   * Redeliveries by the broker start at the third, because the broker uses the index {@code
+   * reconsumeTimes + 2}.
    */
   private static final long[] BACK_OFF_MILLIS = {1_000, 2_000, 5_000};
 

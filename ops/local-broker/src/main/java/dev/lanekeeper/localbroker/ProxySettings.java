@@ -41,7 +41,8 @@ final class ProxySettings {
     settings.put("channelExpiredTimeout", options.deadClientTimeout().duration().toMillis());
     settings.put("maxMessageSize", options.maxMessageSize());
     settings.put("enableBatchAck", options.batchAck());
-    // Routes keep the port that the client used, such as that of a fault proxy.
+    // Advertise the port that the client connected to in topic routes. A client that connects
+    // through a fault-injecting TCP proxy would otherwise bypass it after the route lookup.
     settings.put("useEndpointPortFromRequest", true);
     settings.put("rocketmqMQClientNum", 2);
     settings.put("grpcWorkerLoopNum", 2);

@@ -81,8 +81,9 @@ public final class CheckedRecords {
     default void skip(String orderId) {}
 
     /**
-     * Called for a repeated header or a footer line. Such a line takes a number in checkpoints,
-     * because earlier versions sent it as a generic record.
+     * Called for a repeated header or a footer line. Such a line is not sent, but still consumes a
+     * record number: earlier versions sent it as a generic record, and the record numbers in their
+     * checkpoints must stay valid.
      */
     default void skipHeaderOrFooter() {}
   }

@@ -87,8 +87,9 @@ public final class LedgerCheck {
       if (check.orders.values().stream().anyMatch(OrderCheck::mayRepeat)) {
         crossCheck.addRereadOrders(check.orders);
       }
-      // A file-wide problem already prevents sending, and a reversed file would violate every
-      // lifecycle rule.
+      // Unless the files are declared to contain whole orders, skip the lifecycle checks after a
+      // problem that belongs to no order. Such a problem already prevents sending, and a file in
+      // reverse order would also be reported for violating every lifecycle rule.
       boolean lifecycles = wholeOrders || !check.hasUnattributedProblem;
       crossCheck.forEachProblem(check.orders.values(), lifecycles, check::report);
     }

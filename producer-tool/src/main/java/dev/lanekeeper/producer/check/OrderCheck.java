@@ -51,12 +51,18 @@ final class OrderCheck {
     return confirmed > 0 || !created;
   }
 
-  /** Returns whether a sequence failed to increase, without which none can repeat. */
+  /**
+   * Returns whether the order may contain a duplicate sequence number. That is possible only if
+   * its sequence numbers were not strictly increasing.
+   */
   boolean mayRepeat() {
     return mayRepeat;
   }
 
-  /** Returns whether exactly one of this record and the order's first has a sequence. */
+  /**
+   * Returns whether the given record has a sequence number although the order's first record has
+   * none, or vice versa.
+   */
   boolean hasDifferentNumbering(FileRecord record) {
     return record.sequence().isPresent() != numbered;
   }

@@ -26,7 +26,10 @@ import tools.jackson.databind.JsonNode;
  * groups and no other only rises. Checks one file. Not thread-safe.
  */
 final class TimeOrderCheck {
-  /** Bounds the memory for JSON whose keys are data. */
+  /**
+   * The maximum number of fields that are tracked. It bounds the memory for JSON that uses data,
+   * such as ids, as keys, and therefore has any number of field names.
+   */
   private static final int MAX_FIELDS = 64;
 
   /** The number of records after which a file without any time is no longer examined. */

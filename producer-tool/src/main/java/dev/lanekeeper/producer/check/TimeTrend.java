@@ -88,7 +88,11 @@ final class TimeTrend {
     return readings().anyMatch(Reading::onlyRises);
   }
 
-  /** Describes the first fall if the times never rise in some possible reading. */
+  /**
+   * Returns a description of the first decrease in time, provided that the times never increase
+   * under a date interpretation (day first or month first) that is still possible. Otherwise
+   * returns empty.
+   */
   Optional<String> fall() {
     return readings()
         .filter(reading -> !reading.hasRisen)

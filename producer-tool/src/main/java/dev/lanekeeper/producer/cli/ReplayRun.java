@@ -52,7 +52,8 @@ record ReplayRun(
     try {
       return IncompleteOrders.of(check.files(), journal);
     } catch (ProgramException changed) {
-      // Changed files no longer show which orders are incomplete.
+      // Finding the incomplete orders requires reading the input files again, which is impossible
+      // if they have changed since the check.
       return List.of();
     }
   }

@@ -64,7 +64,8 @@ record CsvDialect(int linesAbove, char separator, boolean spaced) {
               .ofSingleCsvRecord(line)
               .getFields();
     } catch (CsvParseException tooManyFields) {
-      return List.of(); // Reading the line as a row reports the limit.
+      // The exceeded field limit is reported later, when the line is read as a row.
+      return List.of();
     }
   }
 

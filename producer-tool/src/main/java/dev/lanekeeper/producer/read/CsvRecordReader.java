@@ -98,7 +98,8 @@ final class CsvRecordReader implements RecordReader {
       return new ParsedRecord.HeaderOrFooter(line);
     }
     records++;
-    // The record number only helps once it no longer follows from the line number.
+    // Error messages include the record number only if it cannot be derived from the line number,
+    // for example after a record that spans several lines.
     boolean onePerLine = row.line() == table.header().line() + records;
     return parse(
         table, row, onePerLine ? line : new Position(file, row.line(), OptionalLong.of(records)));
@@ -130,7 +131,10 @@ final class CsvRecordReader implements RecordReader {
     return record;
   }
 
-  /** Replaces the problems of an invalid row if the row was not meant as a record. */
+  /**
+   * Returns the problems to report for an invalid row. If the row looks like a total, or like a
+   * row of units below the header, a single message that says so replaces the given problems.
+   */
   private List<String> explain(CsvRow row, List<String> problems) {
     if (FooterDetector.hasDigit(row)) {
       return parser.lacksIdentity(row) || FooterDetector.resemblesTotal(row)
@@ -155,7 +159,8 @@ final class CsvRecordReader implements RecordReader {
     if (row.size() > table.header().size()) {
       return problem + "quote a field that holds a " + separator;
     }
-    // A padded footer can pass as generic data, but never as a ledger record.
+    // The short row may be a footer. Advise adding separators only for ledgers: a footer padded
+    // with empty fields is never a valid ledger record, but could be sent as generic data.
     return problem
         + (genericData
             ? "delete the line if it is a total or a remark, or export the file with all fields"

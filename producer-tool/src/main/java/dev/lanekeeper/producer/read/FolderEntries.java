@@ -64,7 +64,7 @@ final class FolderEntries {
               .anyMatch(kind -> kind.matcher(name).find());
       return (hasDataName || ROW.matcher(preview).find()) && !JOURNAL.matcher(preview).find();
     } catch (IOException | UncheckedIOException unreadable) {
-      return true; // The entry may contain data.
+      return true; // An unreadable entry may contain data, so it must not be ignored silently.
     }
   }
 

@@ -7,7 +7,10 @@ import java.nio.ByteBuffer;
  * decoding with a wrong one would silently change characters. Stateless.
  */
 final class ProbableEncoding {
-  /** A Chinese text of this many characters has some outside the byte range of Hangul. */
+  /**
+   * The minimum number of double-byte characters for guessing Korean. A shorter Chinese text could
+   * by chance lie entirely within the byte range of Hangul.
+   */
   private static final int MIN_KOREAN_SAMPLE = 8;
 
   private ProbableEncoding() {}
@@ -52,7 +55,8 @@ final class ProbableEncoding {
     if (2 * singleByteRuns >= runs) {
       return "windows-1252";
     }
-    // A few runs are odd in GBK too, where the second byte of a rare character is ASCII.
+    // Runs of non-ASCII bytes with an odd length suggest a single-byte encoding. A few also occur
+    // in GBK, where the second byte of some rare characters is in the ASCII range.
     if (4 * oddRuns > runs || 2 * lowerCaseBytes > totalBytes) {
       // The bytes of lower-case Cyrillic letters are rare in Chinese.
       return "windows-1251";

@@ -44,7 +44,8 @@ public final class PacedSender implements MessageSender {
       try {
         sleeper.await(waitNanos);
       } catch (InterruptedException interrupted) {
-        // The caller stops when it waits for the response.
+        // Restore the interrupt flag, so that the caller gets an InterruptedException when it
+        // waits for the broker's response.
         Thread.currentThread().interrupt();
       }
     }

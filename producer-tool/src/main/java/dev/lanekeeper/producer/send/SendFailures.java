@@ -12,7 +12,9 @@ public final class SendFailures {
   private SendFailures() {}
 
   /**
-   * Returns the error for the user. Unlike at the start, a timeout can be the fault of a broker.
+   * Converts a send failure into an error for the user. While the client starts, a timeout points
+   * to the proxy. During a send, a broker behind the proxy can cause it too, so the error names
+   * both.
    */
   public static ProgramException explain(ClientStart start, Throwable failure) {
     if (ClientFailure.of(failure) != ClientFailure.TIMED_OUT) {

@@ -88,7 +88,8 @@ public final class LedgerSplit {
   }
 
   private SplitOutcome send(CheckResult check) throws InterruptedException {
-    // Memory is sufficient: after a crash all operations are resent and deduplicated.
+    // Confirmations are tracked in memory, without a checkpoint file. After a crash, all
+    // operations are sent again, and the worker deduplicates them.
     SentOperations sent = new SentOperations(new BitSet());
     while (true) {
       SendResult result =

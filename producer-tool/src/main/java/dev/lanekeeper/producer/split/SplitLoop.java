@@ -95,7 +95,9 @@ public final class SplitLoop {
       return delivery;
     } catch (ExecutionException failure) {
       receiveBackoff.awaitRetry(failure.getCause() == null ? failure : failure.getCause());
-      notIdleFor(consumer.invisibleTime()); // The failed call may have locked a queue.
+      // The broker may have served the failed receive call, which locks a queue for the invisible
+      // time. Until then, empty responses do not show that the topic is idle.
+      notIdleFor(consumer.invisibleTime());
       return Optional.empty();
     }
   }

@@ -78,7 +78,9 @@ public final class UnorderedLedgers {
   }
 
   /**
-   * Returns a file that an earlier run has saved. Later messages would overtake it.
+   * Returns the file of a ledger message that an earlier run has saved without splitting it, if
+   * any. Splitting must not start while such a file exists, because the records of later ledger
+   * messages would be sent before its records.
    *
    * @throws ProgramException if the folder is not readable
    */

@@ -52,11 +52,13 @@ public interface EffectHandler extends MessageHandler {
   }
 
   /**
-   * Writes what belongs to the effect into your database, after the effect has happened. The rules
-   * of {@link MessageHandler#handle} for the transaction and for exceptions apply. If it fails, the
-   * worker repeats it, but not the call.
+   * Makes the database changes for a message after its effect has happened, for example to store
+   * the id that the called service returned. The rules of {@link MessageHandler#handle} for the
+   * transaction and for exceptions apply. If this method fails, the worker retries it without
+   * repeating {@link #call}.
    *
-   * @param result what {@link #call} or {@link #reconcile} returned, possibly in an earlier attempt
+   * @param result what {@link #call} or {@link #reconcile} returned, possibly in an earlier
+   *     attempt
    * @return the result to store with the message
    */
   default Optional<String> settle(Message message, Optional<String> result, Handle handle)

@@ -4,12 +4,17 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown when something that the handler needs is down, such as a called service. The message is
- * not at fault, so no attempt counts. The worker retries as often as necessary.
+ * Thrown when a dependency of the handler is unavailable, such as a called service. The message is
+ * not at fault, so the failure does not count toward {@code --max-attempts}. The worker retries as
+ * often as necessary.
  *
- * <p>Without a delay, the worker waits longer after each failure. If nothing else succeeds for
- * {@code --outage-threshold}, it reports an outage and pauses receiving. With a delay it never
- * reports an outage, because a service that names a time is running.
+ * <p>If the exception specifies no retry delay, the worker backs off: it increases its own delay
+ * after each failure. If no other message succeeds for {@code --outage-threshold}, the worker
+ * reports an outage and pauses receiving.
+ *
+ * <p>An exception that specifies a retry delay never causes an outage report. The worker assumes
+ * that the delay came from the called service, as in a {@code Retry-After} header, and that the
+ * service is therefore still running.
  */
 public class EnvironmentException extends TryAgainException {
   private static final long serialVersionUID = 1L;

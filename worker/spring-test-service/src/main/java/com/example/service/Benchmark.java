@@ -82,7 +82,9 @@ class Benchmark {
   }
 
   /**
-   * Measures from the planned time of each send to its commit, so that a late sender hides nothing.
+   * Returns the 99th percentile of the latency of healthy customers. Latency is measured from the
+   * scheduled send time to the commit, so it includes any delay of the sender (which avoids
+   * coordinated omission).
    */
   private double healthyP99Millis() throws InterruptedException {
     long interval = SEND_INTERVAL.toNanos();

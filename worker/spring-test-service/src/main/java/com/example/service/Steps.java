@@ -31,6 +31,7 @@ class Steps {
     row.customer = step.customer();
     row.step = step.number();
     entities.persist(row);
-    row.writer = "jpa"; // Only a flush writes this.
+    // A change after persist() reaches the database only if the persistence context is flushed.
+    row.writer = "jpa";
   }
 }

@@ -42,7 +42,10 @@ import picocli.CommandLine.Spec;
       "  java -jar worker.jar console --db jdbc:postgresql://db/shop --hide-bodies"
     })
 final class ConsoleCommand implements Callable<Integer> {
-  /** Enough for two slow queries, a redrive, and two pages at once. */
+  /**
+   * The size of the connection pool, which allows two slow queries, a redrive and two page
+   * requests to run concurrently.
+   */
   private static final int CONNECTIONS = 5;
 
   private final List<HandlerProvider> builtIn;

@@ -49,7 +49,7 @@ import picocli.CommandLine.Spec;
       "  java -jar worker.jar doctor --topic orders --group shop",
       "  java -jar worker.jar doctor --config worker.properties --output json"
     })
-@SuppressWarnings("UnusedVariable") // OptionValues reads the mixins.
+@SuppressWarnings("UnusedVariable") // OptionValues reads the mixins by reflection.
 final class DoctorCommand implements Callable<Integer> {
   private static final int CONNECTIONS = 2;
   private static final String HANDLERS = "handlers";

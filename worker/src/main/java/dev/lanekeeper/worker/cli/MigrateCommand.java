@@ -44,7 +44,8 @@ final class MigrateCommand implements Callable<Integer> {
   public Integer call() {
     DatabaseSettings settings = database.settings(CONNECTIONS, System.getenv());
     PrintWriter out = spec.commandLine().getOut();
-    // Printing must not create an H2 file, which would count as damaged without tables.
+    // With --print, open only an existing database. Otherwise H2 would create a file without
+    // tables, which later commands would reject as damaged.
     try (Database open = print ? Database.openShared(settings) : Database.open(settings)) {
       Schema schema = new Schema(open);
       out.println(print ? schema.pendingSql().strip() : "migrations applied: " + schema.migrate());

@@ -56,7 +56,7 @@ import picocli.CommandLine.Spec;
       "  java -jar worker.jar run --topic orders --group shop",
       "  java -jar worker.jar run --config worker.properties --concurrency 32"
     })
-@SuppressWarnings("UnusedVariable") // OptionValues reads the mixins.
+@SuppressWarnings("UnusedVariable") // OptionValues reads the mixins by reflection.
 final class RunCommand implements Callable<Integer>, ValidatingCommand {
 
   private static final Duration SPAN_EXPORT_TIMEOUT = Duration.ofSeconds(3);

@@ -38,8 +38,8 @@ public final class WorkerCommand implements Callable<Integer> {
   private WorkerCommand() {}
 
   /**
-   * Returns the command line of a worker whose ledger handler is this one; see {@link
-   * Subcommands#of}.
+   * Builds the worker's command line with the given handler as the built-in ledger handler; see
+   * {@link Subcommands#of}.
    */
   public static CommandLine line(MessageHandler ledger, String... arguments) {
     List<HandlerProvider> builtIn = List.of(new LedgerProvider(ledger));

@@ -74,7 +74,7 @@ final class WorkerProcess implements Host {
     } catch (LanekeeperException failure) {
       throw failure.getCause() instanceof RuntimeException cause
           ? cause
-          : failure; // The cause decides the exit code.
+          : failure; // Unwrapped, because the exit code is derived from the cause.
     }
   }
 

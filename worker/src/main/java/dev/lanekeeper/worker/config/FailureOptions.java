@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
  * Retries, and what happens to a message that cannot be processed; a picocli mixin. Filled by
  * picocli, then only read.
  */
-@SuppressWarnings("UnusedVariable") // OptionValues reads the options.
+@SuppressWarnings("UnusedVariable") // OptionValues reads the options by reflection.
 @InSection(Section.FAILURES)
 final class FailureOptions {
   @Option(

@@ -9,7 +9,7 @@ import picocli.CommandLine.Option;
 /**
  * How groups are kept from delaying each other; a picocli mixin. Filled by picocli, then only read.
  */
-@SuppressWarnings("UnusedVariable") // OptionValues reads the options.
+@SuppressWarnings("UnusedVariable") // OptionValues reads the options by reflection.
 @InSection(Section.PROCESSING)
 public final class LaneOptions {
 

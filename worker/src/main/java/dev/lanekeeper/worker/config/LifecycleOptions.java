@@ -10,7 +10,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** How the process starts and ends; a picocli mixin. Filled by picocli, then read. */
-@SuppressWarnings("UnusedVariable") // OptionValues reads the options.
+@SuppressWarnings("UnusedVariable") // OptionValues reads the options by reflection.
 @InSection(Section.PROCESS)
 public final class LifecycleOptions {
   @Mixin private MonitoringOptions monitoring = new MonitoringOptions();

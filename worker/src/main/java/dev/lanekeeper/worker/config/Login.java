@@ -3,10 +3,13 @@ package dev.lanekeeper.worker.config;
 import java.util.Optional;
 
 /**
- * The authentication of operators, by a token or by a proxy. Immutable.
+ * The way in which the console authenticates operators: by a token, or through an authenticating
+ * reverse proxy. Immutable.
  *
- * @param token empty if a proxy has the login
- * @param userHeader the header in which that proxy passes the operator's name
+ * @param token the secret with which operators sign in; empty if a reverse proxy authenticates
+ *     them
+ * @param userHeader the HTTP header in which the reverse proxy passes the operator's name; empty
+ *     if a token is used
  */
 public record Login(Optional<String> token, Optional<String> userHeader) {
 

@@ -6,7 +6,7 @@ import java.time.Duration;
 import picocli.CommandLine.Option;
 
 /** How a worker shows its state; a picocli mixin. Filled by picocli, then only read. */
-@SuppressWarnings("UnusedVariable") // OptionValues reads the options.
+@SuppressWarnings("UnusedVariable") // OptionValues reads the options by reflection.
 @InSection(Section.MONITORING)
 final class MonitoringOptions {
   @Option(

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** How many database connections a worker has; a picocli mixin. Filled by picocli, then read. */
-@SuppressWarnings("UnusedVariable") // OptionValues reads the options.
+@SuppressWarnings("UnusedVariable") // OptionValues reads the options by reflection.
 @InSection(Section.DATABASE)
 public final class PoolOptions {
 

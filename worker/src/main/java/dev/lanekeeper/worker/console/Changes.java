@@ -49,7 +49,8 @@ final class Changes {
           () -> {
             visitors.answer(
                 request, new FormResult(Links.here(request), true, change.make(form), Map.of()));
-            // The change may have removed the subject of the form's page.
+            // Redirect to the page in the field "next" if the form has one, because the change may
+            // have removed the item that the form's own page shows.
             return Links.page(form.text(form.text("next").isEmpty() ? "page" : "next"));
           });
     };

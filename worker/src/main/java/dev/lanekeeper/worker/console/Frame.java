@@ -73,7 +73,10 @@ public record Frame(
     return scope.flatMap(Scope::redrive);
   }
 
-  /** Formats a text that can contain an error, and thus ids and the response of an endpoint. */
+  /**
+   * Formats a text that may contain an error message. Ids in the text are made readable. If the
+   * console hides bodies, a quoted response of an HTTP endpoint is removed.
+   */
   public String error(String text) {
     return IdText.readable(hidesBodies ? ErrorText.withoutResponse(text) : text);
   }

@@ -83,7 +83,10 @@ public record GroupQuery(
         Optional.empty());
   }
 
-  /** Returns whether the search covers one period at a time, because no index supports it. */
+  /**
+   * Returns whether this is a search by error text without a group name. No index supports such a
+   * search, so each page scans only the groups that were blocked within one time range.
+   */
   boolean isSearchedByPeriod() {
     return !error.isEmpty() && name.isEmpty();
   }

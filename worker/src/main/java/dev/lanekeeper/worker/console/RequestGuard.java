@@ -72,8 +72,9 @@ final class RequestGuard {
   }
 
   /**
-   * Returns whether the origin is this console. With a user header only the public URL counts,
-   * because a site could forge that header through DNS rebinding.
+   * Returns whether the {@code Origin} of a request is this console. If a reverse proxy passes the
+   * operator's name in a header, only the public URL is accepted as the origin. A malicious site
+   * could otherwise reach the console directly through DNS rebinding, and forge the name header.
    */
   private boolean isOwnOrigin(String origin, Context request) {
     return publicUrl.filter(url -> origin.equalsIgnoreCase(originOf(url))).isPresent()

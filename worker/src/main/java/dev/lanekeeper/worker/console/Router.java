@@ -106,7 +106,10 @@ final class Router implements AutoCloseable {
         consumers.names());
   }
 
-  /** Shows a page. If the default consumer group is unused, the worst one takes its place. */
+  /**
+   * Shows a page. If the URL names no consumer group, and the database does not know the default
+   * one, redirects to the same page of the consumer group with the most severe status.
+   */
   private void showPage(Context request, String route) throws Exception {
     if (namedConsumerGroup(request).isPresent()
         || consumers.names().contains(settings.consumerGroup())) {

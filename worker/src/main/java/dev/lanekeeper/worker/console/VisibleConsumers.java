@@ -18,7 +18,10 @@ final class VisibleConsumers {
     this.statuses = new QueryCache<>(this::statuses, queries, System::nanoTime);
   }
 
-  /** Returns the sorted names. An empty database has the default consumer group. */
+  /**
+   * Returns the sorted names of the visible consumer groups, or only the default consumer group if
+   * the database has none.
+   */
   List<String> names() {
     List<String> names = settings.showsAll() ? consumers.names() : List.of();
     return names.isEmpty() ? List.of(settings.consumerGroup()) : names;
@@ -29,7 +32,11 @@ final class VisibleConsumers {
     return consumers.statuses(names());
   }
 
-  /** Returns recent states for notes about other consumer groups; none if only one is visible. */
+  /**
+   * Returns the cached statuses of the consumer groups, from which a page builds its notes about
+   * the other consumer groups. Returns an empty list if the console is restricted to one consumer
+   * group.
+   */
   List<ConsumerStatus> recentStatuses() {
     return settings.showsAll() ? statuses.get() : List.of();
   }

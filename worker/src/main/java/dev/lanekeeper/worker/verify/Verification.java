@@ -15,7 +15,10 @@ import org.jdbi.v3.core.Jdbi;
 public final class Verification {
   private static final int BATCH_SIZE = 500;
 
-  /** Two values for the hash of the dedup key, and one for the bit set of findings. */
+  /**
+   * The number of {@code long} values that are sorted for each receipt: two for the hash of the
+   * dedup key, and one for the bit set of findings.
+   */
   private static final int ROW_WIDTH = 3;
 
   private final ReceiptLookup lookup;

@@ -30,7 +30,11 @@ import javax.sql.DataSource;
  * needs a database, but no broker. Retries happen at once. Not thread-safe.
  */
 public final class TestConsumer {
-  /** Failures of the environment use no attempts, so a worker would retry them forever. */
+  /**
+   * The number of times a message is processed before the test fails. An unavailable database or
+   * service does not count toward {@code max-attempts}, so without this limit the test would retry
+   * forever, as a worker does.
+   */
   private static final int MAX_TRIES = 100;
 
   private static final String DEFAULT_NAME = "test";
@@ -138,7 +142,10 @@ public final class TestConsumer {
     return !parkedGroups().contains(messageGroup);
   }
 
-  /** Processes the held messages that can move, for example after an operator's action. */
+  /**
+   * Processes the held messages of groups that are no longer blocked, for example after an
+   * operator's action.
+   */
   public void drain() {
     processing.gapTimeout().resumeClosedGaps();
     for (GroupKey key : processing.heldMessages().groupsToDrain()) {

@@ -20,7 +20,10 @@ final class PlainEventHandler implements MessageHandler {
   private static final Duration SLOW_DELAY = Duration.ofSeconds(2);
   private static final Duration HOT_DELAY = Duration.ofMillis(100);
 
-  /** Just under a second, so that a retry after one second succeeds. */
+  /**
+   * How long a temporarily failing event keeps failing after its first attempt. It is just under a
+   * second, so that a retry after one second succeeds.
+   */
   private static final Duration FAILURE_PERIOD = Duration.ofMillis(900);
 
   private final Map<Integer, Long> firstAttemptNanos = new ConcurrentHashMap<>();

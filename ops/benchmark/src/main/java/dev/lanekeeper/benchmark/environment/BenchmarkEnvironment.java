@@ -43,7 +43,8 @@ public final class BenchmarkEnvironment implements AutoCloseable {
     this.broker = new LocalBroker(brokerJar, batchAck, folder);
     this.postgres = PostgresServer.start(folder.resolve("postgres"), postgresSettings);
     this.sender = new Sender(broker.endpoints());
-    // PostgreSQL detaches from this process; all other processes are its descendants.
+    // PostgreSQL runs as a daemon, so it must be listed separately for CPU accounting. All other
+    // processes of the benchmark are descendants of this JVM.
     this.usage = MachineUsage.begin(List.of(ProcessHandle.current(), postgres.process()));
   }
 

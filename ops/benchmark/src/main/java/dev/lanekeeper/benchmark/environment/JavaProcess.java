@@ -49,7 +49,8 @@ public record JavaProcess(Process process, Path log) implements AutoCloseable {
             .redirectOutput(output);
     builder.environment().keySet().removeIf(name -> name.startsWith("LANEKEEPER_"));
     Process process = builder.start();
-    // A suspended process does not notice that the benchmark has ended.
+    // Kill the child JVM on exit. If it is suspended, it cannot notice that the benchmark has
+    // ended, and would never exit by itself.
     Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
     return new JavaProcess(process, log);
   }

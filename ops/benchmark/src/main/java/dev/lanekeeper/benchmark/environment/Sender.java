@@ -36,7 +36,8 @@ public final class Sender implements AutoCloseable {
                 ClientConfiguration.newBuilder()
                     .setEndpoints(endpoints)
                     .enableSsl(false)
-                    .setRequestTimeout(Duration.ofSeconds(30)) // A new broker may answer late.
+                    // A broker that has just started can be slow to respond.
+                    .setRequestTimeout(Duration.ofSeconds(30))
                     .build())
             .build();
   }
@@ -62,7 +63,8 @@ public final class Sender implements AutoCloseable {
       sent.whenComplete(
           (receipt, failure) -> {
             if (failure == null) {
-              lastOfGroup.remove(event.messageGroup(), sent); // Failures stay for the final join.
+              // A failed future stays in the map, so that the final join throws its exception.
+              lastOfGroup.remove(event.messageGroup(), sent);
             }
             permits.release();
           });

@@ -64,7 +64,8 @@ public final class BrokerProbe {
     if (route instanceof ProbeResult.Given<TopicRoute> given) {
       return Optional.of(given.value().brokers().keySet());
     }
-    // A NameServer forgets a topic together with its last broker.
+    // A NameServer drops a topic's route when the topic's last broker is unregistered. "Topic not
+    // found" is therefore a valid response, which means that no broker serves the topic.
     return ((ProbeResult.Failed<TopicRoute>) route).kind() == ClientFailure.TOPIC_NOT_FOUND
         ? Optional.of(Set.of())
         : Optional.empty();
@@ -108,7 +109,11 @@ public final class BrokerProbe {
         settings.getSubscription().getFifo(), settings.getBackoffPolicy().getMaxAttempts() - 1);
   }
 
-  /** Returns the same subscription as a worker's, because a different one would replace it. */
+  /**
+   * Returns client settings that subscribe to all tags of the topic, as a worker does unless
+   * {@code --tags} is set. A subscription that differs from the workers' would replace theirs on
+   * the server.
+   */
   private Settings subscription(String topic, String group) {
     SubscriptionEntry everything =
         SubscriptionEntry.newBuilder()
@@ -139,7 +144,8 @@ public final class BrokerProbe {
           return new ProbeResult.Given<>(send(address, request));
         } catch (InterruptedException interrupted) {
           throw interrupted;
-        } catch (Exception failure) { // The client declares no narrower type.
+        } catch (Exception failure) {
+          // The RocketMQ client declares "throws Exception", so no narrower type can be caught.
           if (retries == null) {
             // The first attempt also loads the client, which takes long on a throttled processor.
             retries = new ConnectRetries(Endpoints.parse(address), RETRY_TIMEOUT, false);

@@ -10,8 +10,10 @@ import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
 /**
- * Sends each receive call to the broker with the fewest open calls. The client's own round robin
- * collects all callers in long polls at an idle broker, while a busy one has none. Thread-safe.
+ * Sends each receive call to the broker with the fewest open calls. With the RocketMQ client's own
+ * round robin, calls to a busy broker return at once and calls to an idle broker block in a long
+ * poll. All threads would end up waiting at the idle broker, and none would receive from the busy
+ * one. Thread-safe.
  *
  * @param <Q> the type of a queue
  */

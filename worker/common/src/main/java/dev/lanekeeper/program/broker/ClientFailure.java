@@ -32,7 +32,10 @@ public enum ClientFailure {
   NO_QUEUE(true),
   TOPIC_TYPE_MISMATCH(false),
   CONSUMER_GROUP_NOT_FOUND(false),
-  /** Nearly always a consumer group that does not exist; the client lost the reason. */
+  /**
+   * The client reported only that its gRPC stream "is already completed", without the server's
+   * reason. The cause is nearly always a consumer group that does not exist.
+   */
   STREAM_COMPLETED(false),
   TLS_MISMATCH(false),
   UNAUTHORIZED(false),

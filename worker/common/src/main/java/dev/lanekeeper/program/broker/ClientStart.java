@@ -32,7 +32,10 @@ public record ClientStart(
 
   private static final Logger log = LoggerFactory.getLogger(ClientStart.class);
 
-  /** The extra time for retries on a slow proxy or machine. Each attempt needs two responses. */
+  /**
+   * The time allowed for retries on a slow proxy or machine. The startup deadline is this time
+   * plus two request timeouts, because one attempt makes two requests to the proxy.
+   */
   private static final Duration RETRY_TIME = Duration.ofSeconds(30);
 
   private static final Duration LATE_CLOSE_TIMEOUT = Duration.ofSeconds(40);

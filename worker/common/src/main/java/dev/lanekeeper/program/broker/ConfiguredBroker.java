@@ -37,7 +37,9 @@ record ConfiguredBroker(Endpoints endpoints, ClientConfiguration clientConfigura
             .setRequestTimeout(given.getRequestTimeout())
             .enableVirtualThreads(given.isVirtualThreadsEnabled())
             .setClientProperties(given.getClientProperties())
-            .setMaxStartupAttempts(1); // Later attempts hide the cause: rocketmq-clients#1133.
+            // If the client retries its startup, the error of the retry hides the original cause
+            // (rocketmq-clients#1133).
+            .setMaxStartupAttempts(1);
     given.getCredentialsProvider().ifPresent(copy::setCredentialProvider);
     try {
       return new ConfiguredBroker(

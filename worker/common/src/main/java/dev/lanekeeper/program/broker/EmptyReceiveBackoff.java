@@ -27,7 +27,11 @@ public final class EmptyReceiveBackoff {
   private static final Logger log = LoggerFactory.getLogger(EmptyReceiveBackoff.class);
   private static final Duration MIN_LONG_POLL = Duration.ofMillis(500);
 
-  /** Proxies wait for at least 5 s. A shorter call may only have been slow. */
+  /**
+   * The minimum duration of an empty receive call that proves that long polling works at a broker.
+   * Proxies hold a long poll for at least 5 s. A call that ends much sooner proves nothing: it may
+   * be an immediate response that was delayed by a slow network or machine.
+   */
   private static final Duration FULL_LONG_POLL = Duration.ofSeconds(4);
 
   private static final Duration PAUSE = Duration.ofSeconds(1);
@@ -70,8 +74,9 @@ public final class EmptyReceiveBackoff {
   }
 
   /**
-   * Throws if a broker keeps answering at once, and has never delivered or waited. Its empty
-   * answers then do not show that the topic is idle.
+   * Throws if a broker keeps returning empty responses immediately, and has never delivered a
+   * message or held a full long poll. The empty responses of such a broker must not be taken as
+   * evidence that the topic is idle.
    */
   public synchronized void requireWorking(String broker) throws ClientException {
     if (earlyReturns.getOrDefault(broker, 0L) > TOLERATED_IN_A_ROW

@@ -108,7 +108,8 @@ public final class Lease {
   /** Records the result of an extension. Results may arrive late and out of order. */
   private synchronized void recordExtension(long requestedAt, boolean accepted) {
     if (!accepted) {
-      // A failed change clears the handle that the acknowledgement needs (rocketmq#9515).
+      // A failed change of the invisible time clears the message's receipt handle (rocketmq#9515).
+      // Restore the last valid handle, because the acknowledgement needs it.
       view.setReceiptHandle(handle);
       return;
     }

@@ -4,7 +4,8 @@ import java.util.Optional;
 import org.apache.rocketmq.client.apis.SessionCredentialsProvider;
 
 /**
- * The entry to RocketMQ's administrative protocol. Immutable.
+ * The NameServer addresses and the credentials for requests over RocketMQ's administrative
+ * protocol. Immutable.
  *
  * @param endpoints the NameServers, which are tried in this order
  * @param credentials signs the requests to the brokers; empty for a cluster without access control

@@ -24,7 +24,8 @@ final class BorrowedConnections implements ConnectionFactory {
   /**
    * Creates the factory.
    *
-   * @param isShared false if the sessions already have the settings, and are passed on directly
+   * @param isShared whether other clients use the same database sessions. If false, the sessions
+   *     must already have Lanekeeper's settings, and connections are handed out unchanged
    */
   BorrowedConnections(
       DataSource dataSource,

@@ -77,7 +77,9 @@ public final class ConnectionChanges implements AutoCloseable {
       undos.clear();
       try {
         connection.abort(Runnable::run);
-        connection.rollback(); // The failure makes the pool evict the connection.
+        // This call is meant to fail on the aborted connection. The pool sees the exception, and
+        // evicts the connection.
+        connection.rollback();
       } catch (SQLException | RuntimeException closed) {
         log.debug("discarded a connection whose settings could not be restored", failure);
       }

@@ -24,7 +24,9 @@ import org.jspecify.annotations.Nullable;
 final class ConnectionGuard implements InvocationHandler {
   private static final String INVALID_TRANSACTION_TERMINATION = "2D000";
   private static final String CONSTRAINT_VIOLATION_CLASS = "23";
-  private static final int MYSQL_CHECK_CONSTRAINT_VIOLATED = 3819; // Has no specific SQL state.
+  // MySQL reports a violated check constraint with a generic SQLSTATE instead of class 23, so the
+  // violation is recognized by its vendor error code.
+  private static final int MYSQL_CHECK_CONSTRAINT_VIOLATED = 3819;
   private static final String TRANSACTION_ROLLBACK_CLASS = "40";
   private static final Pattern ROLLBACK_TO_SAVEPOINT =
       Pattern.compile("\\brollback\\s+(work\\s+)?to\\b", Pattern.CASE_INSENSITIVE);

@@ -42,7 +42,8 @@ record MariaDbSessionSetup(SessionSettings settings) implements SessionSetup {
     Map<String, Object> variables = new LinkedHashMap<>();
     variables.put("innodb_lock_wait_timeout", settings.lockTimeoutSeconds());
     variables.put("lock_wait_timeout", settings.lockTimeoutSeconds());
-    // Names, even UTC, work only if the server's time zone tables are loaded.
+    // Pass UTC as an offset, because the server accepts time zone names, even "UTC", only if its
+    // time zone tables are loaded.
     settings
         .timeZone()
         .id()
@@ -54,10 +55,14 @@ record MariaDbSessionSetup(SessionSettings settings) implements SessionSetup {
       variables.put("max_statement_time", BigDecimal.valueOf(statementMillis, 3));
       variables.put("idle_transaction_timeout", idleSeconds);
     } else {
-      variables.put("max_execution_time", statementMillis); // Limits only queries.
-      variables.put("wait_timeout", idleSeconds); // Also applies between transactions.
+      // MySQL applies this timeout only to SELECT statements.
+      variables.put("max_execution_time", statementMillis);
+      // MySQL has no timeout for idle transactions. The substitute, wait_timeout, also closes
+      // sessions that are idle between transactions.
+      variables.put("wait_timeout", idleSeconds);
       if (connection.getMetaData().getDatabaseMajorVersion() >= 8) {
-        variables.put("information_schema_stats_expiry", 0); // Avoids day-old table sizes.
+        // By default, MySQL caches the table sizes in information_schema for a day.
+        variables.put("information_schema_stats_expiry", 0);
       }
     }
     return variables;

@@ -17,7 +17,10 @@ import org.jdbi.v3.core.statement.SqlParser;
  * SessionSettings}. Thread-safe.
  */
 public class SqlDatabase {
-  /** Shared for its cache, because parsing can take longer than executing a statement. */
+  /**
+   * All Jdbi instances share this parser and its cache, because parsing can take longer than
+   * executing a statement.
+   */
   private static final SqlParser PARSER = new ColonPrefixSqlParser();
 
   private final DatabaseProduct product;
@@ -96,12 +99,12 @@ public class SqlDatabase {
     return product == DatabaseProduct.H2;
   }
 
-  /** Returns access for transactions. Its connections are {@link GuardedConnection}s. */
+  /** Returns the Jdbi instance for transactions. Its connections are {@link GuardedConnection}s. */
   public final Jdbi jdbi() {
     return jdbi;
   }
 
-  /** Returns access for transactions on connections that have passed {@link #join}. */
+  /** Returns a Jdbi instance for transactions on connections that {@link #join} has prepared. */
   public final Jdbi jdbi(ConnectionFactory connections) {
     return createJdbi(new GuardedConnections(connections, product));
   }
@@ -121,12 +124,15 @@ public class SqlDatabase {
     return SessionSetup.of(product, settings).borrow(connection, changes);
   }
 
-  /** Returns access for queries that take no locks. On H2, they do not wait for transactions. */
+  /**
+   * Returns the Jdbi instance for queries that take no locks. On H2, they do not wait for
+   * transactions.
+   */
   public final Jdbi reading() {
     return reading;
   }
 
-  /** Returns access without the statement, idle and socket timeouts, for migrations. */
+  /** Returns a Jdbi instance without the statement, idle and socket timeouts, for migrations. */
   public final Jdbi withoutTimeLimits() {
     return createJdbi(
         new BorrowedConnections(dataSource, product, settings.withoutTimeLimits(), () -> true));

@@ -38,9 +38,10 @@ public final class SqlFailures {
   }
 
   /**
-   * Returns a failure to get a connection in the form that HikariCP uses, so that it never counts
-   * as an attempt of a message. Other pools throw plain exceptions. Only an exhausted pool has no
-   * cause.
+   * Converts a failure to obtain a connection into the {@link SQLTransientConnectionException}
+   * that HikariCP would throw; other pools throw less specific exceptions. The worker never counts
+   * this type as a failed attempt of a message. As with HikariCP, the result lacks a cause only if
+   * the pool is exhausted.
    */
   public static SQLException noConnection(Exception failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {

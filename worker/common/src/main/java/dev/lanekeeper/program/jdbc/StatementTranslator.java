@@ -28,7 +28,8 @@ final class StatementTranslator implements TemplateEngine.Parsing {
   @Override
   public Optional<Function<StatementContext, String>> parse(String sql, ConfigRegistry config) {
     String translated = translate(sql);
-    // Jdbi's engine would copy even a constant text for each execution.
+    // Bypass Jdbi's default template engine if the SQL has no template syntax. That engine would
+    // copy even a constant string on each execution.
     return TEMPLATE_SYNTAX.matcher(sql).find()
         ? JDBI_DEFAULT.parse(translated, config)
         : Optional.of(context -> translated);

@@ -67,7 +67,9 @@ final class TransactionPreamble implements InvocationHandler {
       begin();
       return call(statement, method, arguments);
     }
-    statement.setFetchSize(0); // The commit would close a cursor.
+    // Fetch all rows at once. The commit below would close a server-side cursor before the caller
+    // has read the result set.
+    statement.setFetchSize(0);
     try (ConnectionChanges changes = new ConnectionChanges(connection)) {
       changes.setAutoCommit(false);
       PlainStatements.execute(connection, sql);

@@ -85,7 +85,8 @@ public final class JdbcOutbox implements Outbox {
     updateGroup(transaction, beginGroup, message);
     long sequence = lockGroup(transaction, message) + 1;
     insert(transaction, message, sequence);
-    // The counter changes last, so a caller that ignores a failed insert leaves no gap.
+    // Increment the group's sequence counter only after the insert has succeeded. If the caller
+    // ignores a failed insert and commits, the sequence numbers then have no gap.
     updateGroup(transaction, advanceGroup, message);
     return sequence;
   }

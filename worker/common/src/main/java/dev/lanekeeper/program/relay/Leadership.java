@@ -39,7 +39,8 @@ final class Leadership {
     if (claim instanceof RelayLease.HeldByAnother) {
       standBy();
     } else {
-      // The outbox is not read while the lease is locked, so this is not idle time.
+      // Another transaction has locked the lease row, so this relay does not read the outbox.
+      // Unsent rows may exist, so this period must not count as idle time.
       idleTimer.restart();
     }
     return false;

@@ -148,7 +148,8 @@ public final class Relay {
         });
     record(result); // A lost lease is detected at the next renewal.
     Optional<Throwable> cause = transientFailure(result);
-    // Renew the lease first, because the backoff adds to the time that the attempts took.
+    // Renew the lease before backing off. The failed send attempts have used up part of the lease,
+    // so it could otherwise expire during the backoff.
     if (cause.isPresent() && leadership.acquire()) {
       brokerBackoff.awaitRetry(cause.get());
       idleTimer.restart(); // The backoff is not idle time, because rows remain.

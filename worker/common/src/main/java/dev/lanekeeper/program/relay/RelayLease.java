@@ -99,7 +99,9 @@ final class RelayLease {
           if (current.isEmpty()) {
             transaction.createUpdate(INSERT_IF_ABSENT).bind("topic", topic).execute();
           } else if (!current.get().hasExpired() && !current.get().holder().equals(holder)) {
-            return new HeldByAnother(); // MariaDB would lock the row even if it did not match.
+            // Return before the locking query. MariaDB would lock the lease row even if it did not
+            // match the WHERE clause, which would block the active relay's renewal.
+            return new HeldByAnother();
           }
           boolean wasHolder = current.filter(row -> row.holder().equals(holder)).isPresent();
           return lock(transaction)

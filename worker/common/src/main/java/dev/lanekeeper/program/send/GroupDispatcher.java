@@ -142,7 +142,9 @@ public final class GroupDispatcher<T extends Dispatchable> {
     try {
       onConfirmed.accept(pending, stored);
     } catch (RuntimeException failure) {
-      stopped = true; // Further confirmations could not be recorded either.
+      // The callback could not record this confirmation. Stop sending, because it would fail for
+      // later confirmations too.
+      stopped = true;
       throw failure;
     }
   }

@@ -10,7 +10,8 @@ import java.util.Optional;
  * @param inFlight the maximum number of groups with a message in flight
  * @param lookAhead the maximum number of buffered messages besides the current one
  * @param maxAttempts the maximum number of attempts after transient failures
- * @param maxBrokerAttempts the same if a broker may be down
+ * @param maxBrokerAttempts the maximum number of attempts if the failure suggests that a broker is
+ *     down
  * @param firstDelay the delay before the first retry, doubled for each further one
  * @param maxDelay the upper bound of the delay
  */
@@ -26,8 +27,10 @@ public record SendPolicy(
   private static final int LOOK_AHEAD = 10_000;
 
   /**
-   * Gives 96 s of delays, while a proxy caches a route for 20 s. If each attempt times out, it
-   * gives three minutes, while a NameServer keeps a silent broker for two.
+   * The number of send attempts that outlasts a broker failover. If each attempt fails
+   * immediately, the retry delays add up to 96 s, which exceeds the 20 s for which a proxy caches
+   * a route. If each attempt times out, the attempts take three minutes, which exceeds the two
+   * minutes after which a NameServer unregisters an unresponsive broker.
    */
   private static final int FAILOVER_ATTEMPTS = 28;
 

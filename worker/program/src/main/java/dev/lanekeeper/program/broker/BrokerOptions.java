@@ -118,7 +118,9 @@ public final class BrokerOptions implements BrokerConnection {
             .setNamespace(namespace().orElse(""))
             .enableSsl(tls())
             .setRequestTimeout(requestTimeout)
-            .setMaxStartupAttempts(1); // Later attempts hide the cause: rocketmq-clients#1133.
+            // If the client retries its startup, the error of the retry hides the original cause
+            // (rocketmq-clients#1133).
+            .setMaxStartupAttempts(1);
     CurrentCredentials.of(environment, System::nanoTime).ifPresent(builder::setCredentialProvider);
     return builder.build();
   }

@@ -38,7 +38,8 @@ final class ClientLog {
    * @param folder the log folder; null for a per-user folder in the temporary directory
    */
   static void configure(@Nullable Path folder, ClientLogLevel level) {
-    GRPC.setLevel(Level.OFF); // gRPC also reports its failures as exceptions.
+    // Disabling gRPC's log hides no failures, because gRPC also reports them as exceptions.
+    GRPC.setLevel(Level.OFF);
     if (System.getProperty(CONFIGURATION) != null) {
       return;
     }

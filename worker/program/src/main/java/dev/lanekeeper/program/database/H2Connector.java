@@ -48,7 +48,8 @@ final class H2Connector implements Connector {
     pool.setJdbcUrl(H2Url.durable(settings.url()));
     settings.user().ifPresent(pool::setUsername);
     settings.password().get().ifPresent(pool::setPassword);
-    // A handler may have closed the unwrapped connection.
+    // A handler can unwrap the pooled connection and close the physical one. Evict such a
+    // connection, because the pool would otherwise keep handing it out.
     pool.setExceptionOverride(
         new ConnectionEviction(failure -> failure.getErrorCode() == OBJECT_CLOSED));
     pool.setTransactionIsolation("TRANSACTION_READ_COMMITTED");

@@ -24,7 +24,11 @@ final class MariaDbConnector implements Connector {
   private static final int OPTION_PREVENTS_STATEMENT = 1290;
   private static final int READ_ONLY_MODE = 1836;
 
-  /** Needed because on MySQL, the idle timeout for transactions also ends idle pooled sessions. */
+  /**
+   * The interval at which the pool pings idle connections. On MySQL, the idle-in-transaction
+   * timeout is implemented with {@code wait_timeout}, which would also close connections that are
+   * idle in the pool.
+   */
   private static final Duration KEEP_ALIVE = Duration.ofSeconds(30);
 
   @Override
@@ -44,7 +48,8 @@ final class MariaDbConnector implements Connector {
     pool.setJdbcUrl(settings.url()); // Informational; the data source makes the connections.
     pool.setDataSource(new MariaDbDataSource(settings));
     pool.setKeepaliveTime(KEEP_ALIVE.toMillis());
-    // A server that became a replica keeps its connections.
+    // A primary that is demoted to a read-only replica keeps its connections open. Evict a
+    // connection after a read-only error, so that its replacement can reach the new primary.
     pool.setExceptionOverride(
         new ConnectionEviction(
             failure ->

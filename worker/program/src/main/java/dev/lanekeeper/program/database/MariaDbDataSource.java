@@ -45,7 +45,8 @@ final class MariaDbDataSource extends SettingsDataSource {
     properties.setProperty("useAffectedRows", "false");
     properties.setProperty("useServerPrepStmts", "true");
     properties.setProperty("cachePrepStmts", "true");
-    properties.setProperty("forceConnectionTimeZoneToSession", "false"); // SessionSetup sets it.
+    // The driver must not set the session's time zone, because SessionSetup does that.
+    properties.setProperty("forceConnectionTimeZoneToSession", "false");
     settings
         .timeZone()
         .id()

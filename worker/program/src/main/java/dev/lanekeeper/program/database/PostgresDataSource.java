@@ -25,7 +25,11 @@ final class PostgresDataSource extends SettingsDataSource {
     return MachineTimeZone.connect(() -> driver.connect(settings.url(), properties));
   }
 
-  /** A pooler routes cancel requests itself, so it reports an invented process id at the login. */
+  /**
+   * Detects a connection pooler such as PgBouncer by comparing the backend process id reported at
+   * login with the real one. They differ behind a pooler, which generates its own ids in order to
+   * route cancel requests.
+   */
   @Override
   boolean detectPooler(Connection connection) throws SQLException {
     return connection.unwrap(PGConnection.class).getBackendPID()

@@ -76,7 +76,9 @@ abstract class SettingsDataSource implements DataSource {
     settings.user().ifPresent(user -> properties.setProperty("user", user));
     try {
       settings.password().get().ifPresent(text -> properties.setProperty("password", text));
-    } catch (ProgramException unreadable) { // The password file may be in rotation.
+    } catch (ProgramException unreadable) {
+      // The password file can be briefly unreadable while the secret is rotated. Report this as a
+      // connection failure (SQLSTATE 08001), so that connecting is retried.
       throw new SQLNonTransientConnectionException(unreadable.getMessage(), "08001", unreadable);
     }
     return properties;

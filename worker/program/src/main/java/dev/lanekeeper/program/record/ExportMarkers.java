@@ -24,7 +24,12 @@ public final class ExportMarkers {
     return text.equals("NULL") || text.equals("\\N");
   }
 
-  /** Returns a value without its backtick if the option, or else the given default, removes it. */
+  /**
+   * Returns a value without its leading backtick, or unchanged if backticks are to be kept.
+   *
+   * @param byDefault whether to keep or remove the backtick if the user has not set the option for
+   *     backticks
+   */
   public String removeBacktick(Position position, String text, Cleanup byDefault) {
     if (!hasBacktick(text) || rules.backticks().orElse(byDefault) == Cleanup.KEEP) {
       return text;
@@ -34,7 +39,11 @@ public final class ExportMarkers {
   }
 
   /**
-   * Returns whether a value is a null marker that the option, or else the given default, removes.
+   * Returns whether a value is a null marker, such as {@code NULL}, that is to be read as a
+   * missing value.
+   *
+   * @param byDefault whether to keep or remove the marker if the user has not set the option for
+   *     null markers
    */
   public boolean isMissing(Position position, String text, Cleanup byDefault) {
     if (!isNull(text) || rules.nulls().orElse(byDefault) == Cleanup.KEEP) {
@@ -69,7 +78,10 @@ public final class ExportMarkers {
     }
   }
 
-  /** Returns the end of a warning about an option that changes messages. */
+  /**
+   * Returns the advice that ends a warning: set the given option to {@code remove}, or to {@code
+   * keep} if such records were sent before, because removing text changes their messages.
+   */
   static String advice(String option) {
     return "; add " + option + " remove, or " + option + " keep if such records were sent before";
   }

@@ -31,7 +31,8 @@ final class ExportSpellings {
           String text = value.text();
           if (value.kind() == RawValue.Kind.UNTYPED) {
             text = markers.removeBacktick(position, text, backticks);
-            // All records of an order must agree on its id, whatever their other values are.
+            // The default for null markers depends on the record's other values. It does not apply
+            // to the order id, which must be read identically in all records of an order.
             if (text.isEmpty()
                 || markers.isMissing(
                     position, text, field == Field.ORDER_ID ? Cleanup.KEEP : nulls)) {
@@ -46,7 +47,10 @@ final class ExportSpellings {
     return values;
   }
 
-  /** Returns {@code REMOVE} if even the operation has a backtick, where it cannot be data. */
+  /**
+   * Returns the default handling of backticks in a record: {@code REMOVE} if its {@code op} field
+   * begins with one. No valid operation does, so the export must have added the backticks.
+   */
   private static Cleanup defaultForBackticks(Map<Field, RawValue> values) {
     RawValue operation = values.get(Field.OP);
     return operation != null && ExportMarkers.hasBacktick(operation.text())

@@ -96,7 +96,8 @@ public record FieldMapping(
   }
 
   private Optional<RecordIdentity> identity(@Nullable String messageGroup) {
-    // Sequences of generic data always increase, so the file position is sufficient.
+    // The sequence number is omitted. In generic data, sequence numbers must increase in file
+    // order, so the position of an invalid record determines which records to skip.
     return Optional.ofNullable(messageGroup)
         .map(name -> new RecordIdentity(name, sequence.isPresent(), OptionalLong.empty()));
   }

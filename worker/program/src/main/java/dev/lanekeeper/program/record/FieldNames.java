@@ -10,9 +10,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Maps the columns or keys of one ledger file to fields. An unknown name is ignored unless it
- * resembles a known one, because a typo must not disable the protection of an order. Not
- * thread-safe.
+ * Maps the columns or keys of one ledger file to fields. An unknown name is ignored, unless it
+ * resembles a known one and is refused as a typo. Ignoring a misspelled optional field, such as
+ * {@code seq}, would silently disable the checks that depend on it. Not thread-safe.
  */
 public final class FieldNames {
 

@@ -28,7 +28,10 @@ public enum NumberFormat {
     return example;
   }
 
-  /** Returns whether this is a grouped format whose ungrouped variant also fits. */
+  /**
+   * Returns whether this format has thousands separators, and the given list also contains the
+   * same format without them.
+   */
   public boolean isRedundantIn(List<NumberFormat> fitting) {
     return switch (this) {
       case DOT, COMMA -> false;

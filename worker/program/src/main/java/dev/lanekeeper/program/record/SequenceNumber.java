@@ -7,7 +7,10 @@ import java.util.regex.Pattern;
 final class SequenceNumber {
   private static final int MAX_DIGITS = 18;
 
-  /** Excludes three zeros, because {@code 1.000} may mean one thousand. */
+  /**
+   * Matches a whole number with a fraction of zeros, such as {@code 1.0}. A fraction of exactly
+   * three zeros does not match, because {@code 1.000} may mean one thousand.
+   */
   private static final Pattern ZERO_FRACTION = Pattern.compile("(\\d+)[.,](?!000$)0+");
 
   private SequenceNumber() {}

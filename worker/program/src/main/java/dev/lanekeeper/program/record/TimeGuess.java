@@ -42,7 +42,11 @@ public record TimeGuess(@Nullable Instant dayFirst, @Nullable Instant monthFirst
           "[T ,:]" + TimeRules.TIME_OF_DAY + " ?[A-Z]{0,5}(?<offset>[+-]\\d\\d(?::?\\d\\d)?)?",
           Pattern.CASE_INSENSITIVE);
 
-  /** Three parts, between an optional weekday and optional text such as the name of a zone. */
+  /**
+   * Matches a date and captures its three components (day, month and year) in the order in which
+   * they are written. A weekday may precede the date, and text such as the name of a time zone may
+   * follow it.
+   */
   private static final Pattern DATE =
       Pattern.compile(
           "(?:(?:mon|tue|wed|thu|fri|sat|sun)[a-z]*,? +)?"

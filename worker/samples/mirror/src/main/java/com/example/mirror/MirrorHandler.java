@@ -78,7 +78,11 @@ public final class MirrorHandler implements MessageHandler {
     handle.execute("delete from stock_copy where id = ?", row.required("id").asLong());
   }
 
-  /** A change of the whole table has no order relative to other groups, so an operator decides. */
+  /**
+   * Returns the rejection for an unsupported operation, such as a truncate. A change of the whole
+   * table is not ordered relative to the row changes in other message groups, so an operator must
+   * decide how to apply it.
+   */
   private static RejectedMessageException unsupported(String operation) {
     return new RejectedMessageException(
         "cannot mirror " + operation + ": change stock_copy by hand, then skip this message");

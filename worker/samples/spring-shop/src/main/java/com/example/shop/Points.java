@@ -3,7 +3,10 @@ package com.example.shop;
 import dev.lanekeeper.spring.LaneHandler;
 import dev.lanekeeper.spring.LaneListener;
 
-/** Gives one point per euro. Messages from the outbox carry their keys, so none are configured. */
+/**
+ * Gives one point per euro. Messages from the outbox already carry their message group, dedup key
+ * and sequence number, so the annotation need not say where to find them.
+ */
 @LaneListener(topic = "${shop.topic}", consumerGroup = "points")
 class Points {
   private final Accounts accounts;

@@ -91,7 +91,9 @@ public final class LanekeeperAutoConfiguration {
         .orElseGet(() -> EmbeddedDatabaseConnection.isEmbedded(dataSource))) {
       engine.migrate();
     }
-    engine.outbox(); // The first call borrows a connection, so it should not be in a transaction.
+    // Initialize the outbox eagerly. The first call of outbox() borrows a connection from the
+    // pool, which should not happen while an application's transaction already holds one.
+    engine.outbox();
     return engine;
   }
 

@@ -32,7 +32,10 @@ final class LanekeeperLifecycle
     }
   }
 
-  /** Returns false, so that a failed start reaches {@code SpringApplication}. */
+  /**
+   * Returns false, so that this listener runs in the thread that publishes the event. An exception
+   * from starting the engine then propagates to {@code SpringApplication}.
+   */
   @Override
   public boolean supportsAsyncExecution() {
     return false;

@@ -91,7 +91,10 @@ final class LanekeeperProperties {
     apply(consumer, scopeOf(consumerGroup), Stream.empty());
   }
 
-  /** Returns the properties for consumer groups other than these. */
+  /**
+   * Returns the names of the properties under {@code lanekeeper.consumers} that belong to none of
+   * the given consumer groups.
+   */
   List<String> ofOtherConsumers(List<String> consumerGroups) {
     return unknown(CONSUMERS, consumerGroups.stream().map(LanekeeperProperties::scopeOf).toList())
         .stream()
@@ -114,7 +117,8 @@ final class LanekeeperProperties {
           .map(value -> NAMES_WITH_OFF.contains(setting) && value.equals("false") ? "off" : value)
           .ifBound(value -> target.set(setting, value, spelling(name)));
     }
-    // The engine reports these, and suggests the nearest names.
+    // Pass unknown property names to the engine too. It reports them, and suggests the most
+    // similar valid names.
     for (ConfigurationPropertyName name :
         unknown(scope, Stream.concat(settings.stream(), otherNames).map(scope::append).toList())) {
       target.set(name.subName(scope.getNumberOfElements()).toString(), "", spelling(name));

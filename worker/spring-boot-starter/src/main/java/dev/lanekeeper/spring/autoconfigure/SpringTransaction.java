@@ -114,7 +114,10 @@ final class SpringTransaction
     }
   }
 
-  /** Registers all synchronizations again with {@link #guard}, and this one after the others. */
+  /**
+   * Replaces each registered transaction synchronization with a wrapper from {@link #guard}. This
+   * object, which is a synchronization itself, is registered last.
+   */
   private void guardSynchronizations() {
     List<TransactionSynchronization> all =
         new ArrayList<>(TransactionSynchronizationManager.getSynchronizations());

@@ -16,7 +16,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.node.JsonNodeFactory;
 
-/** One consumer group, or all of a database; a picocli mixin. */
+/**
+ * A picocli mixin that selects the consumer groups on which a command acts: a single one or, with
+ * {@code --all}, every consumer group in the database.
+ */
 final class ConsumerSelection {
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private Session session = new Session();

@@ -34,8 +34,10 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * The handler of an operator's process. It is loaded only if this process has to execute a request,
- * and uses the workers' recorded rules unless options name others. Thread-safe.
+ * The message handler that an operator's command or the console runs in its own process. It is
+ * loaded only if this process, rather than a worker, has to execute a request such as a redrive.
+ * It uses the key and sequence rules that the workers have recorded in the database, unless
+ * options override them. Thread-safe.
  */
 public final class LocalHandler implements AutoCloseable {
   private static final Duration OUTAGE_THRESHOLD = Duration.ofSeconds(10);
@@ -110,10 +112,15 @@ public final class LocalHandler implements AutoCloseable {
     return new RequestActions(database.jdbi(), processing, decoder, handler);
   }
 
-  /** Refuses a handler that would apply messages differently, and still record them as applied. */
+  /**
+   * Verifies that this process uses only handlers that the consumer group's workers use. Another
+   * handler would process messages differently, and they would still be recorded as applied.
+   */
   private void requireHandlerOf(WorkerSettings workers, String consumerGroup) {
     List<String> names = options.handling().names();
-    // The default may be an oversight, so it is not enough that earlier workers had it.
+    // An explicit --handler may name any handler that workers have used. Without the option, the
+    // operator may have forgotten it, so the default handler must be one that the current workers
+    // use, if any are known.
     List<String> current = workers.currentHandlers();
     List<String> allowed =
         Session.isNamed(command, "--handler") || current.isEmpty()

@@ -37,9 +37,11 @@ public final class LocalHandlerOptions {
   }
 
   /**
-   * Returns whether the command line has an option that a worker would ignore. Files and variables
-   * do not count: operators use them to reach the database, and they may belong to another consumer
-   * group.
+   * Returns whether an option of this mixin, other than {@code --force}, is on the command line.
+   * This process must then execute the request itself, because a worker would ignore the option.
+   *
+   * <p>Values from the settings file and environment variables do not count: operators reuse those
+   * to connect to the database, and they may have been written for another consumer group.
    */
   boolean areOnCommandLine(CommandSpec command) {
     return mixin.options().stream()

@@ -91,9 +91,10 @@ final class AddressPolicy {
 
   private static boolean isPublic(int first, int second, int third) {
     return switch (first) {
-      case 0 -> false; // this network
-      case 100 -> second < 64 || second > 127; // shared by carriers
-      case 192 -> !(second == 0 && (third == 0 || third == 2)); // protocols, documentation
+      case 0 -> false; // 0.0.0.0/8 means "this network".
+      case 100 -> second < 64 || second > 127; // 100.64.0.0/10 is for carrier-grade NAT.
+      // 192.0.0.0/24 is for IETF protocol assignments, and 192.0.2.0/24 for documentation.
+      case 192 -> !(second == 0 && (third == 0 || third == 2));
       case 198 -> !(second == 18 || second == 19 || (second == 51 && third == 100));
       case 203 -> !(second == 0 && third == 113);
       default -> first < 240; // reserved

@@ -18,7 +18,9 @@ final class EndpointResponse {
   private static final int MAX_DISPLAYED_LENGTH = 500;
 
   /**
-   * An explicit delay marks the endpoint as healthy, so the worker continues with other messages.
+   * The retry delay after a 409 response without {@code Retry-After}. An {@link
+   * EnvironmentException} with an explicit delay does not count as an outage of the endpoint, so
+   * the worker continues with other messages.
    */
   private static final Duration CONFLICT_RETRY_DELAY = Duration.ofSeconds(1);
 

@@ -26,9 +26,9 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * A PushConsumer of one topic that requests an {@link OrderedSubscription}, and passes each
- * received batch to a listener, which answers the broker itself. The client's own consumption would
- * need a thread for each waiting message, and its retries and dead-letter queue break the order.
- * Thread-safe.
+ * received batch to a listener, which acknowledges the messages or returns them to the broker. The
+ * client's own consumption would need a thread for each waiting message, and its retries and
+ * dead-letter queue break the order. Thread-safe.
  */
 @NullMarked
 public final class OrderedPushConsumer extends PushConsumerImpl implements DeliveryCalls {
@@ -42,10 +42,16 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements Deliv
 
     void receiveFailed(Throwable cause);
 
-    /** Takes a batch without blocking. The queue's next receive call waits for the result. */
+    /**
+     * Accepts a received batch, and must not block. The next receive call for the same queue
+     * starts after the returned future has completed.
+     */
     CompletableFuture<Void> received(List<MessageView> batch);
 
-    /** Waits until all batches are answered. A closing client stays connected until then. */
+    /**
+     * Waits until all received messages have been acknowledged or returned to the broker. A client
+     * that is shutting down stays connected until this method returns.
+     */
     void awaitAnswers();
   }
 
@@ -84,7 +90,8 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements Deliv
             return OrderedSubscription.addTo(super.toProtobuf());
           }
 
-          // The client reads this once, possibly while the proxy has wrong settings.
+          // Ignore the FIFO flag that the proxy reports. The client reads the flag only once, and
+          // the proxy may have wrong settings for the consumer group at that moment.
           @Override
           public boolean isFifo() {
             return true;
@@ -104,7 +111,9 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements Deliv
 
   @Override
   protected void shutDown() throws InterruptedException {
-    getConsumptionExecutor().execute(listener::awaitAnswers); // The client waits for this executor.
+    // The client's shutdown waits for the consumption executor to terminate. This task therefore
+    // keeps the connection open while the listener finishes its messages.
+    getConsumptionExecutor().execute(listener::awaitAnswers);
     super.shutDown();
   }
 
@@ -117,16 +126,18 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements Deliv
   protected ListenableFuture<ReceiveMessageResult> receiveMessage(
       ReceiveMessageRequest request, MessageQueueImpl queue, Duration longPoll) {
     listener.receiveStarted();
-    // The client keeps its attempt id after an empty result, and the broker answers a known id with
-    // the previous batch. Each batch must therefore change the id.
+    // The broker treats a receive call with a known attempt id as a retry, and returns the
+    // previous batch again. The client keeps its attempt id after an empty result, and dispatch()
+    // gives it only empty results. Append the batch count, so that the id changes after each
+    // batch.
     String attemptId = request.getAttemptId() + "-" + batchCounts.getOrDefault(queue, 0L);
     ListenableFuture<ReceiveMessageResult> call =
         pacer.pace(
             queue,
             super.receiveMessage(
                 request.toBuilder().setAttemptId(attemptId).build(), queue, longPoll));
-    // Unlike a CompletableFuture, these keep the type of a failure, which decides the client's
-    // backoff.
+    // Use Guava's futures, because a CompletableFuture would wrap a failure in a
+    // CompletionException. The client chooses its backoff by the type of the exception.
     return Futures.transformAsync(
         Futures.catchingAsync(
             call,

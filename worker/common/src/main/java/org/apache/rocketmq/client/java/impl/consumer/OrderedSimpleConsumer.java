@@ -70,8 +70,9 @@ public final class OrderedSimpleConsumer extends SimpleConsumerImpl {
   }
 
   /**
-   * Returns how many brokers have the topic. With fewer callers, one broker's long poll delays the
-   * others.
+   * Returns the number of brokers that serve the topic. At least that many threads should receive
+   * concurrently. Otherwise a long poll at an idle broker delays the messages of the other
+   * brokers.
    */
   public int brokerCount() {
     return brokers.brokerCount();
