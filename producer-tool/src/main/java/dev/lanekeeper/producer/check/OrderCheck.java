@@ -52,8 +52,8 @@ final class OrderCheck {
   }
 
   /**
-   * Returns whether the order may contain a duplicate sequence number. That is possible only if
-   * its sequence numbers were not strictly increasing.
+   * Returns whether the order may contain a duplicate sequence number. That is possible only if its
+   * sequence numbers were not strictly increasing.
    */
   boolean mayRepeat() {
     return mayRepeat;

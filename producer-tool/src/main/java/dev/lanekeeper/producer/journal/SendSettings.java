@@ -41,9 +41,9 @@ public record SendSettings(SortedMap<String, String> values) {
 
   /**
    * Returns a copy with a marker setting that causes checkpoints of early versions to be refused.
-   * Those versions skipped records with export spellings, such as {@code NULL} for a missing
-   * value, as invalid. These records are valid now, so the record numbers in such a checkpoint
-   * would refer to other records.
+   * Those versions skipped records with export spellings, such as {@code NULL} for a missing value,
+   * as invalid. These records are valid now, so the record numbers in such a checkpoint would refer
+   * to other records.
    */
   public SendSettings withExportSpellings() {
     SortedMap<String, String> marked = new TreeMap<>(values);

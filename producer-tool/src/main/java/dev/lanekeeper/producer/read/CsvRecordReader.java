@@ -132,8 +132,8 @@ final class CsvRecordReader implements RecordReader {
   }
 
   /**
-   * Returns the problems to report for an invalid row. If the row looks like a total, or like a
-   * row of units below the header, a single message that says so replaces the given problems.
+   * Returns the problems to report for an invalid row. If the row looks like a total, or like a row
+   * of units below the header, a single message that says so replaces the given problems.
    */
   private List<String> explain(CsvRow row, List<String> problems) {
     if (FooterDetector.hasDigit(row)) {

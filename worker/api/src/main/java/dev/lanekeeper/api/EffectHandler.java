@@ -57,8 +57,7 @@ public interface EffectHandler extends MessageHandler {
    * transaction and for exceptions apply. If this method fails, the worker retries it without
    * repeating {@link #call}.
    *
-   * @param result what {@link #call} or {@link #reconcile} returned, possibly in an earlier
-   *     attempt
+   * @param result what {@link #call} or {@link #reconcile} returned, possibly in an earlier attempt
    * @return the result to store with the message
    */
   default Optional<String> settle(Message message, Optional<String> result, Handle handle)

@@ -43,8 +43,8 @@ import picocli.CommandLine.Spec;
     })
 final class ConsoleCommand implements Callable<Integer> {
   /**
-   * The size of the connection pool, which allows two slow queries, a redrive and two page
-   * requests to run concurrently.
+   * The size of the connection pool, which allows two slow queries, a redrive and two page requests
+   * to run concurrently.
    */
   private static final int CONNECTIONS = 5;
 

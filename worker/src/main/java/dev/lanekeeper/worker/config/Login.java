@@ -6,10 +6,9 @@ import java.util.Optional;
  * The way in which the console authenticates operators: by a token, or through an authenticating
  * reverse proxy. Immutable.
  *
- * @param token the secret with which operators sign in; empty if a reverse proxy authenticates
- *     them
- * @param userHeader the HTTP header in which the reverse proxy passes the operator's name; empty
- *     if a token is used
+ * @param token the secret with which operators sign in; empty if a reverse proxy authenticates them
+ * @param userHeader the HTTP header in which the reverse proxy passes the operator's name; empty if
+ *     a token is used
  */
 public record Login(Optional<String> token, Optional<String> userHeader) {
 

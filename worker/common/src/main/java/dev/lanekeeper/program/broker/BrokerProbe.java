@@ -110,9 +110,9 @@ public final class BrokerProbe {
   }
 
   /**
-   * Returns client settings that subscribe to all tags of the topic, as a worker does unless
-   * {@code --tags} is set. A subscription that differs from the workers' would replace theirs on
-   * the server.
+   * Returns client settings that subscribe to all tags of the topic, as a worker does unless {@code
+   * --tags} is set. A subscription that differs from the workers' would replace theirs on the
+   * server.
    */
   private Settings subscription(String topic, String group) {
     SubscriptionEntry everything =

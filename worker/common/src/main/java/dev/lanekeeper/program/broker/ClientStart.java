@@ -33,8 +33,8 @@ public record ClientStart(
   private static final Logger log = LoggerFactory.getLogger(ClientStart.class);
 
   /**
-   * The time allowed for retries on a slow proxy or machine. The startup deadline is this time
-   * plus two request timeouts, because one attempt makes two requests to the proxy.
+   * The time allowed for retries on a slow proxy or machine. The startup deadline is this time plus
+   * two request timeouts, because one attempt makes two requests to the proxy.
    */
   private static final Duration RETRY_TIME = Duration.ofSeconds(30);
 

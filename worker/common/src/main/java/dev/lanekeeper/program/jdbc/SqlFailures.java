@@ -38,10 +38,10 @@ public final class SqlFailures {
   }
 
   /**
-   * Converts a failure to obtain a connection into the {@link SQLTransientConnectionException}
-   * that HikariCP would throw; other pools throw less specific exceptions. The worker never counts
-   * this type as a failed attempt of a message. As with HikariCP, the result lacks a cause only if
-   * the pool is exhausted.
+   * Converts a failure to obtain a connection into the {@link SQLTransientConnectionException} that
+   * HikariCP would throw; other pools throw less specific exceptions. The worker never counts this
+   * type as a failed attempt of a message. As with HikariCP, the result lacks a cause only if the
+   * pool is exhausted.
    */
   public static SQLException noConnection(Exception failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {

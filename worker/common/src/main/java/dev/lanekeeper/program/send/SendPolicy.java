@@ -27,10 +27,10 @@ public record SendPolicy(
   private static final int LOOK_AHEAD = 10_000;
 
   /**
-   * The number of send attempts that outlasts a broker failover. If each attempt fails
-   * immediately, the retry delays add up to 96 s, which exceeds the 20 s for which a proxy caches
-   * a route. If each attempt times out, the attempts take three minutes, which exceeds the two
-   * minutes after which a NameServer unregisters an unresponsive broker.
+   * The number of send attempts that outlasts a broker failover. If each attempt fails immediately,
+   * the retry delays add up to 96 s, which exceeds the 20 s for which a proxy caches a route. If
+   * each attempt times out, the attempts take three minutes, which exceeds the two minutes after
+   * which a NameServer unregisters an unresponsive broker.
    */
   private static final int FAILOVER_ATTEMPTS = 28;
 

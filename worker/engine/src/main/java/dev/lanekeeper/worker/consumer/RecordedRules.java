@@ -42,9 +42,9 @@ public final class RecordedRules {
       """;
 
   /**
-   * Finds evidence that an earlier version settled a message that was sent without a message
-   * group. Such a message leaves an ended group that is named after its message id, and that group
-   * is kept longer than the inbox row.
+   * Finds evidence that an earlier version settled a message that was sent without a message group.
+   * Such a message leaves an ended group that is named after its message id, and that group is kept
+   * longer than the inbox row.
    */
   private static final String ANY_SETTLED_WITHOUT_GROUP =
       """

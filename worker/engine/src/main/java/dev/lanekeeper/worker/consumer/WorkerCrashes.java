@@ -13,8 +13,8 @@ public final class WorkerCrashes {
 
   /**
    * Counts the message groups of a consumer group that has no row in {@code worker}. Workers from
-   * before migration V10 did not register, so only their message groups distinguish such a
-   * consumer group from a new one.
+   * before migration V10 did not register, so only their message groups distinguish such a consumer
+   * group from a new one.
    */
   private static final String HAS_UNKNOWN_PAST =
       """

@@ -75,8 +75,8 @@ record BrokerResponses(
 
   /**
    * Returns the consumer group's settings as the brokers report them, if at least one broker lacks
-   * the group; otherwise empty. The proxy must not be queried in that case, because the query
-   * could create the group on that broker without ordered delivery.
+   * the group; otherwise empty. The proxy must not be queried in that case, because the query could
+   * create the group on that broker without ordered delivery.
    */
   private static Optional<ProbeResult<GroupSettings>> incompleteGroup(
       ProbeResult<List<Member>> cluster) {

@@ -171,8 +171,8 @@ final class Lanes {
   }
 
   /**
-   * Completes a lane's {@link LaneTask.LoadDeferred} task, and puts the loaded messages at the
-   * head of the lane.
+   * Completes a lane's {@link LaneTask.LoadDeferred} task, and puts the loaded messages at the head
+   * of the lane.
    */
   synchronized void loaded(GroupKey key, List<MessageTask> page) {
     Lane lane = lane(key);
@@ -194,8 +194,7 @@ final class Lanes {
   }
 
   /**
-   * Puts a lane obtained from {@link #take} back into the ready queue without completing its
-   * tasks.
+   * Puts a lane obtained from {@link #take} back into the ready queue without completing its tasks.
    */
   synchronized void putBack(GroupKey key) {
     makeReady(lane(key));

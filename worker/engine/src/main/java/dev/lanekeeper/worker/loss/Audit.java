@@ -32,8 +32,8 @@ import org.jdbi.v3.core.Handle;
 final class Audit {
 
   /**
-   * How far each scan of the inbox overlaps the previous one. A row's timestamp is earlier than
-   * its commit, so the row may not have been visible to the previous scan.
+   * How far each scan of the inbox overlaps the previous one. A row's timestamp is earlier than its
+   * commit, so the row may not have been visible to the previous scan.
    */
   private static final Duration SCAN_OVERLAP = Duration.ofMillis(500);
 
@@ -46,8 +46,8 @@ final class Audit {
   private static final Duration MAX_SCAN_PERIOD = Duration.ofMinutes(15);
 
   /**
-   * The assumed maximum error of an inbox row's timestamp. It allows for long transactions, and
-   * for clock skew between a primary and its replica.
+   * The assumed maximum error of an inbox row's timestamp. It allows for long transactions, and for
+   * clock skew between a primary and its replica.
    */
   private static final Duration MAX_TIME_ERROR = Duration.ofHours(1);
 

@@ -85,9 +85,9 @@ final class CheckpointWriter {
   }
 
   /**
-   * Returns a checkpoint that starts at the broker's position if the queue is new or was
-   * recreated, or if its checkpoint is inexact and gaps no longer occur. Otherwise returns the
-   * current checkpoint.
+   * Returns a checkpoint that starts at the broker's position if the queue is new or was recreated,
+   * or if its checkpoint is inexact and gaps no longer occur. Otherwise returns the current
+   * checkpoint.
    */
   private static Checkpoint start(
       Audit audit, @Nullable Checkpoint current, BrokerPosition position) {
@@ -113,9 +113,9 @@ final class CheckpointWriter {
   }
 
   /**
-   * Deletes the rows of {@code settled_offset} below a checkpoint, which are no longer needed.
-   * Adds rows for the offsets beyond the checkpoint that were found in the inbox, because the next
-   * audit scans only newer inbox rows and would miss them.
+   * Deletes the rows of {@code settled_offset} below a checkpoint, which are no longer needed. Adds
+   * rows for the offsets beyond the checkpoint that were found in the inbox, because the next audit
+   * scans only newer inbox rows and would miss them.
    */
   private void compact(Handle handle, Audit audit, String queue, Checkpoint checkpoint) {
     SettledOffsets offsets = settings.settledOffsets();

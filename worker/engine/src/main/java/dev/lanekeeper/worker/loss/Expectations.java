@@ -18,8 +18,8 @@ import java.util.function.LongSupplier;
  * The commits that this worker expects to find in the database, as known from the broker's
  * acknowledged offsets and from its own transactions. An {@link Audit} verifies them. Thread-safe.
  *
- * <p>Only the latest applied messages are kept. A replica or backup contains all commits up to
- * some moment, so if it has the latest commits, it also has the earlier ones.
+ * <p>Only the latest applied messages are kept. A replica or backup contains all commits up to some
+ * moment, so if it has the latest commits, it also has the earlier ones.
  */
 final class Expectations {
 

@@ -156,8 +156,8 @@ public final class ProducerHints {
   }
 
   /**
-   * Returns the JSON Pointers of an object's top-level properties, such as {@code /order},
-   * followed by those of their direct children, such as {@code /order/id}.
+   * Returns the JSON Pointers of an object's top-level properties, such as {@code /order}, followed
+   * by those of their direct children, such as {@code /order/id}.
    */
   private static Stream<String> pointers(JsonNode json) {
     return Stream.concat(

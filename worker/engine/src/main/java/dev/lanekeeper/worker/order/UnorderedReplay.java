@@ -52,8 +52,8 @@ public final class UnorderedReplay implements Runnable {
   private long lastPoll;
 
   /**
-   * A message that may be processed, and the offset that its queue expects next once the message
-   * is settled.
+   * A message that may be processed, and the offset that its queue expects next once the message is
+   * settled.
    */
   private record Ready(Entry entry, long nextOffset) {}
 

@@ -22,10 +22,10 @@ import java.util.function.Function;
 import org.apache.rocketmq.client.apis.message.MessageView;
 
 /**
- * Submits received messages to the lanes, and then acknowledges them or returns them to the
- * broker, in both simple and push mode. The messages of each queue get their own thread, so a
- * blocked queue blocks nothing else. The broker delivers one batch of a queue at a time, which
- * bounds the threads and the memory. Thread-safe.
+ * Submits received messages to the lanes, and then acknowledges them or returns them to the broker,
+ * in both simple and push mode. The messages of each queue get their own thread, so a blocked queue
+ * blocks nothing else. The broker delivers one batch of a queue at a time, which bounds the threads
+ * and the memory. Thread-safe.
  *
  * <p>Messages settle in any order, but are acknowledged in the order of receipt. If the broker has
  * lost its queue lock, a later acknowledgement would move the offset past an unsettled message.
@@ -94,8 +94,8 @@ final class Dispatcher {
   }
 
   /**
-   * Hands messages back to the broker that arrived after their receive call was abandoned. Does
-   * not block.
+   * Hands messages back to the broker that arrived after their receive call was abandoned. Does not
+   * block.
    */
   // The future need not be checked, because failures are reported to the onFatal callback.
   @SuppressWarnings("FutureReturnValueIgnored")

@@ -98,8 +98,7 @@ public record Attempts(Message message) implements AttemptCounter {
   }
 
   /**
-   * Deletes the attempt counter of a settled message, whose inbox row keeps the number of
-   * attempts.
+   * Deletes the attempt counter of a settled message, whose inbox row keeps the number of attempts.
    */
   public void forget(Handle handle) {
     bind(handle.createUpdate(FORGET)).execute();

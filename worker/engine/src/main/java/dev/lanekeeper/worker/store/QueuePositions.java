@@ -8,8 +8,8 @@ import org.jdbi.v3.core.statement.Update;
 /** The rows of {@code queue_position} for one consumer group and topic. Thread-safe. */
 public record QueuePositions(String consumerGroup, String topic) {
   /**
-   * Selects the state of each queue. An unordered delivery counts as recent for 30 s, which
-   * exceeds the 20 s for which a proxy caches the settings of a consumer group.
+   * Selects the state of each queue. An unordered delivery counts as recent for 30 s, which exceeds
+   * the 20 s for which a proxy caches the settings of a consumer group.
    */
   private static final String READ =
       """

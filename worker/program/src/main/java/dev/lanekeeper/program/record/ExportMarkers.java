@@ -39,8 +39,8 @@ public final class ExportMarkers {
   }
 
   /**
-   * Returns whether a value is a null marker, such as {@code NULL}, that is to be read as a
-   * missing value.
+   * Returns whether a value is a null marker, such as {@code NULL}, that is to be read as a missing
+   * value.
    *
    * @param byDefault whether to keep or remove the marker if the user has not set the option for
    *     null markers

@@ -29,8 +29,8 @@ public enum NumberFormat {
   }
 
   /**
-   * Returns whether this format has thousands separators, and the given list also contains the
-   * same format without them.
+   * Returns whether this format has thousands separators, and the given list also contains the same
+   * format without them.
    */
   public boolean isRedundantIn(List<NumberFormat> fitting) {
     return switch (this) {

@@ -43,8 +43,8 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements Deliv
     void receiveFailed(Throwable cause);
 
     /**
-     * Accepts a received batch, and must not block. The next receive call for the same queue
-     * starts after the returned future has completed.
+     * Accepts a received batch, and must not block. The next receive call for the same queue starts
+     * after the returned future has completed.
      */
     CompletableFuture<Void> received(List<MessageView> batch);
 

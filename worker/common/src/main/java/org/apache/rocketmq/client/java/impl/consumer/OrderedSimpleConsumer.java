@@ -71,8 +71,7 @@ public final class OrderedSimpleConsumer extends SimpleConsumerImpl {
 
   /**
    * Returns the number of brokers that serve the topic. At least that many threads should receive
-   * concurrently. Otherwise a long poll at an idle broker delays the messages of the other
-   * brokers.
+   * concurrently. Otherwise a long poll at an idle broker delays the messages of the other brokers.
    */
   public int brokerCount() {
     return brokers.brokerCount();
