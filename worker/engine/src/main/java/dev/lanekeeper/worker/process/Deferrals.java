@@ -116,10 +116,9 @@ public final class Deferrals {
 
   private boolean insert(Handle handle, List<Request> requests, int maxPerGroup) {
     List<GroupKey> keys = requests.stream().map(Request::key).distinct().toList();
-    for (GroupKey key : keys) {
-      if (messages.count(handle, key) >= maxPerGroup) {
-        return refuse(key, "the group has reached --max-deferred");
-      }
+    Optional<GroupKey> full = messages.findFull(handle, keys, maxPerGroup);
+    if (full.isPresent()) {
+      return refuse(full.get(), "the group has reached --max-deferred");
     }
     claims.add(handle, keys);
     List<DeferredCopy> copies =

@@ -73,6 +73,15 @@ public final class DeferredMessages {
       """
           + OF_COPY;
 
+  private static final String FULL_GROUPS =
+      """
+      select message_group
+        from deferred_message
+       where consumer_group = :consumer_group and topic = :topic and message_group in (<names>)
+       group by message_group
+      having count(*) >= :max_messages
+      """;
+
   private static final String GROUPS =
       """
       select topic, message_group, count(*) as messages, sum(body_size) as bytes,
@@ -89,10 +98,12 @@ public final class DeferredMessages {
   /** Appends messages to their groups, and returns their identities in the same order. */
   public List<DeferredCopy> add(
       Handle handle, String consumerGroup, List<DeferredMessage> messages) {
+    SettledOffsets.recordAll(
+        handle, consumerGroup, messages.stream().map(DeferredMessage::raw).toList());
     PreparedBatch batch = handle.prepareBatch(INSERT);
     for (DeferredMessage message : messages) {
       RawMessage raw = message.raw();
-      SettledOffsets.record(handle, consumerGroup, raw);
+
       Columns.bindKey(batch, consumerGroup, message.dedupKey())
           .bind("topic", raw.topic())
           .bind("message_group", raw.messageGroup())
@@ -139,6 +150,22 @@ public final class DeferredMessages {
             .bind("position", sizes.get(count - 1).position())
             .map((row, context) -> read(row))
             .list();
+  }
+
+  /**
+   * Returns one of these groups of a topic that has at least {@code maxMessages} deferred messages.
+   */
+  public Optional<GroupKey> findFull(Handle handle, List<GroupKey> keys, int maxMessages) {
+    GroupKey first = keys.get(0);
+    return handle
+        .createQuery(FULL_GROUPS)
+        .bind("consumer_group", first.consumerGroup())
+        .bind("topic", first.topic())
+        .bindList("names", keys.stream().map(GroupKey::name).toList())
+        .bind("max_messages", maxMessages)
+        .mapTo(String.class)
+        .findFirst()
+        .map(name -> new GroupKey(first.consumerGroup(), first.topic(), name));
   }
 
   public int count(Handle handle, GroupKey key) {

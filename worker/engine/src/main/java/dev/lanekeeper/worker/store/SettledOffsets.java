@@ -4,10 +4,12 @@ import dev.lanekeeper.worker.message.QueueOffset;
 import dev.lanekeeper.worker.message.RawMessage;
 import java.sql.Timestamp;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.statement.PreparedBatch;
 
 /**
  * The queue offsets whose messages have a committed result. An applied message has its offset in
@@ -54,23 +56,32 @@ public record SettledOffsets(String consumerGroup, String topic) {
    * @throws dev.lanekeeper.api.EnvironmentException if the database has lost commits
    */
   public static void record(Handle handle, String consumerGroup, RawMessage message) {
-    if (message.queueOffset().isPresent()) {
-      QueueOffset offset = message.queueOffset().get();
-      Optional<CommitGuard> guard = CommitGuard.of(handle);
-      guard.ifPresent(present -> present.requireNoLoss(handle));
-      new SettledOffsets(consumerGroup, message.topic()).add(handle, offset);
-      guard.ifPresent(present -> present.expectSettled(handle, offset));
+    recordAll(handle, consumerGroup, List.of(message));
+  }
+
+  /**
+   * Records the offsets of several messages of one topic like {@link #record}, in one round trip.
+   */
+  public static void recordAll(Handle handle, String consumerGroup, List<RawMessage> messages) {
+    List<QueueOffset> offsets =
+        messages.stream().flatMap(message -> message.queueOffset().stream()).toList();
+    if (offsets.isEmpty()) {
+      return;
     }
+    Optional<CommitGuard> guard = CommitGuard.of(handle);
+    guard.ifPresent(present -> present.requireNoLoss(handle));
+    new SettledOffsets(consumerGroup, messages.get(0).topic()).update(handle, INSERT, offsets);
+    guard.ifPresent(present -> offsets.forEach(offset -> present.expectSettled(handle, offset)));
   }
 
   /** Adds a row to {@code settled_offset}, unless it exists. */
   public void add(Handle handle, QueueOffset offset) {
-    update(handle, INSERT, offset);
+    update(handle, INSERT, List.of(offset));
   }
 
   /** Deletes the rows of a queue that lie before an offset. */
   public void deleteBelow(Handle handle, QueueOffset offset) {
-    update(handle, DELETE_BELOW, offset);
+    update(handle, DELETE_BELOW, List.of(offset));
   }
 
   /** Returns the rows of {@code settled_offset}. */
@@ -115,13 +126,17 @@ public record SettledOffsets(String consumerGroup, String topic) {
             });
   }
 
-  private void update(Handle handle, String sql, QueueOffset offset) {
-    handle
-        .createUpdate(sql)
-        .bind("consumer_group", consumerGroup)
-        .bind("topic", topic)
-        .bind("queue_name", offset.queue())
-        .bind("queue_offset", offset.offset())
-        .execute();
+  private void update(Handle handle, String sql, List<QueueOffset> offsets) {
+    try (PreparedBatch batch = handle.prepareBatch(sql)) {
+      for (QueueOffset offset : offsets) {
+        batch
+            .bind("consumer_group", consumerGroup)
+            .bind("topic", topic)
+            .bind("queue_name", offset.queue())
+            .bind("queue_offset", offset.offset())
+            .add();
+      }
+      batch.execute();
+    }
   }
 }
