@@ -134,7 +134,7 @@ public final class BenchmarkCommand implements Callable<Integer> {
       names = "--http",
       description =
           "Measures how many calls to a slow HTTP endpoint run at once. Takes --databases"
-              + " (postgresql, mariadb), --variants (d, e), --workers, --steady-seconds.")
+              + " (postgresql, mariadb), --variants (d, e), --workers, --steady-seconds, --warm-up.")
   private boolean http;
 
   @Option(

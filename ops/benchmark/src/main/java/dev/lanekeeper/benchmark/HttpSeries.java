@@ -21,6 +21,9 @@ record HttpSeries(BenchmarkEnvironment environment, Workload workload) {
   private static final int RAMP_UP_SECONDS = 5;
   private static final int SAMPLE_INTERVAL_MILLIS = 10;
 
+  /** Long enough for messages to be deferred, so that the warm-up runs the same code. */
+  private static final Duration WARM_UP_RESPONSE_TIME = Duration.ofMillis(200);
+
   /** Measures the deployments of Lanekeeper, and returns the table. */
   String run(List<Deployment> deployments) throws IOException, InterruptedException {
     Table table = new Table(" | calls at once, mean | median | maximum | calls/s | repeated calls");
@@ -32,8 +35,8 @@ record HttpSeries(BenchmarkEnvironment environment, Workload workload) {
     return table.below(
         format(
             "An endpoint that takes %,d ms, %d queues, %,d groups. Each worker has concurrency %d,"
-                + " %d connections and a heap of %s. Measured for %d s, from %d s after the first"
-                + " call; %s.",
+                + " %d connections and a heap of %s. Measured for %d s, from %d s after a warm-up"
+                + " of %,d calls for each worker; %s.",
             RESPONSE_TIME.toMillis(),
             QUEUES,
             workload.groups,
@@ -42,12 +45,13 @@ record HttpSeries(BenchmarkEnvironment environment, Workload workload) {
             HEAP,
             workload.steadySeconds,
             RAMP_UP_SECONDS,
+            workload.warmUp,
             environment.conditions().text()));
   }
 
   private void measure(Deployment deployment, Table table)
       throws IOException, InterruptedException {
-    try (SlowEndpoint endpoint = new SlowEndpoint(RESPONSE_TIME);
+    try (SlowEndpoint endpoint = new SlowEndpoint(WARM_UP_RESPONSE_TIME);
         WorkerSet workers =
             new WorkerSet(
                 environment,
@@ -56,16 +60,20 @@ record HttpSeries(BenchmarkEnvironment environment, Workload workload) {
                 deployment.product(),
                 QUEUES,
                 workload.groups)) {
+      int warmUp = deployment.workers() * workload.warmUp;
+
       // Each HTTP call takes more than a second, so the workers cannot drain a backlog of this
       // size before the measurement ends.
       int backlog =
-          deployment.workers() * CONCURRENCY * (RAMP_UP_SECONDS + workload.steadySeconds + 2);
+          warmUp
+              + deployment.workers() * CONCURRENCY * (RAMP_UP_SECONDS + workload.steadySeconds + 2);
       SentEvents events = new SentEvents(workload.groups);
       environment
           .sender()
           .burst(workers.name(), () -> events.next(Disturbance.HEALTHY), Duration.ZERO, backlog);
       workers.start(deployment.workers(), backlog);
-      workers.await(endpoint::distinctEvents, 1);
+      workers.await(endpoint::distinctEvents, warmUp);
+      endpoint.setDelay(RESPONSE_TIME);
       TimeUnit.SECONDS.sleep(RAMP_UP_SECONDS);
 
       int before = endpoint.distinctEvents();

@@ -22,17 +22,19 @@ final class SlowEndpoint implements AutoCloseable {
   private final AtomicInteger activeCalls = new AtomicInteger();
   private final AtomicInteger repeatedCalls = new AtomicInteger();
   private final HttpServer server;
+  private volatile Duration delay;
 
   SlowEndpoint(Duration delay) throws IOException {
+    this.delay = delay;
     server =
         HttpServer.create(
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), ACCEPT_BACKLOG);
     server.setExecutor(executor);
-    server.createContext("/", exchange -> respond(exchange, delay));
+    server.createContext("/", this::respond);
     server.start();
   }
 
-  private void respond(HttpExchange exchange, Duration delay) throws IOException {
+  private void respond(HttpExchange exchange) throws IOException {
     activeCalls.incrementAndGet();
     try (exchange) {
       if (!eventIds.add(exchange.getRequestHeaders().getFirst("ce-id"))) {
@@ -46,6 +48,10 @@ final class SlowEndpoint implements AutoCloseable {
     } finally {
       activeCalls.decrementAndGet();
     }
+  }
+
+  void setDelay(Duration delay) {
+    this.delay = delay;
   }
 
   String url() {

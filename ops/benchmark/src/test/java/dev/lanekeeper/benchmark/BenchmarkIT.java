@@ -29,6 +29,8 @@ class BenchmarkIT {
         "--pauses=0",
         "--distributions=uniform",
         "--variants=b,f",
+        // In a cold JVM, even normal messages take long enough to be deferred.
+        "--worker-options=--defer-after=5s",
         "--warm-up=100",
         "--groups=100",
         "--rounds=1",
