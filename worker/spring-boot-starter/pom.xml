@@ -195,6 +195,7 @@
           <!-- The shared contracts are for command-line programs. -->
           <testExcludes>
             <testExclude>**/*Contract.java</testExclude>
+            <testExclude>**/program/reference/*.java</testExclude>
           </testExcludes>
         </configuration>
       </plugin>
