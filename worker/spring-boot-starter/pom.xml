@@ -15,6 +15,8 @@
     <spring-boot.version>3.5.16</spring-boot.version>
     <spring-boot4.version>4.2.0</spring-boot4.version>
     <jackson.version>${jackson.libraries.version}</jackson.version>
+    <!-- The parent's logback-classic would not match the logback-core that Spring Boot manages. -->
+    <logback.version>1.5.34</logback.version>
   </properties>
 
   <dependencyManagement>
