@@ -12,7 +12,8 @@ import java.time.Duration;
  * @param pauseMillis how long the handler sleeps in addition to its statements
  * @param distribution how the messages are spread over their groups
  */
-record Scenario(@JsonProperty("engine") DatabaseProduct product, int pauseMillis, Distribution distribution) {
+record Scenario(
+    @JsonProperty("engine") DatabaseProduct product, int pauseMillis, Distribution distribution) {
   Duration pause() {
     return Duration.ofMillis(pauseMillis);
   }
