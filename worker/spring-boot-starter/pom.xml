@@ -17,6 +17,8 @@
     <jackson.version>${jackson.libraries.version}</jackson.version>
     <!-- The parent's logback-classic would not match the logback-core that Spring Boot manages. -->
     <logback.version>1.5.34</logback.version>
+    <!-- These tests run on Spring Boot 3, which would load the auto-configurations of this part of version 4. -->
+    <maven.test.dependency.excludes>org.springframework.boot:spring-boot-health</maven.test.dependency.excludes>
   </properties>
 
   <dependencyManagement>
