@@ -20,7 +20,7 @@ public interface Configurable<B> {
   /**
    * Sets a setting that comes from a file, a variable or an annotation.
    *
-   * @param origin the user's own name for the setting, which errors repeat
+   * @param origin the user's own name for the setting, which is used in error messages
    */
   B set(String name, Object value, String origin);
 

@@ -7,19 +7,22 @@ package dev.lanekeeper.engine;
 public interface ConsumerHealth {
   /** What a consumer is doing. */
   enum State {
-    /** It was not started, or has stopped. */
+    /** The consumer was not started, or has stopped. */
     STOPPED,
-    /** It connects to the broker. */
+    /** The consumer is connecting to the broker. */
     STARTING,
-    /** It receives and processes messages. */
+    /** The consumer is receiving and processing messages. */
     RECEIVING,
-    /** Its consumer group is paused. */
+    /** The consumer group is paused. */
     PAUSED,
-    /** It waits for the database, the broker or a handler's service, and recovers by itself. */
+    /**
+     * The consumer is waiting for the database, the broker or a handler's service, and recovers by
+     * itself.
+     */
     OUTAGE,
-    /** It finishes its last messages. */
+    /** The consumer is finishing its current messages before it stops. */
     STOPPING,
-    /** A fatal error has stopped it. */
+    /** A fatal error has stopped the consumer. */
     FAILED
   }
 
@@ -35,7 +38,7 @@ public interface ConsumerHealth {
   /** Returns the number of message groups that wait for an operator. */
   long parkedGroups();
 
-  /** Returns the number of messages that are stored for blocked groups. */
+  /** Returns the number of held messages. */
   long heldMessages();
 
   /** Returns the number of dead letters. */

@@ -4,7 +4,7 @@ import java.util.List;
 
 /** One consumer of a {@link Lanekeeper}, whether or not it is running. Thread-safe. */
 public interface LaneConsumer {
-  /** Returns the topic from which it receives. */
+  /** Returns the topic from which this consumer receives. */
   String topic();
 
   /** Returns its RocketMQ consumer group. */

@@ -42,7 +42,7 @@ public interface Lanekeeper extends AutoCloseable {
     return new EngineBuilder(new ApplicationHost(dataSource));
   }
 
-  /** Returns the names of all settings, each with its default unless that is absent or derived. */
+  /** Returns the names of all settings, each with its default value if it has a fixed one. */
   static Map<String, Optional<String>> settings() {
     return EngineSetting.defaults();
   }
@@ -76,8 +76,9 @@ public interface Lanekeeper extends AutoCloseable {
   void close();
 
   /**
-   * Returns the outbox, which works whether or not this object is started. Its messages are sent by
-   * the {@linkplain Builder#relay relay} of this or another process.
+   * Returns the outbox, which stores outgoing messages in the database. It works whether or not
+   * this object is started. Its messages are sent by the {@linkplain Builder#relay relay} of this
+   * or another process.
    *
    * @throws LanekeeperException if the database is unavailable at the first call
    */
@@ -124,9 +125,10 @@ public interface Lanekeeper extends AutoCloseable {
     Builder transactions(TransactionProvider provider);
 
     /**
-     * Sets how errors spell a setting, for example {@code name -> "lanekeeper." + name}. The
-     * function also gets the names {@code endpoints}, {@code tls}, {@code access-key} and {@code
-     * secret-key} for the parts of {@link #broker}.
+     * Sets the function that maps a setting's name to the name shown in error messages, for
+     * example {@code name -> "lanekeeper." + name}. The function also gets the names {@code
+     * endpoints}, {@code tls}, {@code access-key} and {@code secret-key} for the parts of {@link
+     * #broker}.
      */
     Builder settingNames(UnaryOperator<String> spelling);
 

@@ -18,7 +18,10 @@ public interface Operations {
   /** Resumes a paused message group, beginning with its held messages. */
   void resumeGroup(String messageGroup);
 
-  /** Turns the first message of a parked group into a dead letter, or skips its gap. */
+  /**
+   * Turns the first held message of a parked group into a dead letter. If the group was parked for missing
+   * sequence numbers, skips those instead.
+   */
   void skipHead(String messageGroup);
 
   /**

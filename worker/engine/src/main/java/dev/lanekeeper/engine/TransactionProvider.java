@@ -5,8 +5,8 @@ import java.sql.Connection;
 /**
  * Connects a framework's transaction manager, so that the application's own data access commits
  * together with the inbox. The engine decides when to begin, commit and roll back; the provider
- * does it. Only transactions in which a handler may run come from here. Implementations must be
- * thread-safe.
+ * does it. The provider is used only for transactions in which a handler may run. Implementations
+ * must be thread-safe.
  */
 @FunctionalInterface
 public interface TransactionProvider {
@@ -19,7 +19,10 @@ public interface TransactionProvider {
    */
   Transaction begin(Callbacks callbacks) throws Exception;
 
-  /** An open transaction. Both ways to end it must release its connection, even if they throw. */
+  /**
+   * An open transaction. Both {@link #commit} and {@link #rollback} must release its connection,
+   * even if they throw.
+   */
   interface Transaction {
     /**
      * Returns the transaction's connection. The engine sets its timeouts, and aborts it if a
@@ -28,9 +31,9 @@ public interface TransactionProvider {
     Connection connection();
 
     /**
-     * Runs the framework's before-commit actions, flushes, calls {@link Callbacks#beforeCommit} and
-     * {@link Callbacks#beforeCompletion}, and commits. A failed after-commit action must not be
-     * thrown.
+     * Runs the framework's before-commit actions, flushes, calls {@link Callbacks#beforeCommit}
+     * and {@link Callbacks#beforeCompletion}, and commits. Exceptions from after-commit actions
+     * must not propagate to the caller.
      *
      * @throws Exception if the transaction was rolled back instead, or its result is unknown
      */

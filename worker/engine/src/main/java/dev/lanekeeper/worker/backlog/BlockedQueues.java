@@ -12,14 +12,14 @@ import java.util.function.LongSupplier;
 
 /**
  * Detects blocked queues by comparing readings of the backlog. A queue is blocked if it has
- * messages, and its offset has not advanced for longer than a dead consumer's lease can last.
- * Thread-safe.
+ * messages, and its offset has not advanced for longer than a dead consumer's lease (the broker's
+ * reservation of a message) can last. Thread-safe.
  */
 public final class BlockedQueues {
 
   /**
-   * The delay that a killed consumer adds to the invisible time. A proxy extends its leases for two
-   * more minutes, and checks them only periodically.
+   * How long a killed consumer's leases can outlast the invisible time. The proxy keeps extending
+   * them for two more minutes, and checks them only periodically.
    */
   private static final Duration DEAD_CONSUMER_DELAY = Duration.ofMinutes(3);
 

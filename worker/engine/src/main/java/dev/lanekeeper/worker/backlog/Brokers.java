@@ -62,7 +62,10 @@ final class Brokers {
     return request(brokers, route, query);
   }
 
-  /** Throws if a broker of the topic has only replicas, because {@link #request} skips it. */
+  /**
+   * Throws if a broker of the topic has only replicas, because {@link #request} would skip a
+   * broker without a master.
+   */
   void requireMasters() throws IOException {
     for (JsonNode broker : route().path("brokerDatas")) {
       if (!broker.path("brokerAddrs").has(MASTER)) {

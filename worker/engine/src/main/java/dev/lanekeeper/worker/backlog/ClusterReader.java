@@ -10,8 +10,8 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Reads a consumer group's settings from every broker of a topic's cluster. A proxy asks any of
- * them, even one without the topic. Thread-safe.
+ * Reads a consumer group's settings from every broker of a topic's cluster. A proxy may take the
+ * settings from any broker, even one without the topic. Thread-safe.
  */
 public final class ClusterReader {
   /**

@@ -10,8 +10,9 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
- * Finds messages in the retry topics of a consumer group. A broker moves an unordered delivery
- * there if it is not acknowledged, and ordered receives never read it again. Thread-safe.
+ * Finds messages in the retry topics of a consumer group. A broker moves a message there if it was
+ * delivered without FIFO ordering and then not acknowledged. Ordered receive calls never read
+ * these topics. Thread-safe.
  */
 public final class RetryTopicReader {
   private final Brokers brokers;
@@ -19,7 +20,7 @@ public final class RetryTopicReader {
 
   public RetryTopicReader(NameServers nameServers, String topic, String consumerGroup) {
     this.brokers = new Brokers(nameServers, topic);
-    // Brokers with enableRetryTopicV2 use the second separator.
+    // Brokers with enableRetryTopicV2 join group and topic with "+" instead of "_".
     this.retryTopics =
         Stream.of("_", "+")
             .map(
@@ -31,7 +32,7 @@ public final class RetryTopicReader {
   /**
    * The messages that wait in one queue of a retry topic.
    *
-   * @param oldest the earliest time of sending among the inspected messages
+   * @param oldest the earliest send time among the inspected messages
    */
   public record RetryQueue(String topic, long messages, Optional<Instant> oldest) {}
 
@@ -47,7 +48,7 @@ public final class RetryTopicReader {
   /**
    * Returns the queues with waiting messages.
    *
-   * @param maxInspected how many messages of each queue are read for their time of sending
+   * @param maxInspected how many messages of each queue are read to find the earliest send time
    * @throws IOException if a broker is unreachable or refuses the request
    */
   public List<RetryQueue> read(int maxInspected) throws IOException {

@@ -10,15 +10,16 @@ import java.util.function.Supplier;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * Compares a topic's route with the {@link KnownBrokers}. The two steps, {@link #readRoute} and
- * {@link #update}, run on different threads, so that a slow proxy delays no database task. Each
- * step is called by one thread.
+ * Detects missing brokers by comparing a topic's route, which lists its current brokers, with the
+ * {@link KnownBrokers} in the database. The two steps, {@link #readRoute} and {@link #update}, run
+ * on different threads, so that a slow proxy delays no database task. Each step is called by one
+ * thread.
  */
 public final class BrokerWatch {
   /** The interval between two readings of the route. A proxy caches it for 20 s. */
   public static final Duration ROUTE_INTERVAL = Duration.ofSeconds(10);
 
-  /** Notified once for each change. */
+  /** Notified once when a broker goes missing, returns, or is removed from the known brokers. */
   public interface Listener {
     void missing(String broker);
 
@@ -60,7 +61,10 @@ public final class BrokerWatch {
     unrecordedRoute.set(route.get());
   }
 
-  /** Records the latest route, and reports changes, also those of other workers and operators. */
+  /**
+   * Records the latest route, and reports changes, including those recorded by other workers and
+   * operators.
+   */
   public void update() {
     List<String> missingBefore = missing();
     Optional<Set<String>> latest = unrecordedRoute.getAndSet(Optional.empty());

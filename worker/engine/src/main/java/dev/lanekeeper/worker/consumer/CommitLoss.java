@@ -12,7 +12,7 @@ import java.time.Instant;
  */
 public record CommitLoss(String topic, String evidence, Instant detectedAt, Instant resetTo) {
 
-  /** Returns the finding as one line. */
+  /** Returns a one-line description of the loss. */
   public String description() {
     return "the database has lost commits of topic " + topic + ": " + evidence;
   }
@@ -25,7 +25,7 @@ public record CommitLoss(String topic, String evidence, Instant detectedAt, Inst
         "In topic " + topic + ", " + evidence + ". To repair this, " + remedy());
   }
 
-  /** Returns the choices of an operator as one line. */
+  /** Returns one line that tells an operator how the loss can be resolved. */
   public String remedy() {
     return "run 'worker.jar rewind --to-restore', then 'resume'. Without --admin-endpoint, reset the"
         + " consumer group's offsets to "

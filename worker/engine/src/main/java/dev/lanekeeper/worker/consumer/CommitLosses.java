@@ -6,7 +6,10 @@ import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.Update;
 
-/** The rows of {@code commit_loss} for one consumer group. Thread-safe. */
+/**
+ * Reads and writes a consumer group's rows in {@code commit_loss}. Each row records that the
+ * database has lost committed transactions of a topic, for example in a restore. Thread-safe.
+ */
 public record CommitLosses(String consumerGroup) {
 
   private static final String SELECT =
@@ -67,8 +70,9 @@ public record CommitLosses(String consumerGroup) {
   }
 
   /**
-   * Claims the right to run the automatic rewind of a topic. Returns false if no loss is recorded,
-   * or if a worker has claimed the rewind within the last 15 seconds.
+   * Claims the right to run the automatic rewind of a topic, which resets its offsets so that the
+   * lost messages are redelivered. Returns false if no loss is recorded, or if a worker has
+   * claimed the rewind within the last 15 seconds.
    */
   public boolean claim(Handle handle, String topic) {
     return update(handle, CLAIM, topic).execute() == 1;

@@ -12,7 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The rules with which a consumer group reads messages, spelled as in the settings. Immutable.
+ * The rules of a consumer group: the settings that determine how messages are filtered, grouped,
+ * identified and ordered. Values are strings in command-line syntax. Immutable.
  *
  * @param values the rules that are set; the others have their defaults
  */
@@ -33,7 +34,7 @@ public record ConsumerRules(Map<Rule, String> values) {
     return new ConsumerRules(Map.of(rule, value)).orElse(this);
   }
 
-  /** Returns a copy that takes the rules which are not set from a fallback. */
+  /** Returns a copy in which unset rules take their values from {@code fallback}. */
   public ConsumerRules orElse(ConsumerRules fallback) {
     Map<Rule, String> merged = new HashMap<>(fallback.values);
     merged.putAll(values);
@@ -41,8 +42,9 @@ public record ConsumerRules(Map<Rule, String> values) {
   }
 
   /**
-   * Returns those of the recorded rules that a worker keeps without being configured for them. They
-   * preserve the behavior of earlier versions.
+   * Returns the rules that a starting worker inherits from the previous one without being
+   * configured for them: the order of RocketMQ keys, and {@code --group-key message} if it is in
+   * use. They preserve the behavior of earlier versions.
    */
   public ConsumerRules inherited() {
     ConsumerRules inherited = DEFAULT.with(Rule.KEY_ORDER, get(Rule.KEY_ORDER));
@@ -51,7 +53,7 @@ public record ConsumerRules(Map<Rule, String> values) {
         : inherited;
   }
 
-  /** Returns the rules that have another value than the recorded one. */
+  /** Returns the rules that are set in {@code recorded} and have a different value here. */
   public List<Rule> changedSince(ConsumerRules recorded) {
     return recorded.values.keySet().stream()
         .filter(rule -> !get(rule).equals(recorded.get(rule)))
@@ -60,7 +62,8 @@ public record ConsumerRules(Map<Rule, String> values) {
   }
 
   /**
-   * Returns the rules for the decoder.
+   * Returns the rules for extracting the group, dedup key, sequence number and type from a
+   * message.
    *
    * @throws IllegalArgumentException if a value is invalid; the message names its option
    */

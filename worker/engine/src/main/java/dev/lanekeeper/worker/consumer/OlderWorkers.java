@@ -3,8 +3,8 @@ package dev.lanekeeper.worker.consumer;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Finds workers of versions that do not know deferred messages, and would overtake them. These
- * versions also report no health. Stateless and thread-safe.
+ * Finds workers of versions that do not support deferred messages, and would apply later messages
+ * before them. These versions also report no health. Stateless and thread-safe.
  */
 public final class OlderWorkers {
 

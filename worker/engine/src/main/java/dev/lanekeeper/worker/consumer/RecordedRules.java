@@ -6,8 +6,9 @@ import java.util.Map;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Stores the rules with which the latest worker of each consumer group started. Stateless and
- * thread-safe.
+ * Stores the rules with which the latest worker of each consumer group started. Rules are the
+ * settings that determine how messages are filtered, grouped, identified and ordered. Stateless
+ * and thread-safe.
  */
 public final class RecordedRules {
   private static final String READ =
@@ -42,9 +43,9 @@ public final class RecordedRules {
       """;
 
   /**
-   * Finds evidence that an earlier version settled a message that was sent without a message group.
-   * Such a message leaves an ended group that is named after its message id, and that group is kept
-   * longer than the inbox row.
+   * Finds evidence that an earlier version finished processing a message that was sent without a
+   * message group. Such a message leaves an ended group that is named after its message id, and
+   * that group is kept longer than the inbox row.
    */
   private static final String ANY_SETTLED_WITHOUT_GROUP =
       """
@@ -60,8 +61,10 @@ public final class RecordedRules {
       """;
 
   /**
-   * Returns the recorded rules. If only earlier versions have used the consumer group, returns the
-   * rules that its data shows. For a new consumer group, no rule is set.
+   * Returns the recorded rules. Earlier versions recorded none. If only they have used the
+   * consumer group, returns rules that reproduce their behavior: RocketMQ keys are not sorted,
+   * and, if the database shows messages that were sent without a group, each such message forms
+   * its own group. For a new consumer group, no rule is set.
    */
   public ConsumerRules read(Handle handle, String consumerGroup) {
     // Check for earlier use before reading the rules. A worker that starts concurrently records

@@ -4,7 +4,10 @@ import dev.lanekeeper.worker.message.GroupKeyRule;
 import dev.lanekeeper.worker.message.KeyRules;
 import java.util.Locale;
 
-/** A setting that decides how a consumer group reads messages. The database records its value. */
+/**
+ * A setting that determines how a consumer group filters, groups, identifies or orders messages.
+ * The database records its value.
+ */
 public enum Rule {
   GROUP_KEY(
       GroupKeyRule.QUEUE,
@@ -33,8 +36,8 @@ public enum Rule {
       "The broker does not deliver messages that the old filter has skipped, unless you rewind"),
 
   /**
-   * Whether several RocketMQ keys are {@code sorted}, or used {@code as-sent}. It has no option:
-   * the version with which the consumer group started decides.
+   * Whether a message's RocketMQ keys are {@code sorted} or used {@code as-sent}. No option sets
+   * this rule; it depends on the Lanekeeper version that first used the consumer group.
    */
   KEY_ORDER("sorted", "Known messages with several keys may not be recognized");
 
@@ -63,7 +66,7 @@ public enum Rule {
     return defaultValue;
   }
 
-  /** Explains what a new value means for known messages. */
+  /** Explains how changing the value affects the messages and groups already in the database. */
   public String effectOfChange() {
     return effectOfChange;
   }

@@ -32,7 +32,10 @@ public final class WorkerCrashes {
          and id = :id
       """;
 
-  /** Counts suspected crashes. A recent heartbeat after this worker's start rules a crash out. */
+  /**
+   * Counts suspected crashes. A worker is not suspected if its last heartbeat is recent, and later
+   * than the calling worker's start.
+   */
   private static final String COUNT_SUSPECTED =
       """
       select count(*)

@@ -90,7 +90,10 @@ record MigrationScript(
     return statements;
   }
 
-  /** Returns the statement that limits lock waits, during which workers would be blocked too. */
+  /**
+   * Returns the statement that limits how long a migration waits for a lock, because a waiting
+   * migration also blocks the workers.
+   */
   String limitLockWaits() {
     return switch (product) {
       case H2 -> "set lock_timeout " + settings.lockTimeout().toMillis();

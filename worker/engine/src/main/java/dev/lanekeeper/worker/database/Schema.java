@@ -40,9 +40,9 @@ public final class Schema {
    * Applies the pending migrations, without a time limit.
    *
    * @return how many migrations were applied
-   * @throws ProgramException when the application has a table of the same name, or the user may not
-   *     create tables, and then nothing was changed; when a migration fails, or one that was
-   *     applied has been changed since, or a later version of the program has made it incompatible
+   * @throws ProgramException if a migration fails, an applied migration has since been modified,
+   *     or a later version has made the schema incompatible. Also thrown, before any change, if
+   *     the application uses one of the table names or the user may not create tables
    */
   public int migrate() {
     SchemaHistory history = history();
@@ -120,7 +120,10 @@ public final class Schema {
     return history.checksums().equals(SchemaParts.ofMigrations(database.product()).migrations());
   }
 
-  /** Returns the pending migrations, and throws if the history does not suit this program. */
+  /**
+   * Returns the pending migrations, and throws if the applied ones are incompatible with this
+   * version.
+   */
   private List<Migration> pendingIn(SchemaHistory history) {
     List<Migration> known = MigrationFiles.read(database.product());
     Optional<Migration> mismatch = history.firstMismatch(known);
@@ -186,7 +189,10 @@ public final class Schema {
         });
   }
 
-  /** Returns the tables, columns, keys and indexes of the migrations that do not exist. */
+  /**
+   * Returns the tables, columns, keys and indexes that the migrations create but the database
+   * lacks.
+   */
   public List<SchemaPart> missing() {
     return read(
         handle ->

@@ -95,7 +95,10 @@ record SchemaHistory(boolean exists, List<Applied> applied, boolean hasFailures,
         .reduce((older, newer) -> newer);
   }
 
-  /** Returns the first known migration in whose place another one was applied. */
+  /**
+   * Returns the first of the given migrations that differs from the applied migration at the same
+   * position.
+   */
   Optional<Migration> firstMismatch(List<Migration> known) {
     return IntStream.range(0, Math.min(applied.size(), known.size()))
         .filter(i -> !applied.get(i).matches(known.get(i)))

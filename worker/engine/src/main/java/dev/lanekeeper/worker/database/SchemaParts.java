@@ -24,8 +24,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The expected contents of a schema. They are listed in one resource per engine, which a test
- * compares with the migrations. Immutable.
+ * The expected contents of a schema. They are listed in one resource per database product, which a
+ * test compares with the migrations. Immutable.
  *
  * @param names the table names, and on PostgreSQL all other names in the same namespace
  * @param migrations the version and checksum of each migration

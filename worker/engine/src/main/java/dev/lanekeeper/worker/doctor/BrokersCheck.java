@@ -16,8 +16,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Reports missing brokers, and explains how the failure of a broker can change the order. Neither
- * prevents a start, because the other brokers need their workers.
+ * Reports missing brokers, and explains how the failure of a broker can change the order of
+ * messages. Neither prevents a start, because the messages of the remaining brokers must still be
+ * consumed.
  */
 final class BrokersCheck implements Check {
   private final ProbeResult<TopicRoute> route;

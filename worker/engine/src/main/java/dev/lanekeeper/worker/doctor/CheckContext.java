@@ -10,7 +10,8 @@ import java.util.Optional;
  * @param topic the topic to receive from
  * @param consumerGroup the consumer group
  * @param filtersTags whether the worker receives only some tags
- * @param simple whether the worker runs in simple mode and extends its own leases
+ * @param simple whether the worker uses RocketMQ's simple consumer, and so extends its own leases
+ *     (the broker's reservations of delivered messages)
  * @param concurrency the maximum number of concurrent handlers
  * @param poolSize the maximum number of database connections
  * @param maxAttempts the maximum number of attempts per message

@@ -82,8 +82,9 @@ final class ClusterCheck implements Check {
     BrokerConfig config = broker.config();
     String version = "broker " + broker.name() + " has version " + config.version();
     if (config.authorizes() && config.version().startsWith("5.3.")) {
-      // The fault was reproduced only on 5.3.3. For other 5.3.x versions it is known from reports,
-      // so they get a warning instead of an error.
+      // The fault (receive calls return nothing if authorization is enabled) was reproduced only
+      // on 5.3.3. For other 5.3.x versions it is known from reports, so they get a warning instead
+      // of an error.
       return new Finding(
           name(),
           config.version().equals("5.3.3") ? Severity.ERROR : Severity.WARNING,

@@ -28,8 +28,8 @@ public record Diagnosis(List<Finding> findings) {
   }
 
   /**
-   * Returns 0 if a worker may start, 69 if a dependency is unreachable, and 78 if a start would be
-   * unsafe.
+   * Returns the exit code: 0 if a worker may start, 69 if a dependency is unreachable, and 78 if a
+   * start would be unsafe.
    */
   public ExitCode exitCode() {
     return obstacle()

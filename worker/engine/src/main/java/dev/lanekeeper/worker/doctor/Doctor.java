@@ -112,7 +112,7 @@ public final class Doctor {
                 new ClockCheck(database),
                 new PoolCheck(database, context),
                 new InboxCheck(database, context)));
-    if (context.nameServers().isEmpty()) { // Otherwise SkippedMessagesCheck asks the brokers.
+    if (context.nameServers().isEmpty()) { // With a NameServer, SkippedMessagesCheck runs.
       checks.add(new StartOffsetCheck(receivedBefore, context));
     }
     return checks;

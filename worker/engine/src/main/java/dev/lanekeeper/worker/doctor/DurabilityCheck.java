@@ -4,7 +4,10 @@ import dev.lanekeeper.program.jdbc.SqlDatabase;
 import dev.lanekeeper.worker.store.Dialect;
 import java.util.List;
 
-/** Checks that commits survive a crash of the database's machine (worker/design.md, G3). */
+/**
+ * Checks that commits survive a crash of the database's machine. Messages are acknowledged once
+ * they are committed, so a lost commit loses them (worker/design.md, G3).
+ */
 final class DurabilityCheck implements Check {
   private static final String NAME = "durability";
 

@@ -15,7 +15,7 @@ import java.util.Locale;
  * attempts.
  */
 final class RetriesCheck implements Check {
-  /** The maximum of ApsaraMQ and TDMQ. */
+  /** The highest retry limit that the hosted services ApsaraMQ and TDMQ allow. */
   private static final int SUFFICIENT_RETRIES = 1000;
 
   private final BrokerResponses responses;

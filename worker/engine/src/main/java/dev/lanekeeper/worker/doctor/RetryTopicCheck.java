@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Reports messages in the retry topic. This is only a warning, because workers must run to recover
- * them.
+ * Reports messages in the consumer group's retry topic, which ordered receive calls never read.
+ * This is only a warning, because workers must run to recover them.
  */
 final class RetryTopicCheck implements Check {
   private static final int MAX_INSPECTED_MESSAGES = 1000;

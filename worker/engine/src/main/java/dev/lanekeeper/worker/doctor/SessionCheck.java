@@ -15,8 +15,9 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.transaction.TransactionIsolationLevel;
 
 /**
- * Checks that sessions are read committed, writable and have timeouts. An undetected pooler loses
- * these settings.
+ * Checks that database sessions use {@code READ COMMITTED}, are writable and have timeouts. These
+ * settings are lost if a pooler such as PgBouncer switches sessions without the worker's
+ * knowledge.
  */
 final class SessionCheck implements Check {
   /** SQLSTATEs for a duplicate or unknown prepared statement, which reveal a changed session. */

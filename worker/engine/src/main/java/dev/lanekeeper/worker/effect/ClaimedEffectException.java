@@ -4,7 +4,11 @@ import dev.lanekeeper.api.EnvironmentException;
 import dev.lanekeeper.program.output.DurationText;
 import java.time.Duration;
 
-/** Thrown if another process has claimed or resolved an effect. The message is retried later. */
+/**
+ * Thrown if another process has claimed an effect (a handler's call to an external service) or has
+ * recorded its outcome. A claim is the exclusive, time-limited right to make the call. The message
+ * is retried later.
+ */
 public final class ClaimedEffectException extends EnvironmentException {
   private static final long serialVersionUID = 1L;
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);

@@ -18,11 +18,11 @@ import java.util.function.LongSupplier;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * Calls an external service under a committed claim, and records a failure immediately.
- * Thread-safe.
+ * Calls an external service, and records a failure immediately. The caller must have committed a
+ * claim: the exclusive, time-limited right to make this call. Thread-safe.
  */
 final class EffectCall {
-  /** The additional time of a claim, for starting the call and recording its result. */
+  /** The extra time that a claim allows for starting the call and recording its result. */
   static final Duration MARGIN = Duration.ofSeconds(5);
 
   private final Jdbi jdbi;
@@ -48,10 +48,10 @@ final class EffectCall {
   /**
    * Makes the call. No transaction may be open.
    *
-   * @param epoch the claim's number
+   * @param epoch the number that distinguishes this claim from others for the same call
    * @param claimedAt a moment before the claim began, by this process's clock
-   * @param mayHaveHappened whether an earlier call may have had the effect, which then stays
-   *     unknown if this call fails
+   * @param mayHaveHappened whether an earlier call may have taken effect, in which case the
+   *     outcome remains unknown even if this call fails
    * @throws ClaimedEffectException if so much of the claim's time has passed that it could expire
    *     during the call; the service is not called
    * @throws Exception what the handler threw; whether it had an effect is recorded by then
@@ -118,7 +118,7 @@ final class EffectCall {
         listeners.notifyListeners(listener -> listener.effect(message, EffectOutcome.CLAIM_LOST));
       }
     } catch (RuntimeException unavailable) {
-      failure.addSuppressed(unavailable); // The effect becomes unknown when its claim expires.
+      failure.addSuppressed(unavailable); // The outcome is unknown once the claim expires.
     }
   }
 }

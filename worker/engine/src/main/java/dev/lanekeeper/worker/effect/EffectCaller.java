@@ -18,10 +18,13 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * Performs external effects in three steps: commits a claim, makes the call without a transaction
- * or lock, and writes the result in the transaction that settles the message. The claim excludes
- * other processes, and its epoch rejects the result of a call whose claim was lost. See
- * worker/docs/effects.md. Thread-safe.
+ * Performs effects, which are a handler's calls to external services. Thread-safe.
+ *
+ * <p>First, this process commits a <em>claim</em>: the exclusive, time-limited right to make the
+ * call. It then makes the call without a transaction or lock. Finally, it writes the result in the
+ * transaction that <em>settles</em> the message, that is, records its fate. Claims are numbered
+ * (their <em>epoch</em>), so that a result is rejected if its claim was lost. See
+ * worker/docs/effects.md.
  */
 public final class EffectCaller {
   private final Effects effects = new Effects();
@@ -85,7 +88,9 @@ public final class EffectCaller {
     OptionalLong in(Handle handle);
   }
 
-  /** Claims an effect again in a transaction in which its message is still next. */
+  /**
+   * Claims an effect again in a transaction in which its message is still the next of its group.
+   */
   public interface IfStillNext {
     OptionalLong claim(Claim again);
   }

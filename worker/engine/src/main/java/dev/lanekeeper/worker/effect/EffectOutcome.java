@@ -10,11 +10,14 @@ public enum EffectOutcome {
   DID_NOT_HAPPEN,
   /** The call may or may not have had its effect. */
   UNKNOWN,
-  /** The call returned after its claim had expired and the effect had been resolved elsewhere. */
+  /**
+   * The call returned after its claim (the exclusive, time-limited right to make it) had expired
+   * and the outcome had been decided elsewhere.
+   */
   CLAIM_LOST,
   /** Another process's claim expired without a result, so the outcome is unknown. */
   TAKEN_OVER,
-  /** The call is repeated with the same key, because its outcome was unknown. */
+  /** The call is repeated with the same idempotency key, because its outcome was unknown. */
   CALLED_AGAIN;
 
   private final String label = name().toLowerCase(Locale.ROOT).replace('_', ' ');

@@ -15,8 +15,10 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * Reads and writes the rows of effects outside a call: checks for active claims, finds unknown
- * effects, and records results of messages that are not applied. Thread-safe.
+ * Reads and writes the records of effects (a handler's calls to external services) without making
+ * a call. Checks for active claims, finds effects with an unknown outcome, and records call
+ * results for messages that are not applied. A claim is one process's exclusive, time-limited
+ * right to make a call. Thread-safe.
  */
 public final class EffectRecords {
   private final Jdbi jdbi;
@@ -44,8 +46,8 @@ public final class EffectRecords {
   }
 
   /**
-   * Returns the reason for giving up a message. An unknown effect takes precedence over a failure,
-   * because an operator must resolve it first.
+   * Returns the reason for giving up on a message. An effect with an unknown outcome takes
+   * precedence over a failure, because an operator must resolve it first.
    */
   public Reason reason(Handle handle, IncomingMessage message, Reason reason) {
     boolean isFailure = reason == Reason.ATTEMPTS || reason == Reason.REJECTED;
@@ -59,7 +61,7 @@ public final class EffectRecords {
         : reason;
   }
 
-  /** Records a completed effect whose message another process will settle. */
+  /** Records a completed effect whose message another process will finish processing. */
   public void keep(EffectResult effect) {
     MessageTransaction.run(jdbi, handle -> keep(handle, effect));
   }
@@ -81,12 +83,15 @@ public final class EffectRecords {
     }
   }
 
-  /** Records an effect after the last attempt. Adds an error as suppressed to the given failure. */
+  /**
+   * Records an effect after the last attempt. If recording fails, adds that exception to {@code
+   * failure} as a suppressed exception.
+   */
   public void keep(Optional<EffectResult> unrecorded, Throwable failure) {
     try {
       unrecorded.ifPresent(this::keep);
     } catch (RuntimeException unavailable) {
-      failure.addSuppressed(unavailable); // The effect becomes unknown when its claim expires.
+      failure.addSuppressed(unavailable); // The outcome is unknown once the claim expires.
     }
   }
 }

@@ -7,9 +7,11 @@ import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
 /**
- * A completed effect, which may not be recorded yet. Immutable.
+ * The result of an effect (a handler's call to an external service), which may not be recorded
+ * yet. Immutable.
  *
- * @param epoch the number of the claim under which the result is to be recorded
+ * @param epoch the number of the claim (the exclusive right to make the call) under which the
+ *     result is to be recorded
  */
 public record EffectResult(Message message, Source source, long epoch, Optional<String> result) {
   private static final Effects EFFECTS = new Effects();
@@ -29,7 +31,8 @@ public record EffectResult(Message message, Source source, long epoch, Optional<
   }
 
   /**
-   * Records the effect as done. Idempotent, because an earlier commit may have been in doubt.
+   * Records the effect as done. Idempotent, because an earlier commit with an unknown outcome may
+   * have succeeded.
    *
    * @return false if another process has resolved the effect; dependent changes must not commit
    */

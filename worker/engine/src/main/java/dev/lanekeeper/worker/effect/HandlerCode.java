@@ -24,7 +24,10 @@ public final class HandlerCode {
     }
   }
 
-  /** Returns an error as a failure of the message, or throws it if the JVM itself has failed. */
+  /**
+   * Wraps an {@link Error} in an exception that fails only the message, or rethrows it if the JVM
+   * itself has failed.
+   */
   static Exception asFailure(Error error) {
     if (error instanceof VirtualMachineError && !(error instanceof StackOverflowError)) {
       throw error;

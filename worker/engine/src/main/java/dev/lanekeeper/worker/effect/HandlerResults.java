@@ -9,7 +9,8 @@ public final class HandlerResults {
   private HandlerResults() {}
 
   /**
-   * Returns the result, or a placeholder if it cannot be stored: the effect has already happened.
+   * Returns the result, or a placeholder if it cannot be stored. Does not fail, because the
+   * handler's external call has already taken effect.
    */
   public static String storable(String result) {
     return problem(result).map(problem -> "(not stored: " + problem + ")").orElse(result);

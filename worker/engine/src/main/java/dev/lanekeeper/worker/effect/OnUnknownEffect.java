@@ -1,6 +1,9 @@
 package dev.lanekeeper.worker.effect;
 
-/** The policy for an effect whose outcome is unknown. */
+/**
+ * The policy for an effect (a handler's call to an external service) that may or may not have
+ * happened, for example after a crash.
+ */
 public enum OnUnknownEffect {
   /** Calls again if the handler allows it; otherwise acts like {@link #RECONCILE}. */
   AUTO,

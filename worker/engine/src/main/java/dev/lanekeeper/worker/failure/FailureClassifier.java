@@ -26,7 +26,7 @@ public final class FailureClassifier {
 
   /** What a failure means for the message. */
   public enum Kind {
-    /** The message is not the cause, so no attempt counts. */
+    /** The message is not the cause, so the attempt does not count toward its limit. */
     ENVIRONMENT,
     /** The message can never succeed. */
     REJECTED,
@@ -52,8 +52,9 @@ public final class FailureClassifier {
   private final List<Dialect> dialects = Dialect.all();
 
   /**
-   * Returns whether the failure means that no message can be settled. Lock contention, an exhausted
-   * pool, a full group, a timeout and a retry delay that a service requested are no outages.
+   * Returns whether the failure means that no message can be processed. Lock contention, an
+   * exhausted pool, a group at its limit of held messages, a timeout and a retry delay that a
+   * service requested are not outages.
    */
   public boolean isOutage(Throwable failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {

@@ -1,8 +1,8 @@
 package dev.lanekeeper.worker.failure;
 
 /**
- * The transaction of one message lost its connection, but the database answers on others. Like a
- * timeout, this is no outage, and it counts as an attempt only if it keeps happening.
+ * Thrown if a message's transaction lost its connection while other connections still work. Like a
+ * timeout, this is not an outage, and it counts as a failed attempt only if it keeps happening.
  */
 public final class LostConnectionException extends RuntimeException {
   private static final long serialVersionUID = 1L;

@@ -5,7 +5,7 @@ import java.util.Set;
 
 /**
  * Thrown if one of Lanekeeper's statements fails because a table, column, key or privilege is
- * missing. No message can be settled until this is repaired.
+ * missing. No message can be processed until this is repaired.
  */
 public final class UnusableTablesException extends RuntimeException {
   private static final long serialVersionUID = 1L;

@@ -16,15 +16,15 @@ public enum Step {
   DECODED,
   /** The group's row is locked, and the transaction has written nothing yet. */
   GROUP_LOCKED,
-  /** The attempt that is about to start is committed. */
+  /** The record that an attempt is starting is committed, but the handler has not run. */
   ATTEMPT_RECORDED,
-  /** The claim of an external effect is committed, but the call has not started. */
+  /** The exclusive right to call an external service is committed, but the call has not started. */
   EFFECT_CLAIMED,
   /** The external call has returned, but its result is not stored. */
   EFFECT_CALLED,
   /** The inbox row is written and the group advanced, and neither is committed. */
   INBOX_WRITTEN,
-  /** The handler has written its effect, which is not committed. */
+  /** The handler has made its database changes, which are not committed. */
   HANDLER_RAN,
   /** The outcome is committed, but not acknowledged. */
   COMMITTED,
@@ -32,17 +32,20 @@ public enum Step {
   DEFERRING,
   /** Deferred messages are committed, but not acknowledged. */
   DEFERRED,
-  /** A worker has claimed a group and read its deferred messages. */
+  /** A worker has reserved a group for itself and read the group's deferred messages. */
   DEFERRED_LOADED,
   /** The broker has received the acknowledgement; in push mode, it is about to. */
   ACKNOWLEDGED,
-  /** The broker has extended the lease. Simple mode only: the proxy does it for push clients. */
+  /**
+   * The broker has extended the time for which the message is reserved for this worker. Occurs
+   * only with the simple consumer; the proxy extends it for push consumers.
+   */
   LEASE_EXTENDED,
   /** The transaction that stores the message as held has committed. */
   HELD,
   /** The transaction that parks the group has committed. */
   PARKED,
-  /** The transaction that settles a group's next held message has committed. */
+  /** The transaction that records the fate of a group's next held message has committed. */
   DRAINED,
   /** A redrive has committed the outcome of a held message of a parked group. */
   REDRIVEN;

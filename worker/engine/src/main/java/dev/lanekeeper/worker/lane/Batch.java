@@ -14,8 +14,9 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
- * Messages that were submitted together, and whose queue stays locked until all are acknowledged.
- * The thread that waits for them defers those that take too long. One thread may wait.
+ * Received messages that were submitted to their lanes together. Their broker queue delivers
+ * nothing more until all are acknowledged, so the thread that waits for the batch defers those
+ * that take too long. Only one thread may wait.
  */
 public final class Batch {
 
@@ -58,7 +59,8 @@ public final class Batch {
 
   /**
    * Returns the outcomes in the order of submission. {@link Outcome.Nothing} means that the worker
-   * stops or pauses, or that the message or an earlier one of its lane lost its lease.
+   * is stopping or pausing, or that the message or an earlier one of its lane lost its lease (the
+   * broker's reservation for this worker).
    */
   public List<CompletableFuture<Outcome>> outcomes() {
     return messages.stream().map(MessageTask::outcome).toList();

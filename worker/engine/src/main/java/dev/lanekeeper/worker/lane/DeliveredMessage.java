@@ -7,8 +7,8 @@ import java.util.function.BooleanSupplier;
 /**
  * A message that the broker has delivered.
  *
- * @param hasLease whether this worker still has the lease; checked before each attempt, and again
- *     before the handler runs
+ * @param hasLease whether the broker still reserves the message for this worker; checked before
+ *     each attempt, and again before the handler runs
  * @param trace the trace of this delivery
  */
 public record DeliveredMessage(RawMessage raw, BooleanSupplier hasLease, DeliveryTrace trace) {

@@ -16,9 +16,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The tasks of one message group in their order: deferred messages first, then delivered ones. Only
- * the first deferred messages are in memory, and the lane loads the others when it reaches them.
- * Not thread-safe: {@link Lanes} guards it.
+ * The tasks of one message group in their order: deferred messages first, then delivered ones,
+ * which came directly from the broker and are still unacknowledged. Only the first deferred
+ * messages are in memory, and the lane loads the others when it reaches them. Not thread-safe:
+ * guarded by the lock of {@link Lanes}.
  */
 final class Lane {
 
@@ -79,7 +80,7 @@ final class Lane {
   /**
    * Marks the lane as waiting for a retry.
    *
-   * @param isFull whether the group cannot hold another message
+   * @param isFull whether the group has reached its limit of held messages
    */
   void sleep(Duration time, boolean isFull, long now) {
     enter(State.SLEEPING, now);
@@ -97,7 +98,7 @@ final class Lane {
     return Duration.ofNanos(now - stateSince);
   }
 
-  /** Returns the time until the retry, or zero if the lane is not sleeping. */
+  /** Returns the time until the retry, or zero if the lane is not waiting for one. */
   Duration retryIn(long now) {
     Duration left = delay.minus(timeInState(now));
     return state != State.SLEEPING || left.isNegative() ? Duration.ZERO : left;
@@ -120,7 +121,10 @@ final class Lane {
     return shareable;
   }
 
-  /** Ends the first task, and returns the messages that leave the lane unsettled because of it. */
+  /**
+   * Ends the first task with the given outcome, and returns the messages that must therefore leave
+   * the lane unprocessed.
+   */
   List<MessageTask> end(Outcome outcome, long now) {
     LaneTask task = head();
     headSince = now;
@@ -179,8 +183,9 @@ final class Lane {
   }
 
   /**
-   * Returns whether the given messages may be deferred. The group must not be full, and they must
-   * be the lane's first delivered messages, because they would otherwise overtake an earlier one.
+   * Returns whether the given messages may be deferred. The group must be below its limit of held
+   * messages, and the messages must be the lane's first delivered messages, because they would
+   * otherwise overtake an earlier one.
    */
   boolean mayDefer(List<MessageTask> messages) {
     return !full && delivered().limit(messages.size()).toList().equals(messages);
@@ -219,8 +224,8 @@ final class Lane {
   }
 
   /**
-   * Returns the row identifiers of the deferred messages that this lane has settled since it last
-   * loaded messages from the database.
+   * Returns the row identifiers of the deferred messages that this lane has finished processing
+   * since it last loaded messages from the database.
    */
   Set<DeferredCopy> settledCopies() {
     return Set.copyOf(settledCopies);

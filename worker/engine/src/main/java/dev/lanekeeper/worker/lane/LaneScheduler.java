@@ -30,8 +30,8 @@ public final class LaneScheduler {
   private static final int TAKEOVERS_PER_HANDLER = 16;
 
   /**
-   * An estimate of the most memory that one page of deferred messages needs. A page can contain a
-   * message of the broker's default maximum size, 4 MiB.
+   * An estimate of the maximum memory needed for one page (the deferred messages read by one
+   * query). A page can contain a message of the broker's default maximum size, 4 MiB.
    */
   private static final long MAX_PAGE_BYTES = 4 << 20;
 
@@ -114,15 +114,15 @@ public final class LaneScheduler {
 
   /**
    * Starts to process the held messages of a group. Does nothing if the group already has a lane;
-   * the maintenance task then calls again later.
+   * a periodic task then calls this method again later.
    */
   public void drain(GroupKey key) {
     lanes.open(key, new LaneTask.NextHeld(new ProcessingState(true)));
   }
 
   /**
-   * Renews this worker's claims, and takes over groups with deferred messages that no worker
-   * continues. Call it every second.
+   * Renews this worker's claims (its time-limited reservations of groups with deferred messages),
+   * and takes over such groups if no worker is processing them. Must be called every second.
    */
   public void continueDeferred() {
     processing.deferrals().renew(lanes.claimsToRenew());
@@ -157,7 +157,10 @@ public final class LaneScheduler {
     return lanes.slowest(limit);
   }
 
-  /** Lets running attempts finish and starts no new ones. Waiting messages end unsettled. */
+  /**
+   * Lets running attempts finish and starts no new ones. Waiting messages leave their lanes
+   * unprocessed.
+   */
   public void stop() {
     lanes.stop();
   }

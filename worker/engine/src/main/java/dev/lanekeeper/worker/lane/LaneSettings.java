@@ -10,15 +10,16 @@ import java.util.OptionalDouble;
  * @param connections how many attempts may use the database at the same time
  * @param deferAfter how long a message may block its queue while handlers are idle; empty for no
  *     limit
- * @param maxDeferred the number of deferred messages at which a group is full
+ * @param maxDeferred the maximum number of deferred messages per group
  * @param maxRate the maximum number of attempts per second
  */
 public record LaneSettings(
     int connections, Optional<Duration> deferAfter, int maxDeferred, OptionalDouble maxRate) {
 
   /**
-   * Settings that never defer messages, so that only settled messages are acknowledged. They limit
-   * neither connections nor the rate; only the number of threads limits concurrency.
+   * Settings that never defer messages, so that a message is acknowledged only after its fate is
+   * committed. They limit neither connections nor the rate; only the number of threads limits
+   * concurrency.
    */
   public static final LaneSettings STRICT =
       new LaneSettings(Integer.MAX_VALUE, Optional.empty(), 0, OptionalDouble.empty());

@@ -28,7 +28,8 @@ import java.util.function.LongSupplier;
 
 /**
  * The lanes of this process, and the queue of those that are ready. A lane exists only while its
- * group has work. It returns to the end of the queue after each turn, so no group starves another.
+ * group has work. In one <em>turn</em>, a thread runs a lane's first task, or several that share a
+ * transaction. The lane then goes to the end of the queue, so no group starves another.
  * Thread-safe.
  */
 final class Lanes {
@@ -36,24 +37,32 @@ final class Lanes {
   private static final long MAX_DEFERRED_BYTES_IN_MEMORY = 32L << 20;
 
   /**
-   * A lane that waits longer for a handler lets its claim expire, so that another worker can
-   * continue.
+   * How long a ready lane may wait for a thread before this worker stops renewing its reservation
+   * of the group's deferred messages, so that another worker can take them over.
    */
   private static final Duration MAX_READY_TIME = Duration.ofSeconds(1);
 
   /** The leading tasks of a lane, which one thread has taken. */
   record Turn(GroupKey key, List<? extends LaneTask> tasks) {}
 
-  /** A snapshot of {@link Lane#settledCopies} and {@link Lane#isTakenOver}. */
+  /**
+   * The state that a lane needs to load deferred messages: which ones it has already finished, and
+   * whether an earlier lane may have started attempts on the next ones.
+   */
   record LoadRequest(Set<DeferredCopy> settled, boolean isTakenOver) {}
 
   private final Map<GroupKey, Lane> lanes = new HashMap<>();
   private final Deque<Lane> ready = new ArrayDeque<>();
 
-  /** The lanes that sleep after a failure of the environment, with no message applied since. */
+  /**
+   * The lanes that wait for a retry after a failure that their message did not cause, such as an
+   * outage. Cleared whenever a message is applied.
+   */
   private final Set<Lane> stalled = new HashSet<>();
 
-  /** The groups of the messages that are being stored. Their lanes may end in the meantime. */
+  /**
+   * The groups whose messages are being stored as deferred. Their lanes may end in the meantime.
+   */
   private final Set<GroupKey> storing = new HashSet<>();
 
   private final Capacity capacity;
@@ -66,11 +75,12 @@ final class Lanes {
   private volatile boolean paused;
 
   /**
-   * Creates the lanes. The callbacks run under their lock.
+   * Creates the lanes. The callbacks run under this object's lock.
    *
-   * @param deferAfter the retry delay above which the messages of a lane count as blocked
+   * @param deferAfter the retry delay above which the messages of a lane become eligible for
+   *     deferral at once
    * @param onReady is called once each time a lane becomes ready
-   * @param onUnsettled receives each message that leaves its lane unsettled
+   * @param onUnsettled receives each message that leaves its lane unprocessed
    */
   Lanes(
       Capacity capacity,
@@ -97,7 +107,8 @@ final class Lanes {
   }
 
   /**
-   * Opens a lane with this task. Returns false if the group has a lane, or the lanes are halted.
+   * Opens a lane with this task. Returns false if the group has a lane, or the lanes are paused or
+   * stopped.
    */
   synchronized boolean open(GroupKey key, LaneTask task) {
     if (isHalted() || lanes.containsKey(key)) {
@@ -204,7 +215,7 @@ final class Lanes {
    * Lets a lane sleep until {@link #wake} is called.
    *
    * @param isStalled whether the environment caused the failure
-   * @param isFull whether the group cannot hold another message
+   * @param isFull whether the group has reached its limit of held messages
    */
   synchronized void sleep(GroupKey key, Duration delay, boolean isStalled, boolean isFull) {
     Lane lane = lane(key);
@@ -242,8 +253,8 @@ final class Lanes {
   }
 
   /**
-   * Returns the unsettled messages of a batch in their order, or none if it cannot be deferred now.
-   * The caller stores them, and calls {@link #storeEnded}.
+   * Returns the unfinished messages of a received batch in order, or none if they cannot be
+   * deferred now. The caller stores them in the database, and then calls {@link #storeEnded}.
    */
   synchronized Map<MessageTask, Deferrals.Request> toDefer(List<MessageTask> batch) {
     List<MessageTask> unsettled =
@@ -270,7 +281,7 @@ final class Lanes {
     return requests;
   }
 
-  /** Records the result of storing these messages. Some may have ended in the meantime. */
+  /** Records the result of storing these messages. Some may have been processed in the meantime. */
   synchronized void storeEnded(Collection<MessageTask> requested, boolean stored) {
     requested.forEach(message -> storing.remove(message.key()));
     if (!stored) {
@@ -303,7 +314,7 @@ final class Lanes {
 
   /**
    * Returns what a lane knows about its deferred messages. Returns empty while some are being
-   * stored, because the lane would not recognize their rows, and would settle them a second time.
+   * stored, because the lane would not recognize their rows, and would process them a second time.
    */
   synchronized Optional<LoadRequest> toLoad(GroupKey key) {
     Lane lane = lane(key);
@@ -312,7 +323,9 @@ final class Lanes {
         : Optional.of(new LoadRequest(lane.settledCopies(), lane.isTakenOver()));
   }
 
-  /** Returns whether a message of this lane blocks its queue. */
+  /**
+   * Returns whether the lane has an unacknowledged message, which blocks its queue in the broker.
+   */
   synchronized boolean hasDelivered(GroupKey key) {
     return lane(key).delivered().findAny().isPresent();
   }
@@ -376,7 +389,7 @@ final class Lanes {
     return await(lanes::isEmpty, limit);
   }
 
-  /** Waits until the lanes are halted or the time has passed. */
+  /** Waits until the lanes are paused or stopped, or the time has passed. */
   void awaitHalt(Duration limit) throws InterruptedException {
     await(this::isHalted, limit);
   }

@@ -7,7 +7,10 @@ import dev.lanekeeper.worker.store.GroupKey;
 import dev.lanekeeper.worker.trace.DeliveryTrace;
 import java.util.concurrent.CompletableFuture;
 
-/** A delivered or deferred message in its lane. Thread-safe, except for its state. */
+/**
+ * A message in its lane, either delivered by the broker or deferred. Thread-safe, except for its
+ * {@link ProcessingState}.
+ */
 final class MessageTask implements LaneTask {
 
   private final GroupKey key;
@@ -50,19 +53,22 @@ final class MessageTask implements LaneTask {
 
   /**
    * Returns the future outcome that decides whether the message is acknowledged or returned to the
-   * broker. If the message is deferred, the future completes as soon as it is stored, before it is
-   * settled.
+   * broker. If the message is deferred, the future completes as soon as the message is stored,
+   * without waiting for it to be processed.
    */
   CompletableFuture<Outcome> outcome() {
     return outcome;
   }
 
-  /** Returns a future that completes when the message has an outcome, or cannot have one soon. */
+  /**
+   * Returns a future that completes when the message has an outcome, or when {@link #markBlocked}
+   * is called.
+   */
   CompletableFuture<?> endedOrBlocked() {
     return endedOrBlocked;
   }
 
-  /** Records that the message waits for a retry or for deferred messages. */
+  /** Records that the message waits for a retry or for earlier deferred messages of its group. */
   void markBlocked() {
     endedOrBlocked.complete(true);
   }

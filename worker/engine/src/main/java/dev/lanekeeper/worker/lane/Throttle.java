@@ -26,7 +26,7 @@ final class Throttle {
     return intervalNanos > 0;
   }
 
-  /** Waits until an attempt may start. Returns false if the lanes are halted. */
+  /** Waits until an attempt may start. Returns false if the worker is paused or stopping. */
   boolean awaitStart(HandlerSlot slot) {
     if (!isEnabled() || lanes.isHalted()) {
       return !lanes.isHalted();

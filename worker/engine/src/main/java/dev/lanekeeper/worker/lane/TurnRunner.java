@@ -29,7 +29,8 @@ final class TurnRunner {
   private static final Logger log = LoggerFactory.getLogger(TurnRunner.class);
 
   /**
-   * How often a lane with delivered messages checks whether another worker has finished its group.
+   * How often a lane with unacknowledged messages checks whether another worker has finished the
+   * group's deferred messages, which must be processed first.
    */
   private static final Duration CLAIM_POLL_INTERVAL = Duration.ofMillis(50);
 

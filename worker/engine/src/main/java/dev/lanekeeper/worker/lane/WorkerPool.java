@@ -8,8 +8,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /**
- * The threads that run attempts. Each attempt also holds a permit for a connection, except while it
- * calls another service. A thread whose attempt was abandoned is replaced. Thread-safe.
+ * The threads that run attempts. Each attempt also holds a permit for a database connection,
+ * except while it calls another service. If a handler times out, its attempt is abandoned and its
+ * thread is replaced. Thread-safe.
  */
 final class WorkerPool {
 
@@ -64,14 +65,17 @@ final class WorkerPool {
     threads.setMaximumPoolSize(size);
   }
 
-  /** The resources of one task. The watchdog uses them only while the task is inside a handler. */
+  /**
+   * The thread and connection permit of one task. The watchdog thread, which abandons attempts
+   * that time out, accesses them only while the task is inside a handler.
+   */
   final class Slot implements HandlerSlot {
 
     private boolean hasConnection = true;
     private boolean abandoned;
     private Runnable takeOver = () -> {};
 
-    /** Sets the action that lets another thread continue the task's work. */
+    /** Sets the action that lets another thread continue the task's work if it is abandoned. */
     void onAbandon(Runnable action) {
       takeOver = action;
     }

@@ -22,12 +22,15 @@ import java.util.TreeMap;
 import org.jdbi.v3.core.Handle;
 
 /**
- * One check for lost commits, which compares the database with a worker's {@link Expectations}. It
- * only reads and takes no locks. Not thread-safe.
+ * One check for commits that the database has lost, for example in a restore. It looks for the
+ * commits that a worker knows to have happened, its {@link Expectations}. It only reads and takes
+ * no locks. Not thread-safe.
  *
  * <p>The audit scans recent inbox rows for their queue offsets, and extends the scan to older rows
  * if an expected offset is missing. Timestamps only select the rows to scan; the offsets decide
- * whether commits are lost. {@link Checkpoints} defines the terms.
+ * whether commits are lost. Offsets are also recorded in the table {@code settled_offset}. A
+ * queue's <em>checkpoint</em> is the offset below which the database has the results of all
+ * messages.
  */
 final class Audit {
 
@@ -52,8 +55,9 @@ final class Audit {
   private static final Duration MAX_TIME_ERROR = Duration.ofHours(1);
 
   /**
-   * The margin that is subtracted from {@link CommitLoss#resetTo}. That time comes from a
-   * producer's clock, which may be ahead of the broker's.
+   * The margin that is subtracted from {@link CommitLoss#resetTo}, the time from which messages
+   * must be redelivered. That time comes from a producer's clock, which may be ahead of the
+   * broker's.
    */
   private static final Duration RESET_MARGIN = Duration.ofMinutes(1);
 
@@ -116,7 +120,10 @@ final class Audit {
     }
   }
 
-  /** Returns whether a loss was rewound or accepted after the expectations were formed. */
+  /**
+   * Returns whether the expectations are outdated, because a loss has since been repaired by an
+   * offset reset or accepted by an operator.
+   */
   boolean isOutdated() {
     return state.resolvedAt().isAfter(expected.resolvedAt());
   }

@@ -13,9 +13,14 @@ import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Advances the {@link Checkpoints} after an {@link Audit} that found no loss. An exact checkpoint
- * advances only over offsets whose records the audit has read in the same transaction, so it never
- * skips a lost commit. Not thread-safe.
+ * Advances the {@link Checkpoints} after an {@link Audit} has found that the database lost no
+ * commits. Not thread-safe.
+ *
+ * <p>A queue's <em>checkpoint</em> is the offset below which the database has the results of all
+ * messages. It is <em>exact</em> if every later offset is recorded, in the inbox or in {@code
+ * settled_offset}, before it is acknowledged. Otherwise, for example with a tag filter, the
+ * recorded offsets have <em>gaps</em>. An exact checkpoint advances only over offsets whose
+ * records the audit has read in the same transaction, so it never skips a lost commit.
  */
 final class CheckpointWriter {
 
@@ -39,7 +44,7 @@ final class CheckpointWriter {
   /**
    * Writes the checkpoints, and returns them. The caller has locked them before the audit.
    *
-   * @param last whether the worker stops, so that no later update follows
+   * @param last whether the worker is stopping, so that no later update follows
    */
   Map<String, Checkpoint> write(Handle handle, Audit audit, boolean last) {
     Map<String, BrokerPosition> positions = audit.expected().positions();
@@ -85,9 +90,9 @@ final class CheckpointWriter {
   }
 
   /**
-   * Returns a checkpoint that starts at the broker's position if the queue is new or was recreated,
-   * or if its checkpoint is inexact and gaps no longer occur. Otherwise returns the current
-   * checkpoint.
+   * Returns a checkpoint that starts at the broker's position (the first unacknowledged offset) if
+   * the queue is new or was recreated, or if its checkpoint is inexact and gaps no longer occur.
+   * Otherwise returns the current checkpoint.
    */
   private static Checkpoint start(
       Audit audit, @Nullable Checkpoint current, BrokerPosition position) {
@@ -130,7 +135,7 @@ final class CheckpointWriter {
         .forEach(offset -> offsets.add(handle, offset));
   }
 
-  /** Discards the remembered broker positions, which a rewind makes invalid. */
+  /** Discards the remembered broker positions, which an offset reset invalidates. */
   void clear() {
     recentPositions.clear();
   }

@@ -16,10 +16,12 @@ import java.util.function.LongSupplier;
 
 /**
  * The commits that this worker expects to find in the database, as known from the broker's
- * acknowledged offsets and from its own transactions. An {@link Audit} verifies them. Thread-safe.
+ * acknowledged offsets and from its own transactions. An {@link Audit} verifies that none was
+ * lost, for example in a restore. A queue's <em>checkpoint</em> is the offset below which the
+ * database has the results of all messages. Thread-safe.
  *
- * <p>Only the latest applied messages are kept. A replica or backup contains all commits up to some
- * moment, so if it has the latest commits, it also has the earlier ones.
+ * <p>Only the latest applied messages are kept. A replica or backup contains all commits up to
+ * some moment, so if it has the latest commits, it also has the earlier ones.
  */
 final class Expectations {
 
@@ -36,14 +38,15 @@ final class Expectations {
   private record Commit(long number, IncomingMessage message, long nanoTime) {}
 
   /**
-   * The expectations at one moment. It must be taken before the database is read.
+   * The expectations at one moment. The snapshot must be taken before the database is read.
    *
    * @param positions the latest position of each queue; all lower offsets are acknowledged
-   * @param startingPoints the first position of each queue since the last update of the checkpoints
+   * @param startingPoints the first position of each queue since the last update of the
+   *     checkpoints
    * @param checkpoints the offsets of the checkpoints after that update
    * @param settled offsets beyond the checkpoints that this worker has stored or skipped
    * @param applied the messages that this worker applied last
-   * @param resolvedAt the last resolution of a loss that this worker knows
+   * @param resolvedAt when a loss was last resolved, as far as this worker knows
    */
   record Snapshot(
       Map<String, BrokerPosition> positions,
@@ -59,7 +62,7 @@ final class Expectations {
   }
 
   synchronized void position(String queue, BrokerPosition position) {
-    // Reports arrive on several threads, so a late one must not replace a higher offset.
+    // Positions arrive on several threads, so a late one must not replace a higher offset.
     positions.merge(
         queue, position, (known, next) -> next.offset() >= known.offset() ? next : known);
     startingPoints.putIfAbsent(queue, position);
@@ -118,8 +121,8 @@ final class Expectations {
   }
 
   /**
-   * Discards all expectations, because a loss was resolved at the given time by a rewind or by
-   * accepting it.
+   * Discards all expectations, because a loss was resolved at the given time by an offset reset or
+   * by an operator who accepted it.
    */
   synchronized void clear(Instant resolution) {
     positions.clear();

@@ -2,13 +2,17 @@ package dev.lanekeeper.worker.loss;
 
 import dev.lanekeeper.worker.consumer.CommitLoss;
 
-/** Observes lost commits and their repair. Implementations are thread-safe. */
+/**
+ * Notified when the database has lost commits, for example in a restore, and when the loss is
+ * repaired. A <em>rewind</em> repairs it by resetting the consumer group's offsets, so that the
+ * messages are redelivered. Implementations are thread-safe.
+ */
 public interface LossListener {
 
   /** Called once for each loss, whichever worker has found it. */
   void lost(CommitLoss loss);
 
-  /** Called when the loss was rewound or accepted. */
+  /** Called when the loss was repaired by a rewind or accepted by an operator. */
   void resolved();
 
   /** Called when this worker has rewound the consumer group. */

@@ -12,23 +12,25 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * Checks periodically for lost commits, also during a pause. If the {@link Audit} finds none, this
- * task advances the {@link Checkpoints}. Otherwise it records the loss and pauses the consumer
- * group. After the loss is resolved, it releases the {@link LossGuard}. One thread runs it every
- * {@link #POLL_INTERVAL}.
+ * Checks periodically whether the database has lost commits, even during a pause. If this check,
+ * an {@link Audit}, finds no loss, the task advances the {@link Checkpoints}: the offsets below
+ * which the database has the results of all messages. Otherwise it records the loss and pauses the
+ * consumer group. After the loss is resolved, it releases the {@link LossGuard}, which blocks
+ * processing until then. One thread runs the task every {@link #POLL_INTERVAL}.
  */
 public final class LossWatch implements Runnable {
 
   public static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
   /**
-   * The reason that is stored when lost commits pause the consumer group. An automatic rewind uses
-   * it to distinguish this pause from an operator's.
+   * The reason that is stored when lost commits pause the consumer group. An automatic rewind (an
+   * offset reset that redelivers the lost messages) uses it to distinguish this pause from an
+   * operator's.
    */
   public static final String PAUSE_REASON =
       "the database has lost commits; see ops/README.md#the-database-was-restored";
 
-  /** The author of the pause and of an automatic rewind. */
+  /** The name that is recorded as the author of the pause and of an automatic rewind. */
   public static final String AUTHOR = "lanekeeper";
 
   static final Duration AUDIT_INTERVAL = Duration.ofSeconds(3);

@@ -4,6 +4,6 @@ package dev.lanekeeper.worker.loss;
 public enum OnLostCommits {
   /** Pause the consumer group until an operator decides. */
   PAUSE,
-  /** Pause, rewind to the checkpoints, and continue. */
+  /** Pause, reset the offsets so that the lost messages are redelivered, and continue. */
   REWIND
 }

@@ -6,12 +6,13 @@ import java.util.Optional;
 /**
  * The result of decoding a message. Immutable.
  *
- * @param message the message for the handler; a placeholder if there is a problem
- * @param fingerprint the fingerprint of the payload, 64 hexadecimal digits
+ * @param message the message for the handler; a placeholder if decoding failed
+ * @param fingerprint the hash by which payloads are compared, 64 hexadecimal digits
  * @param sequenceRule how the sequence number is to be compared
- * @param isIgnored whether the message is settled without the handler because of its type
+ * @param isIgnored whether the message bypasses the handler because of its type
  * @param hasUnsortedKeys whether the id consists of several RocketMQ keys in the producer's order.
- *     The inbox may then know the event under another order
+ *     The inbox may then contain the same event under an id that lists these keys in a different
+ *     order
  * @param problem why the message cannot be decoded
  */
 public record DecodedMessage(
@@ -27,7 +28,7 @@ public record DecodedMessage(
   /**
    * Returns this result.
    *
-   * @throws UndecodableMessageException if it has a problem
+   * @throws UndecodableMessageException if decoding failed
    */
   public DecodedMessage orThrow() {
     if (problem.isPresent()) {
@@ -41,7 +42,7 @@ public record DecodedMessage(
     return StoredKeys.storableType(message.type());
   }
 
-  /** Returns the keys to store with the message. */
+  /** Returns the format, dedup key, type and sequence number to store with the message. */
   public StoredKeys keys() {
     return new StoredKeys(
         format, message.dedupKey(), Optional.of(recordedType()), message.sequence());

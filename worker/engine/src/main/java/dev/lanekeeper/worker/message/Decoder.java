@@ -8,8 +8,10 @@ import java.util.OptionalLong;
 import java.util.function.Supplier;
 
 /**
- * Reads raw messages with the key rules of a consumer group. It repairs nothing: a message that
- * does not fit the rules is undecodable, and the result has the reason. Immutable and thread-safe.
+ * Decodes raw messages according to a consumer group's {@link KeyRules}, which specify the fields
+ * that contain the group, dedup key, sequence number and type. The decoder repairs nothing: a
+ * message that does not match the rules is undecodable, and the result has the reason. Immutable
+ * and thread-safe.
  */
 public final class Decoder {
   private final String consumerGroup;
@@ -25,8 +27,10 @@ public final class Decoder {
   }
 
   /**
-   * Returns the message in its final message group. A message without a value for the group key
-   * stays in the group of its queue, and {@link #decode(RawMessage)} reports the problem.
+   * Returns the message in its final message group. Messages sent without a group initially share
+   * one group per queue, and {@code --group-key} may assign another. A message that lacks the
+   * fields for that option stays in its queue's group, and {@link #decode(RawMessage)} reports the
+   * problem.
    */
   public RawMessage grouped(RawMessage raw) {
     RawMessage message = raw.messageGroup().isEmpty() ? raw.inGroup(QueueGroup.UNKNOWN) : raw;
@@ -50,7 +54,7 @@ public final class Decoder {
       Event event = Event.of(raw, isStructured ? MessageFormat.STRUCTURED : MessageFormat.PLAIN);
       String type = type(event);
       if (rules.ignoredTypes().contains(type)) {
-        // Unwanted types, such as heartbeats, often lack the fields that the rules name.
+        // Ignored types, such as heartbeats, often lack the configured key fields.
         return decoded(
             event, readOr(() -> dedupKey(event), raw.copyKey()), type, sequenceIfValid(event));
       }
@@ -66,7 +70,8 @@ public final class Decoder {
   }
 
   /**
-   * Decodes a stored message. It keeps its keys; the current rules supply only those that it lacks.
+   * Decodes a message from the database. Its stored dedup key, type and sequence number are kept;
+   * the current rules supply only missing values.
    */
   public DecodedMessage decode(RawMessage raw, StoredKeys stored) {
     if (stored.format() == MessageFormat.UNDECODABLE) {
@@ -99,8 +104,8 @@ public final class Decoder {
   }
 
   /**
-   * Returns the dedup key. A structured CloudEvent without the rule's fields keeps its own
-   * identity.
+   * Returns the dedup key. A structured CloudEvent that lacks the fields of {@code --dedup-key} is
+   * identified by its own source and id.
    */
   private DedupKey dedupKey(Event event) {
     RawMessage raw = event.raw();

@@ -27,8 +27,8 @@ public final class ErrorText {
   private ErrorText() {}
 
   /**
-   * Returns the message in the first line and its causes below. An unexpected exception also has
-   * its stack trace, for which long messages are truncated.
+   * Returns the exception's message, followed by those of its causes on separate lines. For an
+   * unexpected exception, appends the stack trace and truncates the messages to make room for it.
    */
   public static String of(Throwable error) {
     Set<String> messages = new LinkedHashSet<>();
@@ -80,7 +80,10 @@ public final class ErrorText {
     return brief(of(error));
   }
 
-  /** Returns the message of an exception, with an explanation if the message is only a name. */
+  /**
+   * Returns the message of an exception, with an explanation if the message is only a class, host
+   * or file name.
+   */
   private static String messageOf(Throwable error) {
     String message = error.getMessage();
     Throwable cause = error.getCause();

@@ -9,9 +9,9 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The CloudEvents extensions that the worker understands. Some producers write them with the prefix
- * of the attributes, others, such as the CloudEvents SDK for Java, without. Both are read.
- * Immutable.
+ * The CloudEvents extensions that the worker understands. Some producers prefix their property
+ * names as they do for standard attributes; others, such as the CloudEvents SDK for Java, do not.
+ * Both forms are read. Immutable.
  */
 record Extensions(Map<String, String> properties) {
 

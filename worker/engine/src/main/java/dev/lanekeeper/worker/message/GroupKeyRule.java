@@ -6,13 +6,14 @@ public sealed interface GroupKeyRule {
   String MESSAGE = "message";
 
   /**
-   * Returns the group for a message that is in its {@link QueueGroup}.
+   * Returns the group for a message that is still in its initial group, the {@link QueueGroup}
+   * shared by all ungrouped messages of its queue.
    *
    * @throws UndecodableMessageException if the message has no usable value
    */
   String groupOf(RawMessage raw);
 
-  /** Keeps the order of each queue. */
+  /** Uses one group per queue, which preserves the order of each queue. */
   record ByQueue() implements GroupKeyRule {
     @Override
     public String groupOf(RawMessage raw) {
@@ -20,7 +21,7 @@ public sealed interface GroupKeyRule {
     }
   }
 
-  /** Makes each message a group by itself, which keeps no order. */
+  /** Puts each message in its own group, so no order is preserved. */
   record ByMessage() implements GroupKeyRule {
     @Override
     public String groupOf(RawMessage raw) {

@@ -5,11 +5,14 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * The fields that together form a key, such as {@code key,json:/source/lsn}. All key options share
- * this syntax. Immutable.
+ * The fields that together form a key, such as {@code key,json:/source/lsn}. All key options, such
+ * as {@code --dedup-key}, share this syntax. Immutable.
  */
 public final class KeyExpression {
-  /** Earlier versions had no lists, so a comma could be part of a property's name. */
+  /**
+   * Matches a single property whose name contains a comma. Earlier versions accepted such names,
+   * because they did not support lists of fields.
+   */
   private static final Pattern PROPERTY_WITH_COMMA =
       Pattern.compile("property:[^,]+(,(?!(key|tag|message-id)(,|$))[^,: ]+)+");
 
@@ -24,7 +27,7 @@ public final class KeyExpression {
   /**
    * Parses the value of an option.
    *
-   * @param keywords the option's other values, for the error message
+   * @param keywords the values that the option accepts besides fields, for the error message
    * @throws IllegalArgumentException if the text is not a list of fields
    */
   static KeyExpression parse(String option, String text, String... keywords) {
@@ -53,7 +56,10 @@ public final class KeyExpression {
             + ", or one or more of key, tag, property:NAME and json:/pointer, separated by commas");
   }
 
-  /** Returns an expression that does not sort RocketMQ keys, if they are its only field. */
+  /**
+   * Returns a copy that keeps a message's RocketMQ keys in the producer's order instead of sorting
+   * them, if {@code key} is the only field. Otherwise returns this expression.
+   */
   KeyExpression withKeysAsSent() {
     return fields.equals(List.of(MessageField.KEYS))
         ? new KeyExpression(option, List.of(MessageField.KEYS_AS_SENT))

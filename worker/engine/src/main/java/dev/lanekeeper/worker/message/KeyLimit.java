@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.Locale;
 
 /**
- * The limits of the database's key columns, in UTF-8 bytes. A longer key is refused and never cut,
- * because two cut keys could be equal.
+ * The limits of the database's key columns, in UTF-8 bytes. A longer key is rejected rather than
+ * truncated, because two truncated keys could be equal.
  */
 enum KeyLimit {
   SOURCE(1000),

@@ -4,11 +4,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The rules for extracting the group, dedup key, sequence number and type from a message. Where an
- * expression is absent, the corresponding CloudEvents attribute is used. Immutable.
+ * The rules for extracting the group, dedup key, sequence number and type from a message. Where no
+ * field is configured, the corresponding CloudEvents attribute is used. Immutable.
  *
  * @param minSequence the lowest valid sequence number, 0 or 1
- * @param ignoredTypes the types that are settled without the handler
+ * @param ignoredTypes the types that are recorded as ignored without calling the handler
  */
 public record KeyRules(
     GroupKeyRule groupKey,
@@ -65,7 +65,10 @@ public record KeyRules(
             KeyExpression.parse("--dedup-key", text, CLOUD_EVENTS, MessageField.MESSAGE_ID.name()));
   }
 
-  /** Parses another key option, or throws an {@link IllegalArgumentException}. */
+  /**
+   * Parses {@code --sequence-key} or {@code --type-key}, or throws an {@link
+   * IllegalArgumentException}.
+   */
   public static Optional<KeyExpression> parseKey(String option, String text) {
     return text.equals(CLOUD_EVENTS)
         ? Optional.empty()
@@ -73,8 +76,9 @@ public record KeyRules(
   }
 
   /**
-   * Returns rules that leave several RocketMQ keys in the producer's order, as earlier versions
-   * did. The stored groups, ids and idempotency keys of their consumer groups depend on that order.
+   * Returns rules that leave a message's RocketMQ keys unsorted, in the producer's order, as
+   * earlier versions did. The stored groups, ids and idempotency keys of their consumer groups
+   * depend on that order.
    */
   public KeyRules withKeysAsSent() {
     GroupKeyRule group =

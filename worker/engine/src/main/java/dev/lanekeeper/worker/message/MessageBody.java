@@ -13,13 +13,17 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
- * The bytes of a message and, on demand, their JSON tree. Key rules and fingerprints share the
- * tree, so the body is parsed once. Thread-safe; callers must not change the bytes.
+ * The bytes of a message and, on demand, their JSON tree. The tree is used both to extract keys
+ * and to compute the fingerprint (a hash of the content), so the body is parsed once. Thread-safe;
+ * callers must not change the bytes.
  */
 public final class MessageBody {
   private final byte[] bytes;
 
-  /** A tree is several times as large as its text, and many messages can wait in memory. */
+  /**
+   * Held softly, because a tree is several times as large as its text, and many messages can wait
+   * in memory.
+   */
   private volatile @Nullable SoftReference<JsonNode> tree;
 
   public MessageBody(byte[] bytes) {

@@ -11,7 +11,7 @@ import tools.jackson.databind.JsonNode;
 /**
  * One place in a message that can contain a key. Immutable.
  *
- * @param name the field as the settings spell it, such as {@code json:/order/id}
+ * @param name the field's name in the settings, such as {@code json:/order/id}
  * @param reader returns the value, or null if the message has none
  */
 record MessageField(String name, Function<RawMessage, @Nullable String> reader) {
@@ -23,7 +23,10 @@ record MessageField(String name, Function<RawMessage, @Nullable String> reader) 
   private static final String PROPERTY = "property:";
   private static final String JSON = "json:";
 
-  /** A number with a larger exponent is not written out, because it could fill the memory. */
+  /**
+   * A number with a larger exponent is not expanded to plain digits, because it could fill the
+   * memory.
+   */
   private static final int MAX_SCALE = 250;
 
   /** Returns the field with this name, or empty if the name is invalid. */

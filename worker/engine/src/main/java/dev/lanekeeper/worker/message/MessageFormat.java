@@ -3,8 +3,8 @@ package dev.lanekeeper.worker.message;
 import java.util.Locale;
 
 /**
- * How the decoder read a message. It is stored with a held message, so later rules cannot change
- * it.
+ * How the decoder read a message. It is stored with a held message, so that the message is read
+ * the same way after the settings change.
  */
 public enum MessageFormat {
   /** The body is the payload: a plain message, or a CloudEvent in binary mode. */
@@ -23,7 +23,7 @@ public enum MessageFormat {
     return valueOf(label.toUpperCase(Locale.ROOT));
   }
 
-  /** Returns the fingerprint of a message's payload. */
+  /** Returns the fingerprint (content hash) of a message's payload. */
   public String fingerprint(RawMessage raw) {
     return eventOrPlain(raw).fingerprint();
   }

@@ -6,7 +6,9 @@ import java.util.List;
 public final class MessageKeys {
   private MessageKeys() {}
 
-  /** Returns the single keys. A JSON object, as Debezium sends it, is one key even with spaces. */
+  /**
+   * Returns the individual keys. A JSON object, as Debezium sends it, is one key even with spaces.
+   */
   public static List<String> split(String keys) {
     return keys.startsWith("{\"") && keys.endsWith("}")
         ? List.of(keys)

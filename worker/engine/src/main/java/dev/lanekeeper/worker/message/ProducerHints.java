@@ -11,7 +11,8 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Helps to choose key rules: describes what a message contains, and recognizes common producers.
+ * Helps users choose options such as {@code --dedup-key}: describes what a message contains, and
+ * recognizes common producers.
  */
 public final class ProducerHints {
   private static final int MAX_NAMES = 30;
@@ -24,9 +25,9 @@ public final class ProducerHints {
   private ProducerHints() {}
 
   /**
-   * Settings that can read a message. Immutable.
+   * Suggested settings with which a message can be decoded. Immutable.
    *
-   * @param producer what the message looks like
+   * @param producer the kind of producer that appears to have sent the message
    * @param options the names and values of the options, sorted by name
    * @param caveat what the settings require, or do not guarantee
    */
@@ -60,9 +61,9 @@ public final class ProducerHints {
 
   /**
    * Describes a message in one line. Values of properties and of the body are left out, because
-   * logs show it.
+   * the description is logged.
    *
-   * @param option the option whose rule cannot read the message
+   * @param option the option whose configured field is missing from the message
    */
   static String describe(RawMessage raw, String option) {
     String tag = raw.tag();

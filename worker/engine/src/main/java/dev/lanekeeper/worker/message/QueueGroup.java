@@ -2,7 +2,7 @@ package dev.lanekeeper.worker.message;
 
 /** Names the message group of all messages in one queue that were sent without a group. */
 public final class QueueGroup {
-  /** Starts the name of every such group. Databases contain it, so it must not change. */
+  /** The prefix of every such group's name. Databases contain it, so it must not change. */
   public static final String PREFIX = "lanekeeper:queue:";
 
   /**
