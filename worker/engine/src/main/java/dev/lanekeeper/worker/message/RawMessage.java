@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  * A message as the broker delivered it. The worker stores this form if it cannot apply the message.
  * Immutable; callers must not change the bytes of the body.
  *
- * @param messageGroup the ordering key. A message that was sent without one starts in its {@link
- *     QueueGroup}, and {@link Decoder#grouped} assigns its final group
+ * @param messageGroup the ordering key. A message that was sent without one starts in a group named
+ *     after its queue ({@link QueueGroup}), and {@link Decoder#grouped} assigns its final group
  * @param tag the RocketMQ tag
  * @param keys the RocketMQ keys joined by spaces, as the broker stores them
  * @param properties the user properties
@@ -142,7 +142,7 @@ public record RawMessage(
     return messageGroup.equals(messageId);
   }
 
-  /** Returns whether the message's group is its queue. */
+  /** Returns whether the message is in the group named after its queue. */
   public boolean isGroupedByQueue() {
     return QueueGroup.matches(messageGroup);
   }

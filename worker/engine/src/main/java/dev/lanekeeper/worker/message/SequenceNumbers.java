@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.message;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Converts the values of a message to its sequence number. */
+/** Parses a message's sequence number from one or more of its fields. */
 final class SequenceNumbers {
   static final int MAX_PARTS = 3;
 
@@ -13,7 +13,8 @@ final class SequenceNumbers {
   /** Matches the name of a log file up to its number, as in {@code mysql-bin.000003}. */
   private static final Pattern FILE_NAME = Pattern.compile("^[A-Za-z].*\\.");
 
-  // The widths fit a binlog position: file, offset and row. Stored numbers depend on them.
+  // The bits per field when several fields are packed into one number. They fit a binlog position:
+  // file, offset and row. Stored sequence numbers depend on these widths.
   private static final int[] BITS_OF_TWO_PARTS = {30, 32};
   private static final int[] BITS_OF_THREE_PARTS = {18, 32, 12};
 
@@ -22,7 +23,8 @@ final class SequenceNumbers {
   /**
    * Parses one number.
    *
-   * @param origin the property or rule that the text came from, for the error message
+   * @param origin the property or configured expression that the text came from, for the error
+   *     message
    * @throws UndecodableMessageException if the text is not a decimal integer that is at least
    *     {@code min} and less than {@link Long#MAX_VALUE}
    */
@@ -43,10 +45,10 @@ final class SequenceNumbers {
   }
 
   /**
-   * Reads the number that a rule names. Several parts are packed into one number that sorts like
-   * the parts from left to right.
+   * Reads the sequence number from the message fields that the expression selects. Several fields
+   * are packed into one number, with the first field in the most significant bits.
    *
-   * @throws UndecodableMessageException if a part is missing, not a number or too large
+   * @throws UndecodableMessageException if a field is missing, not a number or too large
    */
   static long read(KeyExpression rule, RawMessage raw, int min) {
     List<String> parts = rule.values(raw);

@@ -2,7 +2,7 @@ package dev.lanekeeper.worker.message;
 
 import dev.lanekeeper.api.RejectedMessageException;
 
-/** Thrown if a message cannot be read with the rules of its consumer group. */
+/** Thrown if a message cannot be decoded with the format and key settings of its consumer group. */
 public final class UndecodableMessageException extends RejectedMessageException {
   private static final long serialVersionUID = 1L;
 

@@ -6,7 +6,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Tracks the times of the latest receive, delivery and settlement. Thread-safe. */
+/**
+ * Tracks the times of the latest receive call, delivery and settlement (the commit of a message's
+ * outcome). Thread-safe.
+ */
 final class Activity {
   private final LongSupplier nanoTime;
   private final AtomicLong lastDelivery;
@@ -50,7 +53,7 @@ final class Activity {
     return nanoTime.getAsLong() - lastDelivery.get();
   }
 
-  /** Returns the nanoseconds since a receive returned. */
+  /** Returns the nanoseconds since a receive call returned. */
   long sinceReceive() {
     return nanoTime.getAsLong() - lastReceive.get();
   }

@@ -44,7 +44,8 @@ public final class EventLog implements ProcessListener {
   /**
    * Creates the log.
    *
-   * @param spelling rewrites the names of options as the user spells them
+   * @param spelling replaces command-line options in a log message, such as {@code --max-held},
+   *     with the names under which the application exposes these settings
    */
   public EventLog(UnaryOperator<String> spelling) {
     this.spelling = spelling;

@@ -32,7 +32,7 @@ public record HeadOfLine(List<Head> heads) {
   public static final int MAX_GROUPS = 50;
 
   /**
-   * The first unsettled message of a group.
+   * The first message that a group has yet to finish.
    *
    * @param state {@code running}, {@code retrying}, {@code deferred}, or the state of a blocked
    *     group

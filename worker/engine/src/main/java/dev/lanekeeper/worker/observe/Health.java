@@ -51,7 +51,10 @@ public final class Health {
     this.lastBeat = new AtomicLong(nanoTime.getAsLong());
   }
 
-  /** Records that receiving has started. A stopping worker remains in that stage. */
+  /**
+   * Records that receiving has started. Does not change the stage of a worker that is already
+   * stopping.
+   */
   public synchronized void receiving() {
     started = true;
     beat();
@@ -64,7 +67,10 @@ public final class Health {
     stage = Stage.STOPPING;
   }
 
-  /** Records an iteration of the main loop, which acquires the lanes' lock each time. */
+  /**
+   * Records an iteration of the main loop, as a sign of liveness. Each iteration acquires the lock
+   * that protects the lanes.
+   */
   public void beat() {
     lastBeat.set(nanoTime.getAsLong());
   }
@@ -75,7 +81,8 @@ public final class Health {
   }
 
   /**
-   * Returns whether the worker is ready. A paused worker is, so that rolling updates can proceed.
+   * Returns whether the worker is ready. A paused worker counts as ready, so that rolling updates
+   * can proceed.
    */
   public boolean isReady() {
     return stage == Stage.RECEIVING && !isOutage();

@@ -40,7 +40,7 @@ public final class HealthReport implements Supplier<WorkerHealth> {
   public WorkerHealth get() {
     List<Condition> conditions = new ArrayList<>();
     List<String> missing = brokers.missing();
-    // During a pause, the broker or a service may be down on purpose.
+    // While the consumer group is paused, the broker or a service may be down on purpose.
     if (!isPaused.getAsBoolean()) {
       for (CircuitBreaker.Side side : CircuitBreaker.Side.values()) {
         outages.cause(side).map(cause -> outage(side, cause)).ifPresent(conditions::add);

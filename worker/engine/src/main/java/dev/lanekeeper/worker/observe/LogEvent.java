@@ -88,7 +88,7 @@ public enum LogEvent {
   /** The field that carries an event's name. */
   static final String FIELD = "event";
 
-  /** The trace of the message that the line is about. */
+  /** The field that carries the trace ID of the message being logged. */
   static final String TRACE_ID = "trace_id";
 
   private final Level level;

@@ -7,7 +7,10 @@ import dev.lanekeeper.worker.loss.OnLostCommits;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 
-/** Logs and counts lost commits and their repair. Thread-safe. */
+/**
+ * Logs and counts commits that the database lost in a restore or failover, and the recovery from
+ * such losses. Thread-safe.
+ */
 public final class LossMonitor implements LossListener {
 
   private final OnLostCommits policy;

@@ -12,7 +12,9 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
 import java.util.function.LongSupplier;
 
-/** Logs and counts unordered deliveries. Thread-safe. */
+/**
+ * Logs and counts messages that the broker delivered without its ordering guarantee. Thread-safe.
+ */
 public final class OrderMonitor implements OrderListener {
   private final MeterRegistry registry;
   private final Counter deliveries;
@@ -26,7 +28,7 @@ public final class OrderMonitor implements OrderListener {
     this.failureLines = new LogThrottle(nanoTime);
   }
 
-  /** Registers the gauge of stored messages. */
+  /** Registers the gauge for the number of such messages that wait in the database. */
   public void registerGauges(QueueOrder order) {
     Metric.UNORDERED_STORED.gauge(registry, order::storedCount);
   }

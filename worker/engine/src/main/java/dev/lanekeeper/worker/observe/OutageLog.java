@@ -13,14 +13,14 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Logs the start and the end of each outage, and keeps the causes of the open ones. Thread-safe.
+ * Logs the start and the end of each outage, and keeps the causes of ongoing outages. Thread-safe.
  */
 public final class OutageLog implements CircuitBreaker.Listener {
   private final Map<CircuitBreaker.Side, String> causes = new ConcurrentHashMap<>();
 
   /**
-   * Returns the cause of the current outage of receiving or settling; empty if that side has no
-   * outage.
+   * Returns the cause of the current outage on the given side (receiving messages or committing
+   * their results), if there is one.
    */
   Optional<String> cause(CircuitBreaker.Side side) {
     return Optional.ofNullable(causes.get(side));

@@ -9,7 +9,7 @@ import java.util.Map;
  *
  * @param fates the number of messages with each outcome
  * @param attempts the number of handler runs
- * @param busy the time from the first delivery to the last settlement
+ * @param busy the time from the first delivery to the last commit of a message's outcome
  */
 public record Summary(Map<Fate, Long> fates, long attempts, Duration busy) {
 
@@ -17,7 +17,7 @@ public record Summary(Map<Fate, Long> fates, long attempts, Duration busy) {
     fates = Map.copyOf(fates);
   }
 
-  /** Returns the number of settled messages. */
+  /** Returns the number of settled messages, that is, those whose outcome is committed. */
   public long settled() {
     return fates.values().stream().mapToLong(Long::longValue).sum();
   }

@@ -128,7 +128,7 @@ public final class WorkerMetrics implements ProcessListener, ReceiveListener {
     Metric.LANES_BUSY.gauge(registry, busy::getAsInt);
   }
 
-  /** Registers a gauge that shows whether an outage is open. */
+  /** Registers a gauge that shows whether an outage is in progress. */
   public void registerOutageGauge(
       MeterRegistry registry, CircuitBreaker.Side side, BooleanSupplier isOutage) {
     Metric.OUTAGE.gauge(registry, () -> isOutage.getAsBoolean() ? 1 : 0, lower(side));
@@ -149,7 +149,7 @@ public final class WorkerMetrics implements ProcessListener, ReceiveListener {
     activity.receivingStarted();
   }
 
-  /** Returns the nanoseconds since a message was delivered or settled. */
+  /** Returns the nanoseconds since a message was last delivered or had its outcome committed. */
   public long sinceDelivery() {
     return activity.sinceDelivery();
   }

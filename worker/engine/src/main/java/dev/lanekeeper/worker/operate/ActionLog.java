@@ -35,7 +35,7 @@ public final class ActionLog {
   /**
    * Returns the latest actions, newest first.
    *
-   * @param before the exclusive upper bound of their numbers
+   * @param before the exclusive upper bound of the actions' serial numbers
    */
   public List<Row> read(String consumerGroup, long before, int limit) {
     return jdbi.withHandle(

@@ -4,7 +4,10 @@ import dev.lanekeeper.program.output.ShellCommand;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The explanation of a blocked group or an open effect, with possible remedies. */
+/**
+ * The explanation of a blocked group or an unresolved effect (a handler's call to an external
+ * service), with possible remedies.
+ */
 public final class Advice {
   private final String situation;
   private final List<Remedy> remedies = new ArrayList<>();

@@ -22,12 +22,18 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.Jdbi;
 
-/** Aggregates blocked groups by cause, and selects them by error. Takes no locks. Thread-safe. */
+/**
+ * Aggregates blocked (waiting, parked or paused) groups by cause, and selects them by error. Takes
+ * no locks. Thread-safe.
+ */
 public final class BlockedGroups {
   /** Limits the memory and the length of a report. Further causes are combined. */
   static final int MAX_CAUSES = 1000;
 
-  /** The error text that selects groups whose head has a corrected payload. */
+  /**
+   * The error text that selects groups whose blocking message has a payload that an operator
+   * corrected.
+   */
   public static final String CORRECTED = ErrorPattern.CORRECTED;
 
   private static final String OTHERS = "(other errors)";
@@ -42,8 +48,8 @@ public final class BlockedGroups {
   }
 
   /**
-   * Creates a view that groups and selects by redacted errors, so that searches reveal nothing
-   * more.
+   * Creates a view that groups and selects by redacted errors, so that a search cannot reveal the
+   * redacted text.
    */
   public BlockedGroups(Jdbi jdbi, UnaryOperator<String> redaction) {
     this.redaction = redaction;
@@ -115,10 +121,12 @@ public final class BlockedGroups {
   }
 
   /**
-   * Returns the parked groups of a topic, oldest first, with their error patterns.
+   * Returns the parked groups of a topic, oldest first, with ids and numbers masked in their
+   * errors.
    *
    * @param reason restricts the result to one parking reason
-   * @param errorLike restricts the result by the rule of {@link ErrorSelection}
+   * @param errorLike restricts the result to groups whose error matches this text; see {@link
+   *     ErrorSelection}
    * @throws NotPossibleException if the error text is blank, which would select every group
    */
   public List<BlockedGroup> parked(
@@ -149,7 +157,10 @@ public final class BlockedGroups {
         .map(BlockedGroups::withPattern);
   }
 
-  /** Returns the parked groups that match a filter, in the order of the search. */
+  /**
+   * Returns the parked groups that match a filter, oldest first, or sorted by name if the filter
+   * has a name prefix.
+   */
   public List<BlockedGroup> parked(String consumerGroup, BlockedSearch.Filter filter, int limit) {
     return find(consumerGroup, filter.in(GroupState.PARKED), limit, List::of).stream()
         .map(BlockedGroups::withPattern)

@@ -24,8 +24,8 @@ public final class BrokerOperations {
   }
 
   /**
-   * Stops waiting for a broker, and records the decision. The broker need not be marked as missing,
-   * because only a running worker does that.
+   * Retires a broker, so that workers no longer expect it to return, and records the decision. The
+   * broker need not be marked as missing, because only a running worker can set that mark.
    *
    * @throws NotPossibleException if the broker is not known
    */

@@ -9,8 +9,8 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * Changes the head of a parked group only if it is still the message that the operator saw.
- * Thread-safe.
+ * Changes the head of a parked group (the held message that blocks it) only if it is still the
+ * message that the operator saw. Thread-safe.
  */
 public final class ConditionalHeadChanges {
   private final Jdbi jdbi;

@@ -102,11 +102,12 @@ public final class ConflictResolution {
   }
 
   /**
-   * Accepts the latest content. The group continues unless a message conflicts with a settled one.
+   * Accepts the latest content. The group continues unless a message conflicts with one that is
+   * already in the inbox.
    *
    * @param severalMessages whether more than one message may be replaced
-   * @throws NotPossibleException if the group is not parked, holds no other content, or the effect
-   *     of the earlier content may have happened
+   * @throws NotPossibleException if the group is not parked, holds no conflicting content, or an
+   *     external call for the earlier content may have taken effect
    */
   public Result accept(GroupKey key, boolean severalMessages, Operator operator) {
     return jdbi.inTransaction(
@@ -190,7 +191,10 @@ public final class ConflictResolution {
     return replaced.stream().filter(accepted::competesWith).findFirst().orElseThrow();
   }
 
-  /** Swaps two positions, because messages without a sequence are processed by position. */
+  /**
+   * Swaps the positions of two held messages, because messages without a sequence are processed by
+   * position.
+   */
   private static void swapPositions(
       Handle handle, GroupKey key, HeldEntry accepted, HeldEntry replaced) {
     move(handle, key, replaced.position(), -1);

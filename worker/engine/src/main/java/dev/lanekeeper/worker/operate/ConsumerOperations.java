@@ -48,9 +48,11 @@ public final class ConsumerOperations {
   }
 
   /**
-   * Ends the recorded losses as the operator has decided, and lets all workers continue.
+   * Marks any lost database commits as accepted or as recovered by an offset reset, according to
+   * the operator's decision, and lets all workers continue.
    *
-   * @throws NotPossibleException if the consumer group is not paused, or a decision is missing
+   * @throws NotPossibleException if the consumer group is not paused, or commits were lost and no
+   *     decision is given
    */
   public void resume(String consumerGroup, Operator operator, LossDecision decision) {
     jdbi.useTransaction(
@@ -82,7 +84,7 @@ public final class ConsumerOperations {
         });
   }
 
-  /** Returns the names of all consumer groups, including those that only have a pause. */
+  /** Returns the names of all consumer groups, including those that were paused but never used. */
   public List<String> names() {
     return jdbi.withHandle(new ConsumerGroups()::usedOrPaused);
   }

@@ -21,7 +21,8 @@ import java.util.stream.Stream;
 
 /**
  * The state of a consumer group, from its workers' heartbeats and its tables. Commands and the
- * console both take their headline from here. Immutable.
+ * console both take their status headline from its conditions, which are findings such as a pause
+ * or parked groups. Immutable.
  *
  * @param workers the workers that have not stopped cleanly, latest heartbeat first
  * @param parked the number of parked groups
@@ -43,7 +44,7 @@ public record ConsumerStatus(
           .thenComparing(ConsumerStatus::parked, Comparator.reverseOrder())
           .thenComparing(ConsumerStatus::consumerGroup);
 
-  /** Allows for two missed heartbeats. */
+  /** The maximum age of a heartbeat that counts as recent. Allows for two missed heartbeats. */
   private static final Duration MAX_HEARTBEAT_AGE = Duration.ofSeconds(20);
 
   private static final int MAX_HOT_GROUPS = 5;

@@ -2,7 +2,10 @@ package dev.lanekeeper.worker.operate;
 
 import dev.lanekeeper.program.output.ShellCommand;
 
-/** Explains what is known about an effect, and what to do. Stateless. */
+/**
+ * Explains what is known about an effect (a handler's call to an external service), and what the
+ * operator can do. Stateless.
+ */
 public final class EffectAdvice {
   static final String REDRIVE_ADVICE =
       "The workers' policy allows another call with the same idempotency key. Fix the cause, then:";
@@ -12,7 +15,8 @@ public final class EffectAdvice {
   /**
    * Returns the advice for an effect.
    *
-   * @param mayCallAgain see {@link EffectReport#mayCallAgain(EffectReport.Effect)}
+   * @param mayCallAgain whether workers may repeat the call; see {@link
+   *     EffectReport#mayCallAgain(EffectReport.Effect)}
    */
   public static Advice of(EffectReport.Effect effect, boolean mayCallAgain, CommandHints commands) {
     return switch (effect.state()) {

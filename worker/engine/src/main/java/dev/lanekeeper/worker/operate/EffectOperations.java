@@ -12,9 +12,10 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * Resolves unknown effects. Each resolution is recorded in one transaction under the group's row
- * lock. It requires the epoch that the caller read, so it never overwrites a worker's newer result.
- * Thread-safe.
+ * Resolves unknown effects: calls to external services whose outcome is not known. Each resolution
+ * is recorded in one transaction under the group's row lock. It succeeds only if the effect's epoch
+ * (the version number of its row) is still the one that the caller read, so it never overwrites a
+ * worker's newer result. Thread-safe.
  */
 public final class EffectOperations {
   private final Jdbi jdbi;
@@ -28,8 +29,8 @@ public final class EffectOperations {
   }
 
   /**
-   * Records whether an effect happened. The next redrive or delivery then settles the message with
-   * the result, or repeats the call.
+   * Records whether an effect happened. The next redrive or delivery then completes the message
+   * with the result, or repeats the call.
    *
    * @throws NotPossibleException if the effect is not unknown
    */
@@ -49,7 +50,10 @@ public final class EffectOperations {
         });
   }
 
-  /** Returns the epoch of an unknown effect. An expired claim is released first. */
+  /**
+   * Returns the epoch of an unknown effect. An effect that is still in progress although its
+   * worker's lease has expired is first marked as unknown.
+   */
   private long epochOfUnknown(Handle handle, EffectReport.Effect effect) {
     require(
         !effect.isClaimed(),

@@ -15,7 +15,10 @@ import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
-/** Reads effects outside the database. Takes no locks, so results can be outdated. */
+/**
+ * Reads the records of effects, which are handlers' calls to external services. Takes no locks, so
+ * results can be outdated.
+ */
 public final class EffectReport {
   private static final String COLUMNS =
       """
@@ -56,7 +59,7 @@ public final class EffectReport {
   /**
    * A stored effect. Immutable.
    *
-   * @param isClaimed whether it is in progress under an unexpired claim
+   * @param isClaimed whether the call is in progress, and the calling process still has its lease
    */
   public record Effect(
       EffectKey key,
@@ -123,7 +126,8 @@ public final class EffectReport {
   }
 
   /**
-   * Returns whether the effect has parked its group, and the workers' policy allows another call.
+   * Returns whether the effect has parked its group, and the workers' {@code --on-unknown-effect}
+   * policy allows another call.
    */
   public boolean mayCallAgain(Effect effect) {
     return jdbi.withHandle(handle -> mayCallAgain(handle, effect.group(), effect.key().dedupKey()));

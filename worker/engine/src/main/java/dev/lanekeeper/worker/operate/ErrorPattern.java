@@ -16,7 +16,10 @@ record ErrorPattern(String text) {
   /** The placeholder for a variable part. */
   static final String ANY = "*";
 
-  /** The pattern of a corrected head, whose recorded error belongs to the original payload. */
+  /**
+   * The pattern for a message whose payload an operator has corrected. Its recorded error belongs
+   * to the original payload.
+   */
   static final String CORRECTED = "corrected, and not processed since";
 
   private static final int MAX_LENGTH = 300;
@@ -53,7 +56,10 @@ record ErrorPattern(String text) {
   private static final Pattern H2_VIOLATION =
       Pattern.compile("(violation: \"[\\w.]+)(?:[^\"]|\"\")*+\"");
 
-  /** Returns the pattern of a group's head. Its text is empty if the head has no error. */
+  /**
+   * Returns the pattern of the held message that blocks a group. Its text is empty if that message
+   * has no error.
+   */
   static ErrorPattern of(BlockedGroup group) {
     if (group.isCorrected()) {
       return new ErrorPattern(CORRECTED);
@@ -73,7 +79,7 @@ record ErrorPattern(String text) {
         text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH) + "…");
   }
 
-  /** Masks the variable parts between the significant ones. */
+  /** Masks the variable parts of a text, but keeps HTTP statuses and constraint names. */
   private static String mask(String text, Pattern ownName) {
     StringBuilder masked = new StringBuilder();
     Matcher significant = SIGNIFICANT.matcher(text);

@@ -11,9 +11,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Selects groups by the error of their head, for both commands and console. A text that equals the
- * {@link ErrorPattern} of some groups selects exactly those. Any other text selects the groups
- * whose error contains it. Each topic and state is considered separately. Not thread-safe.
+ * Selects groups by the error of the message that blocks them, for both the commands and the
+ * console. A search text that equals the {@link ErrorPattern} (the error with ids and numbers
+ * masked) of some groups selects exactly those. Any other text selects the groups whose error
+ * contains it. Each topic and state is considered separately. Not thread-safe.
  */
 final class ErrorSelection {
   private final Optional<String> text;
@@ -54,8 +55,9 @@ final class ErrorSelection {
   }
 
   /**
-   * Records whether the search text equals the error pattern of a cause. Groups outside the
-   * searched period thus also decide whether the text is matched exactly or as a substring.
+   * Records whether the search text equals the error pattern of a cause, which summarizes all
+   * groups with the same error. If a search covers only a time range, groups outside that range
+   * thus also determine whether the text is matched exactly or as a substring.
    */
   void addCause(BlockedGroups.Cause cause) {
     if (text.equals(Optional.of(cause.error()))) {

@@ -24,7 +24,10 @@ public final class Gaps {
     this.gaps = List.copyOf(gaps);
   }
 
-  /** Finds the gaps between the last settled number and the sorted numbers of held messages. */
+  /**
+   * Finds the gaps between the group's last processed sequence number and the sorted numbers of
+   * held messages.
+   */
   static Gaps between(long lastSettled, List<Long> held) {
     List<Gap> gaps = new ArrayList<>();
     long previous = lastSettled;
@@ -37,7 +40,7 @@ public final class Gaps {
     return new Gaps(gaps);
   }
 
-  /** Returns the first gap, which is the one that {@code skip-head} skips. */
+  /** Returns the first gap, which is the one that the {@code skip-head} command skips. */
   public Gaps first() {
     return new Gaps(gaps.stream().limit(1).toList());
   }

@@ -48,7 +48,8 @@ public final class GroupOperations {
 
   /**
    * Pauses a group, so that its new messages are held. The group need not exist yet. A parked group
-   * is excluded from redrives while it is paused, and workers retry its head when it is resumed.
+   * is excluded from redrives while it is paused, and workers retry its head (the held message that
+   * blocks it) when it is resumed.
    *
    * @throws NotPossibleException if the group is paused or has ended
    */
@@ -104,7 +105,8 @@ public final class GroupOperations {
    * Workers then process the remaining held messages.
    *
    * @return a description of the skipped messages
-   * @throws NotPossibleException if the group is not parked, or a call for its head may be running
+   * @throws NotPossibleException if the group is not parked, or an external call for its head may
+   *     be running
    */
   public String skipHead(GroupKey key, Operator operator) {
     return jdbi.inTransaction(handle -> skipHead(handle, key, operator));
@@ -157,7 +159,8 @@ public final class GroupOperations {
         message.lastError());
     actions.record(handle, key, Action.SKIP_HEAD, operator, 1);
     String skipped = "the head " + message.dedupKey() + " is a dead letter now";
-    // A misrouted or conflicting message does not advance the sequence of this group.
+    // A message that belongs to another group or is a conflict does not advance the sequence of
+    // this group.
     boolean ofThisGroup =
         message.reason() != Reason.MISROUTED && message.reason() != Reason.CONFLICT;
     if (ofThisGroup) {
@@ -185,7 +188,7 @@ public final class GroupOperations {
    *
    * @return the original head
    * @throws NotPossibleException if the group is not parked, is parked for a conflict or a gap, or
-   *     the head's effect may have happened
+   *     an external call for the head may have taken effect
    */
   public HeldMessage replaceHead(GroupKey key, Payload payload, Operator operator) {
     return jdbi.inTransaction(handle -> replaceHead(handle, key, payload, operator));

@@ -100,11 +100,12 @@ public final class GroupReport {
    * A group with its stored messages and latest actions. Immutable.
    *
    * @param deferred the number of deferred messages
-   * @param firstMessage the head, with its payload
+   * @param firstMessage the head (the held message that blocks the group), with its payload
    * @param originalPayload the payload with which the head arrived, if it was corrected
-   * @param hint settings that can read the head, if it is undecodable
-   * @param contradicted the settled content with which the head conflicts
-   * @param mayCallAgain whether the head has an unknown effect that the workers may repeat
+   * @param hint suggested settings for decoding the head, if it is undecodable
+   * @param contradicted the content in the inbox with which the head conflicts
+   * @param mayCallAgain whether the head made an external call with an unknown outcome, which the
+   *     workers may repeat
    */
   public record Detail(
       Group group,
@@ -209,7 +210,7 @@ public final class GroupReport {
   }
 
   private static Optional<ProducerHints.Hint> hint(Handle handle, GroupKey key, HeldMessage head) {
-    // The hints choose a dedup key, so they do not help with other errors.
+    // Hints suggest a value for --dedup-key, so they do not help with other errors.
     boolean needsOtherRules =
         !head.hasKeys() && head.lastError().orElse("").contains("--dedup-key");
     return needsOtherRules

@@ -11,8 +11,9 @@ import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Checks whether the effect of a group's head allows changing that head. The caller holds the
- * group's row lock, which excludes new claims. Thread-safe.
+ * Checks whether a group's head (the held message that blocks it) may be changed, given the state
+ * of its effect (its call to an external service). The caller holds the group's row lock, which
+ * keeps workers from starting a new call. Thread-safe.
  */
 final class HeadEffectCheck {
   private final Effects effects = new Effects();
@@ -24,9 +25,9 @@ final class HeadEffectCheck {
 
   /**
    * Requires that no call is running. Otherwise later messages could overtake the head, or a new
-   * payload could be settled with the old call's result.
+   * payload could be committed with the old call's result.
    *
-   * @throws NotPossibleException if the head's effect is claimed
+   * @throws NotPossibleException if a process holds the lease for the head's call
    */
   void requireUnclaimed(Handle handle, GroupKey group, DedupKey head) {
     EffectKey key = keyOf(group, head);

@@ -11,7 +11,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A held message, a dead letter or a replaced original, without its payload. Immutable.
+ * A held message, a dead letter or the original of a message that an operator replaced, without its
+ * payload. Immutable.
  *
  * @param status {@code held}, {@code dead}, or {@code history} for a replaced original
  * @param isCorrected whether its payload was replaced and not processed since

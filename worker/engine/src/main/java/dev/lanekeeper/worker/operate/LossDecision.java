@@ -1,6 +1,9 @@
 package dev.lanekeeper.worker.operate;
 
-/** What an operator declares about lost commits when resuming a consumer group. */
+/**
+ * An operator's decision, when resuming a consumer group, about commits that the database lost in a
+ * restore or failover.
+ */
 public enum LossDecision {
   /** No decision was given, so a consumer group with lost commits stays paused. */
   NONE,

@@ -24,11 +24,11 @@ import org.jdbi.v3.core.Jdbi;
 
 /**
  * Finds messages by their group, event id, RocketMQ key or RocketMQ message id. It uses every index
- * that the inbox has, and compares the newest rows one by one. The result states the time range of
- * those rows. Thread-safe.
+ * that the inbox has, and also scans the newest rows. The result states the time range of those
+ * rows. Thread-safe.
  */
 public final class MessageSearch {
-  /** The number of rows per table that a search compares if the caller sets no period. */
+  /** The number of rows per table that a search scans if the caller sets no period. */
   static final int DEFAULT_SCANNED_ROWS = 20_000;
 
   private static final int MAX_COPIES = 20;
@@ -46,8 +46,9 @@ public final class MessageSearch {
    * What to search for. Immutable.
    *
    * @param text a complete name or id
-   * @param period how far to look back from {@code until}; empty for as far as is quick
-   * @param until the latest time at which a message was settled or held; empty for now
+   * @param period how far to look back from {@code until}; if empty, the scan is limited to {@link
+   *     #DEFAULT_SCANNED_ROWS} rows
+   * @param until the latest time at which a message was stored; empty for now
    */
   public record Criteria(
       String text, Optional<Duration> period, Optional<Instant> until, int limit) {}
@@ -62,7 +63,7 @@ public final class MessageSearch {
   public record Result(List<FoundMessage> messages, boolean hasMore, Optional<String> limitation) {}
 
   /**
-   * Searches some consumer groups.
+   * Searches the given consumer groups.
    *
    * @throws NotPossibleException if the text cannot be an id
    */
@@ -119,7 +120,10 @@ public final class MessageSearch {
         until);
   }
 
-  /** Sorts messages. A dead letter has two rows, of which the held one has the error. */
+  /**
+   * Sorts messages, newest first. A dead letter is found both in the inbox and in the table of held
+   * messages; only the latter row is kept, because it has the error.
+   */
   private static List<FoundMessage> merge(Collection<FoundMessage> found) {
     Set<List<Object>> held =
         found.stream()

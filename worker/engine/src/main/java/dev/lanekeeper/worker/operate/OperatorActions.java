@@ -57,7 +57,7 @@ public final class OperatorActions {
    * Records an action in the transaction that performs it.
    *
    * @param messages the number of affected messages
-   * @return the number of the new row
+   * @return the serial number of the action
    */
   public long record(Handle handle, GroupKey key, Action action, Operator operator, int messages) {
     return Columns.bindGroup(handle.createUpdate(RECORD), key)

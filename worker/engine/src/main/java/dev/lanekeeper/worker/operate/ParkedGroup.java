@@ -11,8 +11,8 @@ import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
 /**
- * A parked group and its head. Immutable, and valid only while the transaction holds the group's
- * row lock.
+ * A parked group and its head, the held message that blocks it. Immutable, and valid only while the
+ * transaction holds the group's row lock.
  */
 record ParkedGroup(MessageGroup group, HeldRow head) {
   private static final MessageGroups GROUPS = new MessageGroups();
@@ -21,7 +21,7 @@ record ParkedGroup(MessageGroup group, HeldRow head) {
   /**
    * Locks a group until the transaction ends.
    *
-   * @throws NotPossibleException when it is unknown or not parked, or holds no message
+   * @throws NotPossibleException if the group is unknown or not parked, or holds no message
    */
   static ParkedGroup lock(Handle handle, GroupKey key, CommandHints commands) {
     MessageGroup group = lockKnown(handle, key);
@@ -43,7 +43,7 @@ record ParkedGroup(MessageGroup group, HeldRow head) {
   /**
    * Locks a group in any state.
    *
-   * @throws NotPossibleException when it was never seen
+   * @throws NotPossibleException if the group is unknown
    */
   static MessageGroup lockKnown(Handle handle, GroupKey key) {
     NotPossibleException.unless(

@@ -6,10 +6,13 @@ import dev.lanekeeper.worker.store.HeldMessage;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
 
-/** A corrected payload. Callers must not modify the array. */
+/**
+ * A payload with which an operator replaces that of a held message. Callers must not modify the
+ * array.
+ */
 public record Payload(byte[] body) {
 
-  /** Returns the fingerprint that the message would have with this payload. */
+  /** Returns the content hash that the message would have with this payload. */
   String fingerprint(HeldMessage message) {
     return message.keys().format().fingerprint(message.raw().withBody(body));
   }

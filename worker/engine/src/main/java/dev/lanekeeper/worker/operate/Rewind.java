@@ -24,7 +24,8 @@ import org.jdbi.v3.core.Jdbi;
 
 /**
  * Resets broker offsets, so that a database that has lost commits receives their messages again.
- * The inbox skips duplicates. Not thread-safe.
+ * The inbox skips duplicates. A queue's checkpoint is the offset up to which the database has
+ * recorded its messages. Not thread-safe.
  */
 public final class Rewind {
 
@@ -60,7 +61,8 @@ public final class Rewind {
   /**
    * The planned reset of all queues. Immutable.
    *
-   * @param retentionWarning present if the inbox may have forgotten messages that are redelivered
+   * @param retentionWarning present if retention may have deleted the inbox rows of messages that
+   *     will be redelivered
    */
   public record Plan(List<Step> steps, Optional<String> retentionWarning) {
 
@@ -74,7 +76,7 @@ public final class Rewind {
   }
 
   /**
-   * Plans the redelivery of all messages that the broker has stored since a time.
+   * Plans the redelivery of all messages that the broker has stored since the given time.
    *
    * @throws IOException if a broker is missing, is unavailable or refuses the call
    */
@@ -164,7 +166,8 @@ public final class Rewind {
   }
 
   /**
-   * Resets the consumer group. If every queue returns to its checkpoint, a recorded loss ends.
+   * Resets the offsets as planned. If every queue returns to its checkpoint, a recorded loss of
+   * commits is marked as resolved.
    *
    * @param force whether the plan may go back further than the inbox retention
    * @throws NotPossibleException if a worker is still processing messages, or force is needed
@@ -174,7 +177,7 @@ public final class Rewind {
     run(plan, operator, force, handle -> {});
   }
 
-  /** Resets the consumer group, and runs further statements in the transaction that records it. */
+  /** Resets the offsets, and runs further statements in the transaction that records the reset. */
   void run(Plan plan, Operator operator, boolean force, Consumer<Handle> finish)
       throws IOException {
     NotPossibleException.unless(
@@ -207,7 +210,10 @@ public final class Rewind {
         });
   }
 
-  /** Returns whether the database has lost commits that are neither rewound nor accepted. */
+  /**
+   * Returns whether the database has lost commits and the loss has been neither resolved by a reset
+   * nor accepted by an operator.
+   */
   public boolean hasOpenLoss() {
     return jdbi.inTransaction(handle -> new CommitLosses(consumerGroup).find(handle, topic))
         .isPresent();

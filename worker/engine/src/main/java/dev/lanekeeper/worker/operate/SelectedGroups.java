@@ -12,7 +12,7 @@ import org.jdbi.v3.core.Jdbi;
 
 /**
  * Applies one change to many selected groups, each in its own transaction. A group that has changed
- * since the selection is skipped, because it may have another head. Thread-safe.
+ * since the selection is skipped, because a different message may now be blocking it. Thread-safe.
  */
 public final class SelectedGroups {
   public static final String CHANGED_SINCE_SELECTION =

@@ -10,7 +10,7 @@ import org.jdbi.v3.core.Handle;
 /**
  * The content of a message in the inbox. Immutable.
  *
- * @param text empty if only the fingerprint is stored
+ * @param text empty if only a hash of the content is stored
  */
 public record SettledContent(String fingerprint, Optional<String> text) {
   private static final String CONTENT =

@@ -10,7 +10,7 @@ import org.jdbi.v3.core.Jdbi;
  * A blocked group and its waiting time. Immutable.
  *
  * @param waited the age of its oldest held message, by the database's clock
- * @param attempts the attempts of its head
+ * @param attempts the number of attempts on its head, the held message that blocks it
  * @param held the number of held messages, including the head
  */
 public record SlowestHeld(
@@ -38,7 +38,7 @@ public record SlowestHeld(
        fetch first :limit rows only
       """;
 
-  /** Returns the groups whose messages are held longest, the longest first. */
+  /** Returns the groups whose messages have been held longest, the longest first. */
   public static List<SlowestHeld> read(Jdbi jdbi, String consumerGroup, int limit) {
     return jdbi.withHandle(
         handle ->

@@ -22,8 +22,8 @@ public final class Timeline {
 
   /**
    * Arrivals come from the inbox and from held messages; a message in both counts once. The stored
-   * original of a corrected message is a copy, not an arrival. Within a transaction, {@code place}
-   * orders causes before their results.
+   * original of a corrected message is a copy, not an arrival. Within a transaction, the column
+   * {@code place} sorts causes before their results.
    */
   private static final String OF_GROUP =
       """
@@ -151,7 +151,10 @@ public final class Timeline {
         .list();
   }
 
-  /** Returns the groups with the most repeats recently, by the database's clock. */
+  /**
+   * Returns the groups with the most duplicates, conflicts and retries in a recent period, by the
+   * database's clock.
+   */
   public List<Repeats> repeats(Handle handle, String consumerGroup, Duration since, int limit) {
     return handle
         .createQuery(REPEATS)

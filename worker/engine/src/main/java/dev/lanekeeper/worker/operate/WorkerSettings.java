@@ -11,13 +11,15 @@ import java.util.stream.Stream;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * Records the handlers and the effect policy of a consumer group's workers, for operators'
- * commands. Thread-safe.
+ * Records the handlers and the {@code --on-unknown-effect} policy of a consumer group's workers,
+ * for operators' commands. The policy decides whether an external call with an unknown outcome is
+ * repeated. Thread-safe.
  */
 public final class WorkerSettings {
   /**
-   * An SQL condition on the row {@code held}: the workers' policy allows repeating its call. Under
-   * {@code auto} the handler decides, and its refusal is the last error of the message.
+   * An SQL condition that is true if the policy allows repeating the call of the held message with
+   * the alias {@code held}. Under {@code auto} the handler decides, and its refusal is the last
+   * error of the message.
    */
   public static final String MAY_CALL_AGAIN =
       """
@@ -57,7 +59,10 @@ public final class WorkerSettings {
       on conflict do nothing
       """;
 
-  /** Earlier versions recorded their handlers only in their own rows, separated by commas. */
+  /**
+   * Selects the handler names. Earlier versions recorded them only in the {@code worker} table,
+   * separated by commas.
+   */
   private static final String HANDLERS =
       """
       select name from consumer_handler where consumer_group = :consumer_group

@@ -8,8 +8,9 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 
 /**
- * Tracks how far this process has settled the latest ordered batch of each queue. The messages of a
- * batch may settle in any order. Thread-safe.
+ * Tracks which messages are settled (have a committed result) in the latest ordered batch that this
+ * process received from each queue. The messages of a batch may be settled in any order.
+ * Thread-safe.
  */
 final class BatchProgress {
   private final Map<QueueKey, Batch> batches = new HashMap<>();

@@ -4,9 +4,15 @@ import dev.lanekeeper.worker.store.QueueKey;
 import dev.lanekeeper.worker.store.UnorderedMessages.Entry;
 import java.util.List;
 
-/** Observes unordered deliveries. Implementations are thread-safe. */
+/**
+ * Observes batches that the broker delivers without its ordering guarantee. Implementations are
+ * thread-safe.
+ */
 public interface OrderListener {
-  /** Called when the broker has delivered a batch without locking its queues. */
+  /**
+   * Called when the broker has delivered a batch without locking its queues, so that later messages
+   * can overtake it.
+   */
   void deliveredUnordered(List<Entry> batch);
 
   /** Called after each failed attempt to store such a batch. */

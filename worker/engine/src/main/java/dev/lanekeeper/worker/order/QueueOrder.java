@@ -24,16 +24,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores unordered deliveries, and keeps ordered ones from overtaking them. {@link UnorderedReplay}
- * applies the stored messages.
+ * Stores unordered deliveries (messages that the broker delivered without its ordering guarantee),
+ * and keeps ordered ones from overtaking them. {@link UnorderedReplay} applies the stored messages.
  *
- * <p>An ordered batch that continues this worker's previous one costs no statement. After a jump in
- * the offsets, one query checks whether the skipped messages were delivered unordered. Thread-safe.
+ * <p>An ordered batch that continues this worker's previous one needs no database access. After a
+ * jump in the offsets, one query checks whether the skipped messages were delivered unordered.
+ * Thread-safe.
  */
 public final class QueueOrder {
   private static final Logger log = LoggerFactory.getLogger(QueueOrder.class);
 
-  /** With more stored messages, receive calls wait, so that the backlog stays in the broker. */
+  /**
+   * Above this number of stored messages, receive calls wait, so that the backlog stays in the
+   * broker.
+   */
   static final int MAX_STORED = 256;
 
   private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
@@ -60,7 +64,7 @@ public final class QueueOrder {
   }
 
   /**
-   * Checks an ordered batch.
+   * Admits the messages of an ordered batch, unless they could overtake unordered deliveries.
    *
    * @return the queues whose messages must be delivered again later; the others may be processed
    */
@@ -108,7 +112,7 @@ public final class QueueOrder {
         nextOffset = Math.max(nextOffset, position.nextOffset());
       }
     }
-    // If the batch skips offsets, another worker has normally settled them. After a recent
+    // If the batch skips offsets, another worker has normally processed them. After a recent
     // unordered delivery, that worker may instead be about to store the skipped messages, so this
     // batch must wait.
     return offset <= nextOffset || recorded.stream().noneMatch(Position::recentlyUnordered);
@@ -168,7 +172,10 @@ public final class QueueOrder {
     return unstoredBatches.get() > 0;
   }
 
-  /** Writes the positions that this worker has changed since the last call. */
+  /**
+   * Writes the position (the next expected offset) of each queue that this worker has advanced
+   * since the last call.
+   */
   public void publish() {
     Map<QueueKey, Long> changed = new TreeMap<>(LOCK_ORDER);
     settled.queues().forEach(queue -> changed.put(queue, settled.nextOffset(queue)));

@@ -23,10 +23,11 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * Submits stored unordered deliveries to their lanes in the order of their offsets, and removes
- * them when they are settled. Pauses the consumer group if an offset stays missing, or if a stored
- * message was overtaken. A run never waits for a handler. One thread runs it every {@link
- * #INTERVAL}.
+ * Restores the order of messages that were stored because the broker delivered them without its
+ * ordering guarantee. Submits them to their lanes in the order of their offsets, and removes them
+ * once they are settled, that is, once their results are committed. Pauses the consumer group if an
+ * offset stays missing, or if a stored message was overtaken. A run never waits for a handler. One
+ * thread runs it every {@link #INTERVAL}.
  */
 public final class UnorderedReplay implements Runnable {
   public static final Duration INTERVAL = Duration.ofMillis(100);
@@ -34,7 +35,10 @@ public final class UnorderedReplay implements Runnable {
   /** How often the database is polled while no stored message is ready. */
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-  /** The time that other workers get to publish their positions and to store their batches. */
+  /**
+   * The time that other workers get to publish their positions (the next expected offset of each
+   * queue) and to store their batches.
+   */
   private static final Duration GRACE_PERIOD = Duration.ofSeconds(2);
 
   private static final Duration MAX_INTERRUPTION = Duration.ofSeconds(10);
@@ -90,8 +94,8 @@ public final class UnorderedReplay implements Runnable {
   @Override
   public void run() {
     if (hasElapsed(MAX_INTERRUPTION, lastPoll)) {
-      // Restart the gap timeouts, because missing messages could not arrive during the pause or
-      // outage that interrupted polling.
+      // Restart the timeouts for missing offsets, because missing messages could not arrive during
+      // the pause or outage that interrupted polling.
       waits.clear();
     }
     if (lanes.isHalted()) {

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Records attempts in the database (ops/adr/0003). An attempt is recorded before it starts if a
- * crash may have happened, counted when it fails, and released if the environment caused the
- * failure. Thread-safe.
+ * crash may have happened, counted when it fails, and released (taken back, so that it does not
+ * count) if the environment caused the failure, as in a database outage. Thread-safe.
  */
 final class AttemptRecorder {
   private static final Duration RECHECK_INTERVAL = Duration.ofMillis(50);
@@ -34,9 +34,9 @@ final class AttemptRecorder {
   private final String self;
 
   /**
-   * The running message that is suspected of a crash, because its recorded attempt never ended.
-   * Suspects run one at a time, so that a second crash costs only the guilty message an attempt. No
-   * guarantee depends on this field.
+   * The running message that is suspected of having crashed a worker, because its recorded attempt
+   * never ended. Suspects run one at a time, so that a second crash costs only the guilty message
+   * an attempt. No guarantee depends on this field.
    */
   private final AtomicReference<@Nullable ProcessingState> suspect = new AtomicReference<>();
 
@@ -59,7 +59,7 @@ final class AttemptRecorder {
   }
 
   /**
-   * Records the attempt that is about to start on a message that is next.
+   * Records the attempt that is about to start on a message that is next in its group.
    *
    * @param group the group's locked row
    * @return an outcome if the attempt must not start; empty if it may start after the commit
@@ -84,8 +84,8 @@ final class AttemptRecorder {
     if (!candidate.getsOneAttempt()) {
       if (failures.isExhaustedAfter(before)) {
         state.begin(before);
-        // Record a completed effect before choosing the reason, which would otherwise report the
-        // effect as unknown.
+        // Record a completed external call before choosing the reason for giving up, which would
+        // otherwise report the call's outcome as unknown.
         effects.keep(handle, state.effect());
         Reason reason = effects.reason(handle, candidate.incoming(), Reason.ATTEMPTS);
         String error = state.lastError().orElseGet(() -> unfinishedAttemptError(known));
@@ -159,8 +159,8 @@ final class AttemptRecorder {
   }
 
   /**
-   * Schedules the writes for a message that leaves this process unsettled: the release of its
-   * unused attempt, and the record of an effect that has happened.
+   * Schedules the writes for a message that leaves this process without a committed result: the
+   * release of its unused attempt, and the record of a completed external call.
    */
   void handBack(ProcessingState state) {
     state

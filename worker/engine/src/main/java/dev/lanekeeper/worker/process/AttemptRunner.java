@@ -19,9 +19,10 @@ import org.jdbi.v3.core.Jdbi;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes one attempt on a delivered, held or dead-lettered message. An effect outside the database
- * comes first, without a transaction. Then one transaction locks the group's row, decides, writes
- * the inbox row and runs the handler. Failures of the message or the database become outcomes.
+ * Makes one attempt on a delivered, held or dead-lettered message. The handler's external effect (a
+ * call to another service), if any, comes first, without a transaction. Then one transaction locks
+ * the group's row, checks that the message is new and next in its group, writes the inbox row and
+ * runs the handler. Failures of the message or the database are returned as an {@link Outcome}.
  * Thread-safe.
  */
 final class AttemptRunner {
@@ -65,7 +66,10 @@ final class AttemptRunner {
     this.faults = faults;
   }
 
-  /** Makes an attempt, and notifies the listeners if it settled the message. */
+  /**
+   * Makes an attempt, and notifies the listeners if it settled the message, that is, committed its
+   * fate.
+   */
   Outcome run(Candidate message, ProcessingState state) {
     Outcome outcome =
         spans == null

@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.process;
 
-/** Ends an attempt, because deferred messages of its group must be settled first. */
+/** Thrown to end an attempt if deferred messages of the same group must be processed first. */
 final class BehindDeferredException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

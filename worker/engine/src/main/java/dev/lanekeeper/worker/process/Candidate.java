@@ -30,13 +30,14 @@ interface Candidate {
     return false;
   }
 
-  /** Returns the fault point that follows the commit. */
+  /** Returns the step after the commit at which tests can inject a fault. */
   default Step settledStep() {
     return Step.COMMITTED;
   }
 
   /**
-   * Settles or skips the message if it is not next in its group.
+   * Settles the message (records its fate, such as duplicate or held) or skips it, if it is not
+   * next in its group.
    *
    * @return empty if it is next: its handler may run in this transaction
    */

@@ -10,9 +10,9 @@ import org.jdbi.v3.core.Jdbi;
 import org.jdbi.v3.core.JdbiException;
 
 /**
- * Distinguishes an unavailable database from a message that loses its own connection. MariaDB and
- * MySQL report an idle timeout, a long update and a large packet only by closing the connection.
- * Thread-safe.
+ * Distinguishes an unavailable database from a message whose processing causes its connection to be
+ * closed. MariaDB and MySQL report an idle timeout, a long update and a large packet only by
+ * closing the connection. Thread-safe.
  */
 final class ConnectionLosses {
   /** An upper estimate of what a statement contains besides the body. */
@@ -29,7 +29,8 @@ final class ConnectionLosses {
 
   /**
    * Returns a {@link LostConnectionException} if the failure is a lost connection and the database
-   * answers, otherwise the failure itself. Marks a message that is too large in its state.
+   * answers, otherwise the failure itself. If the message is too large for the database, records
+   * this in {@code state}.
    */
   Throwable explain(RawMessage message, ProcessingState state, Throwable failure) {
     boolean isLost =

@@ -33,7 +33,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Stores the messages that block a queue, and reads them back for the worker that has claimed their
- * group (ops/adr/0013). {@link MessageProcessor} settles them like delivered ones. Thread-safe.
+ * group (ops/adr/0013). A claim is an expiring, exclusive right to process a group's deferred
+ * messages. {@link MessageProcessor} settles them (commits their fates) like delivered ones.
+ * Thread-safe.
  */
 public final class Deferrals {
 
@@ -124,8 +126,8 @@ public final class Deferrals {
     List<DeferredCopy> copies =
         messages.add(
             handle, claims.consumerGroup(), requests.stream().map(this::toMessage).toList());
-    // Tell each message its row before the commit makes the row visible. A running attempt would
-    // otherwise mistake its own row for an earlier deferred message.
+    // Record each row in its message's state before the commit makes the row visible. A running
+    // attempt would otherwise mistake its own row for an earlier deferred message.
     for (int i = 0; i < copies.size(); i++) {
       requests.get(i).state().setDeferredCopy(copies.get(i));
     }
@@ -147,10 +149,10 @@ public final class Deferrals {
   }
 
   /**
-   * Claims a group and returns its next messages. Releases the claim if it has none.
+   * Claims a group and returns its next messages. Releases the claim if the group has no messages.
    *
-   * @param settled copies of settled messages. One remains in the table if its message committed
-   *     while it was being stored
+   * @param settled the rows of messages that are already settled. Such a row remains in the table
+   *     if its message committed while it was being stored
    * @return empty if another worker continues the group
    */
   public Optional<List<DeferredMessages.Row>> load(GroupKey key, Set<DeferredCopy> settled) {
@@ -205,7 +207,7 @@ public final class Deferrals {
         .anyMatch(known -> known.isSame(incoming));
   }
 
-  /** Records the time of a retry, for the case that another worker makes it. */
+  /** Records the time of a retry, in case another worker makes it. */
   public void postpone(GroupKey key, DeferredCopy copy, Outcome.TryAgain retry) {
     if (classifier.isOutage(retry.cause())) {
       return;
@@ -229,7 +231,10 @@ public final class Deferrals {
     MessageTransaction.run(jdbi, handle -> claims.release(handle, claims.list(handle).keySet()));
   }
 
-  /** Reads the backlog, from which the total limits are checked until the next call. */
+  /**
+   * Reads the backlog of deferred messages, against which the consumer group's limits are checked
+   * until the next call.
+   */
   public DeferredBacklog refresh() {
     String consumerGroup = claims.consumerGroup();
     backlog =

@@ -12,8 +12,10 @@ import java.util.stream.Stream;
  * The deferred messages of a consumer group at one moment. Immutable.
  *
  * @param groups the groups that have deferred messages, the one that has waited longest first
- * @param claims the claims of all workers
- * @param hasOlderWorker whether a worker may be running that does not know deferred messages
+ * @param claims the claims of all workers; a claim is an expiring, exclusive right to process a
+ *     group's deferred messages
+ * @param hasOlderWorker whether a worker may be running whose version does not support deferred
+ *     messages
  */
 public record DeferredBacklog(
     List<DeferredGroup> groups,

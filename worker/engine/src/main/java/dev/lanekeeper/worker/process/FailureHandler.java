@@ -52,7 +52,7 @@ final class FailureHandler {
     GIVE_UP
   }
 
-  /** Counts a settled message, as evidence that the database works. */
+  /** Counts a message whose result was committed, as evidence that the database works. */
   void settled() {
     settled.increment();
   }
@@ -102,7 +102,10 @@ final class FailureHandler {
     return kind;
   }
 
-  /** Keeps the count after a lock timeout: on MySQL, an abandoned update still holds its locks. */
+  /**
+   * Resets the message's count of consecutive timeouts, except after a lock timeout: on MySQL, an
+   * update abandoned by an earlier attempt still holds its locks.
+   */
   private void resetCutOffs(ProcessingState state, Throwable failure) {
     if (!classifier.isCausedBy(EnvironmentFailure.CONTENTION, failure)) {
       state.timeoutStreak().reset();
@@ -146,7 +149,10 @@ final class FailureHandler {
     return undecided(state, explainConnectionLoss(message, state, failure));
   }
 
-  /** Returns the retry after one of the worker's own statements failed. No attempt counts. */
+  /**
+   * Returns the retry after one of the worker's own statements failed. The failure does not count
+   * as an attempt.
+   */
   Outcome undecided(ProcessingState state, Throwable failure) {
     resetCutOffs(state, failure);
     listeners.notifyListeners(

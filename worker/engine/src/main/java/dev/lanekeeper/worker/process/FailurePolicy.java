@@ -6,8 +6,8 @@ import dev.lanekeeper.worker.store.Reason;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Settles messages that cannot be applied. A policy runs after the handler's rollback, in a new
- * transaction that has locked the group's row.
+ * Settles messages that cannot be applied, by storing them as held messages or dead letters. A
+ * policy runs after the handler's rollback, in a new transaction that has locked the group's row.
  */
 interface FailurePolicy {
 

@@ -21,9 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Parks groups whose gap stays open for too long. Only the time in which a worker was receiving
- * counts, since a missing message can come only then. After a change to a rule that allows gaps,
- * waiting groups continue instead. Thread-safe.
+ * Parks groups that have waited too long for a missing sequence number. Only the time in which a
+ * worker was receiving counts, since a missing message can come only then. If {@code
+ * --sequence-rule} was changed to allow gaps, waiting groups continue instead. Thread-safe.
  */
 public final class GapTimeout {
   private static final Logger log = LoggerFactory.getLogger(GapTimeout.class);
@@ -51,7 +51,10 @@ public final class GapTimeout {
     jdbi.useHandle(handle -> periods.confirm(handle, rules.consumerGroup()));
   }
 
-  /** Unparks the groups whose missing message has arrived, so that the workers drain them. */
+  /**
+   * Unparks the groups whose missing message has arrived, so that the workers process their held
+   * messages.
+   */
   public void resumeClosedGaps() {
     jdbi.withHandle(handle -> closedGaps.find(handle, rules.consumerGroup()))
         .forEach(key -> unlessLocked(key, this::resume));
@@ -70,7 +73,7 @@ public final class GapTimeout {
         });
   }
 
-  /** Parks every group that waits for longer than the timeout. */
+  /** Parks every group that has waited longer than the timeout. */
   public void parkOverdue() {
     jdbi.withHandle(this::overdue).forEach(key -> unlessLocked(key, this::park));
   }

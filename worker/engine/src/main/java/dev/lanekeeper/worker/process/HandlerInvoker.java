@@ -28,8 +28,8 @@ import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Invokes the handler: its call outside the database, if the message has such an effect, and its
- * work in the message's transaction. Thread-safe.
+ * Invokes the handler: first for the message's effect (a call to an external service), if it has
+ * one, and then for the work in the message's transaction. Thread-safe.
  */
 final class HandlerInvoker {
   private final Inbox inbox = new Inbox();
@@ -63,10 +63,11 @@ final class HandlerInvoker {
   }
 
   /**
-   * Commits a claim, then calls the external service without a transaction. Does nothing if the
-   * message has no effect, or if an earlier attempt of this process has made the call.
+   * Commits a claim, which reserves the call for this process, then calls the external service
+   * without a transaction. Does nothing if the message has no effect, or if an earlier attempt of
+   * this process has made the call.
    *
-   * @return the outcome, if the message is not next
+   * @return the outcome, if the message is not next in its group
    * @throws Exception what the handler threw
    */
   Optional<Outcome> callOutside(Candidate candidate, ProcessingState state) throws Exception {
@@ -114,7 +115,7 @@ final class HandlerInvoker {
         (handle, group) -> {
           if (message.settleUnlessNext(handle, group).isPresent()) {
             // The message is no longer next. Throwing rolls this transaction back, and the next
-            // attempt settles the message.
+            // attempt decides the message's fate.
             throw ClaimedEffectException.changed();
           }
           state.requireLease();
@@ -123,8 +124,9 @@ final class HandlerInvoker {
   }
 
   /**
-   * Runs the handler for messages whose inbox rows are written, and verifies the transaction. For a
-   * message whose effect outside the database has happened, the handler settles that effect.
+   * Runs the handler for messages whose inbox rows are written, and verifies that the handler has
+   * left the transaction intact. If a message's effect has happened, the handler receives the
+   * result of the call to record it.
    *
    * @throws Exception what the handler threw, or why the transaction cannot commit
    */
@@ -183,7 +185,8 @@ final class HandlerInvoker {
     if (result.isPresent()) {
       inbox.storeResult(handle, message, storable(result.get()));
     }
-    // A message that waited for the claim of its effect also has an attempt row.
+    // Delete the row that counts the attempts. A message that had to wait for the claim on its
+    // effect also has such a row.
     if (state.recorded().isPresent() || effect.isPresent()) {
       new Attempts(message).forget(handle);
     }

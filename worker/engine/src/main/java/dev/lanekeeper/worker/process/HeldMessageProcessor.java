@@ -25,10 +25,11 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * Processes held messages in order. A worker drains unblocked groups, with the same retries as for
- * delivered messages. An operator redrives parked groups: each message gets one attempt, and the
- * group stays parked until the transaction that applies its last held message, so that no new
- * message overtakes. Thread-safe, and safe next to other processes.
+ * Processes held messages in order. A worker drains groups that are no longer blocked: it processes
+ * their held messages with the same retries as for delivered messages. An operator redrives parked
+ * groups: each message gets one attempt, and the group stays parked until the transaction that
+ * applies its last held message, so that no new message overtakes the held ones. Thread-safe;
+ * several processes may also run it concurrently.
  */
 public final class HeldMessageProcessor {
   private final HeldMessages heldMessages = new HeldMessages();
@@ -89,7 +90,8 @@ public final class HeldMessageProcessor {
   /**
    * Makes one attempt on the next held message of an open or waiting group.
    *
-   * @param state the state of that message; use a new one after a message was settled
+   * @param state the state of that message; use a new one once a message is settled, that is, its
+   *     fate is committed
    */
   public Outcome drainNext(GroupKey key, ProcessingState state) {
     Optional<Held> next;
@@ -104,11 +106,12 @@ public final class HeldMessageProcessor {
   }
 
   /**
-   * Makes the one attempt on the next held message of a parked group.
+   * Makes a single attempt on the next held message of a parked group.
    *
    * @param author the operator's name
-   * @return settled; parked again, with the new reason; nothing if the group is not parked or not
-   *     any more; try again if the environment fails
+   * @return {@link Outcome.Parked} with the new reason if the message failed again, another {@link
+   *     Outcome.Settled} if it was processed, {@link Outcome.Nothing} if the group is not or no
+   *     longer parked, or {@link Outcome.TryAgain} after a failure such as a database outage
    */
   public Outcome redriveNext(GroupKey key, String author) {
     Optional<Held> next = next(key, Purpose.REDRIVE);
@@ -119,8 +122,9 @@ public final class HeldMessageProcessor {
   }
 
   /**
-   * Moves messages that are parked for lack of a group key into their groups. A worker calls this
-   * before it receives, so that new messages cannot overtake them.
+   * Moves messages that were held because their message group could not be determined into the
+   * groups that the current settings assign. A worker calls this before it receives, so that new
+   * messages cannot overtake them.
    */
   public void regroupParkedQueues() {
     rekeying.regroupParkedQueues(consumerGroup);
@@ -147,8 +151,8 @@ public final class HeldMessageProcessor {
   }
 
   /**
-   * Ends the parking of a group without a next message. Remaining messages wait for their
-   * predecessors.
+   * Unparks a group if none of its held messages is next in sequence. Remaining messages wait for
+   * their predecessors.
    */
   private Outcome unpark(GroupKey key, String author) {
     return lockedGroups.inTransaction(

@@ -29,8 +29,10 @@ import java.util.OptionalLong;
 import org.jdbi.v3.core.Handle;
 
 /**
- * The slow path of a message through the database: locks the group's row, looks up earlier records
- * of the message, checks the order, and settles messages that need no handler. Thread-safe.
+ * Takes a message through the full checks, as opposed to the shortcut for messages that are new and
+ * in order. Under the group's row lock, it looks up earlier records of the message, checks the
+ * order, and settles messages that need no handler. To settle a message is to record its fate.
+ * Thread-safe.
  */
 final class InboxTransaction {
   private final Inbox inbox = new Inbox();
@@ -48,7 +50,8 @@ final class InboxTransaction {
 
   /**
    * @param policy settles messages that cannot be applied
-   * @param deadLetter settles late messages, regardless of the policy
+   * @param deadLetter settles messages that arrive after their group has ended or moved past them,
+   *     regardless of the policy
    */
   InboxTransaction(
       LockedGroups groups,
@@ -102,7 +105,8 @@ final class InboxTransaction {
   }
 
   /**
-   * Settles the next held message if it is stale, of an ignored type, or overtaken.
+   * Settles the next held message if it is stale, of an ignored type, or was overtaken by a later
+   * message of its group.
    *
    * @param mayBeLate whether an operator has decided to apply it out of order
    * @return empty if its handler has to run
@@ -142,9 +146,9 @@ final class InboxTransaction {
   }
 
   /**
-   * Settles a stale message with its body. A newer version supersedes a rising one. In a
-   * consecutive sequence every event counts, so the message becomes a dead letter that an operator
-   * can replay.
+   * Settles a stale message and stores its body. If sequence numbers only have to rise, a newer
+   * version has superseded the message, so it is skipped. If they must be consecutive, every event
+   * counts, so the message becomes a dead letter that an operator can replay.
    */
   private Outcome stale(Handle handle, IncomingMessage message, MessageGroup group) {
     Fate fate = message.decoded().isIgnored() ? Fate.IGNORED : Fate.STALE;
@@ -226,7 +230,8 @@ final class InboxTransaction {
   /** Stores a message after the held messages of its group. */
   Outcome hold(Handle handle, IncomingMessage message, MessageGroup group, Reason reason) {
     GroupKey key = message.key();
-    // A full group must accept the message that it is parked for, or it could never continue.
+    // Even at its limit of held messages, a group must accept the missing message that it is
+    // parked for, or it could never continue.
     boolean closesGap =
         group.reason().equals(Optional.of(Reason.GAP.label()))
             && message.message().sequence().orElse(-1) == group.lastSequence() + 1;
@@ -235,8 +240,8 @@ final class InboxTransaction {
       throw new GroupFullException(key, group.heldCount());
     }
     if (group.heldCount() > 0 && !rules.sequences().isConsecutive()) {
-      // Messages that were held under the consecutive rule must stop waiting for missing numbers,
-      // or this message would overtake them.
+      // Messages that were held while --sequence-rule was still "consecutive" must stop waiting
+      // for missing numbers, or this message would overtake them.
       heldKeys.stopWaitingForGaps(handle, key);
     }
     int started = new Attempts(message.message()).read(handle).started();

@@ -71,12 +71,15 @@ final class LockedGroups {
     if (message.incoming().deferredPosition() == incoming.deferredPosition()) {
       throw new BehindDeferredException();
     }
-    // The message's deferred position changed during the query, which may have mistaken the
-    // message's own new row for a predecessor. Retry with the new position.
+    // The message's position among the deferred messages changed during the query, which may have
+    // mistaken the message's own new row for a predecessor. Retry with the new position.
     return lock(handle, message);
   }
 
-  /** Sets the group's last settled sequence. */
+  /**
+   * Sets the group's last sequence number that is settled, that is, whose message has a final
+   * result.
+   */
   void advance(Handle handle, GroupKey key, long lastSequence) {
     groups.advance(handle, key, lastSequence);
   }

@@ -59,7 +59,10 @@ public final class MessageProcessor {
     return new Delivered(decoded, state);
   }
 
-  /** Releases an unsettled message, which returns to the broker or stays held. */
+  /**
+   * Releases a message that this process has not finished. The message returns to the broker or
+   * stays held.
+   */
   public void handBack(ProcessingState state) {
     attempts.handBack(state);
   }
@@ -88,7 +91,7 @@ public final class MessageProcessor {
     public Optional<Outcome> settleUnlessNext(Handle handle, MessageGroup group) {
       if (state.isDeferred()
           && !deferred.contains(handle, incoming.key(), state.deferredCopy().orElseThrow())) {
-        // The deferred message's row is gone, so another worker has settled the message.
+        // The deferred message's row is gone, so another worker has processed the message.
         return Optional.of(new Outcome.Nothing());
       }
       Optional<Outcome> settled = transaction.settleUnlessNext(handle, incoming, group);

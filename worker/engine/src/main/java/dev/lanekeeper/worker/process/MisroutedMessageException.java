@@ -4,7 +4,7 @@ import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.worker.message.QueueGroup;
 
-/** The message's body belongs to another message group than the one it was sent under. */
+/** Thrown if a message was sent with a different message group from the one its body belongs to. */
 final class MisroutedMessageException extends RejectedMessageException {
   private static final long serialVersionUID = 1L;
 

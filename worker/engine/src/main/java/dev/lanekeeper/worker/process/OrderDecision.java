@@ -29,7 +29,7 @@ record OrderDecision(Order order, Optional<KnownMessage> known, Optional<Reason>
     DUPLICATE_IN_ORDER,
     /** The dedup key or sequence number is already recorded with different content. */
     CONFLICT,
-    /** The message is a new event, but its group has passed its sequence number. */
+    /** The message is a new event, but its group is already past its sequence number. */
     STALE,
     /** The message must wait for earlier messages of its group. */
     EARLY,
@@ -64,8 +64,8 @@ record OrderDecision(Order order, Optional<KnownMessage> known, Optional<Reason>
       if (!known.isSame(message)) {
         return known(Order.CONFLICT, known);
       }
-      // With rising sequences, a duplicate must not advance the group while messages are held,
-      // because held messages with lower numbers would become stale.
+      // If sequence numbers may have gaps, a duplicate must not advance the group while messages
+      // are held, because held messages with lower numbers would become stale.
       boolean advances = isNext && (sequences.isConsecutive() || group.heldCount() == 0);
       return known(advances ? Order.DUPLICATE_IN_ORDER : Order.DUPLICATE, known);
     }
@@ -73,8 +73,9 @@ record OrderDecision(Order order, Optional<KnownMessage> known, Optional<Reason>
       return known(Order.CONFLICT, held.get(0));
     }
     if (sequence.isPresent() && sequence.getAsLong() <= group.lastSequence()) {
-      // The group is past this number, but the inbox has no row for it. If the group has settled
-      // the number, the row was purged and the message is a duplicate. Otherwise it is stale.
+      // The group is past this number, but the inbox has no row for it. If the group has processed
+      // a message with this number, the row was purged and the message is a duplicate. Otherwise
+      // it is stale.
       Order order = sequences.isStale(group, sequence.getAsLong()) ? Order.STALE : Order.DUPLICATE;
       return new OrderDecision(order, Optional.empty(), Optional.empty());
     }

@@ -5,7 +5,7 @@ import dev.lanekeeper.worker.store.Reason;
 import java.time.Duration;
 import java.util.Optional;
 
-/** The result of one attempt on a message. */
+/** The result of one attempt on a message. A message is settled once its fate is committed. */
 public sealed interface Outcome {
 
   /** Returns whether the database has the message or its result, so that it may be acknowledged. */
@@ -13,7 +13,10 @@ public sealed interface Outcome {
     return this instanceof Settled || this instanceof Deferred;
   }
 
-  /** The message is not settled yet, but is stored, and its group continues from the database. */
+  /**
+   * The message is not settled yet, but is stored as a deferred message, and will be processed from
+   * the database.
+   */
   record Deferred() implements Outcome {}
 
   /** Deferred messages of the group must be settled first. */

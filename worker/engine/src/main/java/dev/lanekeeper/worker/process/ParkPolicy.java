@@ -30,7 +30,8 @@ final class ParkPolicy implements FailurePolicy {
   private final FaultPoints faults;
 
   /**
-   * @param deadLetter settles messages of groups that have ended, and must not open again
+   * @param deadLetter handles the messages of ended groups, because such groups must not be
+   *     reopened
    */
   ParkPolicy(
       LockedGroups groups,

@@ -39,8 +39,9 @@ final class PartialCommits {
   }
 
   /**
-   * Registers the attempts of a transaction that was rolled back without a successful verification.
-   * They remain registered until the database has answered, also through an outage.
+   * Registers the attempts of a transaction that was rolled back without proof that its handlers
+   * had not committed. They remain registered until the database has been checked for such a
+   * commit, even across an outage.
    */
   void suspect(List<Attempt> attempts, Throwable failure) {
     attempts.stream()
@@ -82,7 +83,10 @@ final class PartialCommits {
     attempts.forEach(attempt -> attempt.state().markPartlyApplied());
   }
 
-  /** Moves the group back before these messages, unless another worker has applied later ones. */
+  /**
+   * Resets the group's last sequence number to just before these messages, unless another worker
+   * has applied later ones.
+   */
   private void resetSequence(Handle handle, GroupKey key, List<Attempt> attempts) {
     LongSummaryStatistics sequences =
         attempts.stream()
@@ -101,7 +105,8 @@ final class PartialCommits {
     }
     MessageGroup group = groups.lock(handle, message.key());
     if (group.state() != GroupState.PAUSED) {
-      // The commit may have ended the group, and a redriven group is parked for an older reason.
+      // Treat the group as open, so that it is parked with the new reason. The handler's commit
+      // may have ended it, and during a redrive it is still parked for an older reason.
       group =
           new MessageGroup(
               GroupState.OPEN,

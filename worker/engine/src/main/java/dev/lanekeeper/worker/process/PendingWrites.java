@@ -8,8 +8,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Corrections that must reach the database even after their message has left this process, such as
- * the release of an unused attempt. They are repeated until they succeed, so that an outage costs
- * no message an attempt. Every write must be idempotent. Thread-safe.
+ * taking back an attempt that was recorded but must not count. They are repeated until they
+ * succeed, so that an outage does not use up a message's attempts. Every write must be idempotent.
+ * Thread-safe.
  */
 public final class PendingWrites {
   private static final Logger log = LoggerFactory.getLogger(PendingWrites.class);

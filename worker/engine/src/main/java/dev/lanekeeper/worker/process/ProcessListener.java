@@ -21,7 +21,8 @@ public interface ProcessListener extends EffectListener {
   default void settled(RawMessage raw, int attempt, Outcome.Settled outcome) {}
 
   /**
-   * Called after a message was committed as the head of a parked group or as a dead letter.
+   * Called after a message was committed as the held message that blocks a parked group, or as a
+   * dead letter.
    *
    * @param attempts how often the handler was started
    * @param error the error text, with the handler's exception message in the first line
@@ -55,7 +56,10 @@ public interface ProcessListener extends EffectListener {
    */
   default void resent(Message message) {}
 
-  /** Called after an overtaken message was applied, or has parked its group. */
+  /**
+   * Called after a message that a later one of its group had overtaken was applied, or has parked
+   * its group.
+   */
   default void reordered(Message message, String explanation) {}
 
   /** Called when the handler failed while it received the stored result of a duplicate. */

@@ -24,12 +24,12 @@ import org.jdbi.v3.core.Jdbi;
  *
  * @param processor processes messages that the broker delivers
  * @param shared applies several messages in one transaction
- * @param heldMessages drains and redrives held messages
+ * @param heldMessages processes held messages when their group is unblocked or redriven
  * @param deferrals stores and loads deferred messages
  * @param watchdog detects handlers that hang
  * @param deadLetters replays dead letters for operators
  * @param gapTimeout parks groups that wait too long
- * @param pendingWrites corrections that wait for the database
+ * @param pendingWrites writes that are retried until the database accepts them
  */
 public record Processing(
     MessageProcessor processor,
@@ -61,7 +61,7 @@ public record Processing(
       Duration gapTimeout,
       InboxBody inboxBody) {}
 
-  /** Creates the components without fault points and traces. */
+  /** Creates the components without fault injection and tracing. */
   public static Processing of(
       Jdbi jdbi,
       Dialect dialect,

@@ -80,7 +80,10 @@ public final class ProcessingState {
     return deferred || hasLease.getAsBoolean();
   }
 
-  /** Returns the message's row among the deferred ones, which may not be committed yet. */
+  /**
+   * Returns the deferred copy: the message's row in the table of deferred messages, which may not
+   * be committed yet.
+   */
   public Optional<DeferredCopy> deferredCopy() {
     return Optional.ofNullable(deferredCopy);
   }
@@ -104,7 +107,9 @@ public final class ProcessingState {
     return deferred;
   }
 
-  /** Sets the slot in which the next attempt runs. */
+  /**
+   * Sets the slot (the thread and its share of the connection pool) in which the next attempt runs.
+   */
   public void runIn(HandlerSlot next) {
     slot = next;
   }
@@ -126,7 +131,10 @@ public final class ProcessingState {
     }
   }
 
-  /** Returns whether the environment caused the last failure. */
+  /**
+   * Returns whether the last failure was caused by the environment, such as an unavailable
+   * database, rather than by the message.
+   */
   public boolean waitsForEnvironment() {
     return environmentFailures > 0;
   }
@@ -148,7 +156,10 @@ public final class ProcessingState {
     excludedFromSharing = true;
   }
 
-  /** Records that the fast path refused the message, so that later attempts skip it. */
+  /**
+   * Records that the message did not qualify for the fast path, the database shortcut for messages
+   * that are new and next in their group. Later attempts skip that path.
+   */
   void refuse() {
     refused = true;
   }
@@ -246,7 +257,7 @@ public final class ProcessingState {
     recorded = null;
   }
 
-  /** Returns the message's effect outside the database, if it has happened. */
+  /** Returns the message's effect (its call to an external service), if it has happened. */
   Optional<EffectResult> effect() {
     return Optional.ofNullable(effect);
   }
@@ -261,7 +272,7 @@ public final class ProcessingState {
     effect = result;
   }
 
-  /** Discards the result of the effect, because another process has taken over its claim. */
+  /** Discards the result of the effect, because another process has taken over the call. */
   void forgetEffect() {
     effect = null;
   }

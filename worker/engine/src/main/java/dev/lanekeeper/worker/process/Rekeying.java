@@ -21,8 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives keys to held messages that had none, once the rules can read them. A message that waited in
- * the group of its queue moves to its own group, where the workers process it. Each message takes
+ * Assigns keys (message group, dedup key and sequence number) to held messages that had none, once
+ * changed settings make the keys readable. A message without a group waits in a group named after
+ * its queue. From there it moves to its own group, where the workers process it. Each message takes
  * one transaction, in the order of arrival, so another process can continue after a crash.
  * Thread-safe.
  */
@@ -44,7 +45,10 @@ final class Rekeying {
     this.transaction = transaction;
   }
 
-  /** Rekeys each parked queue whose first message now belongs to another group. */
+  /**
+   * Rekeys each parked group that is named after a queue and whose first message now belongs to
+   * another group.
+   */
   void regroupParkedQueues(String consumerGroup) {
     for (GroupKey key : jdbi.withHandle(handle -> heldKeys.parkedQueues(handle, consumerGroup))) {
       try {
@@ -63,8 +67,8 @@ final class Rekeying {
    * @return whether the group's held messages may have changed
    */
   boolean rekey(GroupKey key, HeldRow head) {
-    // A handler that derives the group from the body rejects every message that is grouped by its
-    // queue as misrouted. Such messages need a group key although they could be decoded.
+    // A handler that derives the group from the body rejects every message in a queue's group as
+    // being in the wrong group. Such messages need a group key although they could be decoded.
     boolean lacksGroupKeys =
         head.message().raw().isGroupedByQueue()
             && jdbi.withHandle(handle -> groupRows.read(handle, key))

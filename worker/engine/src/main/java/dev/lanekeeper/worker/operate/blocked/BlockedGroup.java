@@ -10,7 +10,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * A blocked group with the error of its head. Immutable.
+ * A waiting, parked or paused group with the error of its head, the held message that blocks it.
+ * Immutable.
  *
  * @param reason the reason for its state; empty for a waiting group
  * @param changedAt the time at which it entered that state
@@ -28,7 +29,7 @@ public record BlockedGroup(
     Optional<String> error,
     boolean isCorrected) {
 
-  /** The reason of a parked group whose redrive has settled some of its messages, but not all. */
+  /** The reason of a parked group whose redrive has processed some of its messages, but not all. */
   public static final String UNFINISHED_REDRIVE = "unfinished redrive";
 
   /** Identifies a held message, its payload and its latest attempt. Immutable. */

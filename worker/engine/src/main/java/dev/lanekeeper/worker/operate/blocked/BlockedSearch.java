@@ -76,8 +76,9 @@ public final class BlockedSearch {
   /**
    * The criteria of a search. Immutable.
    *
-   * @param error an error text. The search only leaves out groups without a head; the caller
-   *     compares the text
+   * @param error the error text to look for. This class does not compare it: if it is present, the
+   *     query merely omits groups without held messages, which have no error. The caller must
+   *     filter the returned groups by the text
    * @param longerThan the minimum time in the current state
    * @param name a prefix of the name
    * @param period the period in which the group entered its state

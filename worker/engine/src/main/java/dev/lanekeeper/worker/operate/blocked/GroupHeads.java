@@ -17,8 +17,8 @@ import org.jdbi.v3.core.Handle;
 public final class GroupHeads {
 
   /**
-   * Selects the first held message with the group's reason, or else the first held message. The
-   * placeholder is the expression for that reason.
+   * Selects the first held message that is held for the reason for which its group is blocked, or
+   * else the first held message. The placeholder is the expression for that reason.
    */
   private static final String HEAD_FIRST =
       """
@@ -37,8 +37,8 @@ public final class GroupHeads {
           + String.format(Locale.ROOT, HEAD_FIRST, ":why");
 
   /**
-   * A head counts as corrected until its next attempt or a revert, because its error belongs to the
-   * old payload.
+   * After an operator has replaced its payload, a head counts as corrected until its next attempt
+   * or until the change is reverted, because its error belongs to the old payload.
    */
   private static final String BLOCKED_COLUMNS =
       """

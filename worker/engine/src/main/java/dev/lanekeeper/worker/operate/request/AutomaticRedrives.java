@@ -10,8 +10,9 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * Creates and executes a request for each group that is due under {@code --redrive-after}. Several
- * workers share the groups. Thread-safe.
+ * Creates and executes a redrive request for each parked group that is due under {@code
+ * --redrive-after}. Several workers may do this at once; only one of them takes each group.
+ * Thread-safe.
  */
 public final class AutomaticRedrives {
   private final Jdbi jdbi;
@@ -44,7 +45,10 @@ public final class AutomaticRedrives {
     }
   }
 
-  /** Redrives the due groups that have had this number of redrives, until the environment fails. */
+  /**
+   * Redrives the due groups that have had this number of redrives, until the database or a service
+   * is unavailable.
+   */
   private void redriveGroupsWith(int redrives) {
     Operator operator =
         new Operator(
@@ -62,7 +66,9 @@ public final class AutomaticRedrives {
     }
   }
 
-  /** Stores and claims the request. Returns false if another worker has taken the group. */
+  /**
+   * Stores the request and takes its lease. Returns false if another worker has taken the group.
+   */
   private boolean submit(Handle handle, Request request, GroupKey key, int redrives) {
     Optional<BlockedGroup> group = schedule.claim(handle, key, redrives, delays.get(redrives));
     if (group.isEmpty()) {

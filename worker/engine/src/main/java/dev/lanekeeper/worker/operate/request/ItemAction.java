@@ -5,8 +5,8 @@ import java.util.OptionalLong;
 import org.jdbi.v3.core.Handle;
 
 /**
- * The work of a request on one item, in steps of at most one message. Implementations are
- * thread-safe.
+ * Executes an operator's request, such as a redrive, on one item: a group, a dead letter or an
+ * external call. Works in steps of at most one message. Implementations are thread-safe.
  */
 interface ItemAction {
   /** Performs the next step. No transaction may be open. */
@@ -15,7 +15,7 @@ interface ItemAction {
   /** The result of one step. */
   sealed interface StepResult {}
 
-  /** The item has ended. */
+  /** The work on the item is finished. */
   record Finished(ItemOutcome outcome) implements StepResult {}
 
   /** The item needs another step after a delay. */
@@ -28,13 +28,18 @@ interface ItemAction {
     /** Returns the item as it was stored before this step. */
     ItemRows.Row row();
 
-    /** Returns whether an earlier owner started the item, and may have died in it. */
+    /**
+     * Returns whether a process that executed the request earlier started the item, and may have
+     * died while working on it.
+     */
     boolean isResumed();
 
-    /** Records that the item has started, or throws if the request has another owner. */
+    /**
+     * Records that the item has started, or throws if another process has taken over the request.
+     */
     void start(Handle handle, OptionalLong actionNumber);
 
-    /** Counts a settled message of the item. */
+    /** Counts a processed message of the item. */
     void countMessage(Handle handle);
   }
 }

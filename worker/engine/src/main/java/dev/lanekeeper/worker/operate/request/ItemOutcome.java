@@ -3,7 +3,8 @@ package dev.lanekeeper.worker.operate.request;
 import dev.lanekeeper.worker.message.ErrorText;
 
 /**
- * How the action on one item ended. Immutable.
+ * The outcome of an operator's request for one of its items, such as one group of a redrive.
+ * Immutable.
  *
  * @param detail the text for the operator; empty after a successful redrive
  */

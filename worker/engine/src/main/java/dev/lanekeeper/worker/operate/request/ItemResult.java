@@ -3,9 +3,10 @@ package dev.lanekeeper.worker.operate.request;
 import dev.lanekeeper.worker.store.GroupState;
 
 /**
- * The stored result of an item, with the state in which it left its group. Immutable.
+ * The stored result of one item of an operator's request, such as one group of a redrive, with the
+ * group's state afterwards. Immutable.
  *
- * @param processed the number of messages that were settled
+ * @param processed the number of messages that were processed
  * @param heldCount the number of messages that the group still held
  */
 public record ItemResult(

@@ -15,7 +15,10 @@ import org.jdbi.v3.core.statement.PreparedBatch;
 import org.jdbi.v3.core.statement.Query;
 import org.jdbi.v3.core.statement.Update;
 
-/** Reads and writes the items of one request. Positions start at 0. Thread-safe. */
+/**
+ * Reads and writes the items of one operator request: the groups, dead letters or external calls
+ * that it acts on. Positions start at 0. Thread-safe.
+ */
 final class ItemRows {
   private static final int BATCH_SIZE = 1000;
   private static final String INSERT =
@@ -70,7 +73,7 @@ final class ItemRows {
   }
 
   /**
-   * An item with the progress that its owners have recorded. Immutable.
+   * An item with the progress recorded so far. Immutable.
    *
    * @param actionNumber the row of {@code operator_action} that counts its messages
    */
@@ -124,7 +127,10 @@ final class ItemRows {
     update(handle, COUNT, position).execute();
   }
 
-  /** Stores an item's outcome. The group is empty if it has ended and was purged. */
+  /**
+   * Stores an item's outcome. The {@code group} argument is empty if the item's group has ended and
+   * was purged.
+   */
   void finish(Handle handle, int position, ItemOutcome outcome, Optional<MessageGroup> group) {
     update(handle, FINISH, position)
         .bind("status", Labels.of(outcome.status()))

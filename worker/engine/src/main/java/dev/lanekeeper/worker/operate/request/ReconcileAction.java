@@ -16,7 +16,10 @@ import java.util.OptionalLong;
 import org.jdbi.v3.core.Jdbi;
 import org.jdbi.v3.core.JdbiException;
 
-/** Asks the handler whether an unknown effect happened, and records the answer. Thread-safe. */
+/**
+ * Asks the handler whether an external call with an unknown outcome took effect, and records the
+ * answer. Thread-safe.
+ */
 final class ReconcileAction implements ItemAction {
   private static final ItemOutcome RECORDED = ItemOutcome.done("written down");
 

@@ -24,7 +24,8 @@ import org.jdbi.v3.core.Jdbi;
 final class RedriveAction implements ItemAction {
   /**
    * Marks a parked group as partly redriven once no held message has the group's parking reason.
-   * That reason described a message that is now settled, and would be wrong for the next one.
+   * That reason described a message that has now been processed, and would be wrong for the next
+   * one.
    */
   private static final String MARK_UNFINISHED =
       """
@@ -57,7 +58,8 @@ final class RedriveAction implements ItemAction {
     if (!context.row().isStarted() && hasChanged(item)) {
       return finish(key, SelectedGroups.CHANGED_SINCE_SELECTION);
     }
-    // Another process has run the handler since the operator decided to repeat the message.
+    // Repeating a partly applied message needs an operator's decision. Stop if another process has
+    // run the handler since that decision.
     if (isPartlyApplied(key) && hasChanged(item)) {
       return finish(key, headError(key, Reason.PARTLY_APPLIED));
     }

@@ -16,8 +16,9 @@ import org.jdbi.v3.core.statement.Query;
 
 /**
  * Finds the parked groups that are due for an automatic redrive, by the database's clock. Redrives
- * are counted in the row of the head, so the count restarts when a group advances. Only causes that
- * can pass with time qualify. Stateless and thread-safe.
+ * are counted in the row of the held message that blocks the group, so the count restarts when a
+ * group advances. A group qualifies only if the cause of its parking may be temporary. Stateless
+ * and thread-safe.
  */
 final class RedriveSchedule {
   private static final String ELIGIBLE =
@@ -57,7 +58,10 @@ final class RedriveSchedule {
           + RequestRows.IS_OPEN
           + ")\n";
 
-  /** A group whose service is unavailable moves to the end, so that it cannot block the others. */
+  /**
+   * Selects the least recently tried groups first. A group whose handler cannot reach a service
+   * thus moves to the end, so that it cannot block the others.
+   */
   private static final String OLDEST_DUE =
       DUE + " order by coalesce(held.redriven_at, known.changed_at) fetch first 100 rows only";
 

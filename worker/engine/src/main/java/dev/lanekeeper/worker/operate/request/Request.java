@@ -5,7 +5,10 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 
-/** An action that needs a handler. Its items are stored separately. Immutable. */
+/**
+ * A request for an operation that needs the handler, such as a redrive. Its items (the groups, dead
+ * letters or external calls that it acts on) are stored separately. Immutable.
+ */
 public record Request(String id, Kind kind, Operator operator, Limits limits) {
   /** Creates a request with a new id. */
   public static Request of(Kind kind, Operator operator, Limits limits) {

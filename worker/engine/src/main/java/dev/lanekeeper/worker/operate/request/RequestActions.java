@@ -5,7 +5,10 @@ import dev.lanekeeper.worker.message.Decoder;
 import dev.lanekeeper.worker.process.Processing;
 import org.jdbi.v3.core.Jdbi;
 
-/** The handler and settings with which a process executes requests. Thread-safe. */
+/**
+ * The handler and settings with which a process executes operator requests, such as redrives.
+ * Thread-safe.
+ */
 public final class RequestActions {
   private final ItemAction redrive;
   private final ItemAction replay;

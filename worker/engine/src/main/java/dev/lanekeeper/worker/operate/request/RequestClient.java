@@ -16,14 +16,18 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Submits an operator's requests and follows them. If no worker can take a request, or the operator
- * has chosen a handler, the client executes the request itself. Thread-safe.
+ * Submits an operator's requests, such as redrives, and tracks their progress. If no worker can
+ * take a request, or the operator has chosen a handler, the client executes the request itself.
+ * Thread-safe.
  */
 public final class RequestClient implements AutoCloseable {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
-  /** A worker's row looks alive for a while after a crash, and old versions take no requests. */
+  /**
+   * How long the client waits for a worker to take a request. Possibly none will: a crashed worker
+   * appears alive in the database for a while, and old versions take no requests.
+   */
   private static final Duration CLAIM_TIMEOUT = Duration.ofSeconds(5);
 
   /** How long the client waits for another worker to continue a started request. */
@@ -97,7 +101,7 @@ public final class RequestClient implements AutoCloseable {
     return new ConsumerOperations(database.reading()).status(consumerGroup);
   }
 
-  /** Stops the requests that this process executes. Those of workers continue. */
+  /** Stops the requests that this process executes. Requests that workers execute continue. */
   @Override
   public void close() {
     runner.stopAll();
@@ -108,7 +112,7 @@ public final class RequestClient implements AutoCloseable {
     }
   }
 
-  /** A stored request that the client follows. Not thread-safe. */
+  /** A stored request that the client tracks. Not thread-safe. */
   public final class Submission {
     private final Request request;
     private Optional<CompletableFuture<RequestProgress.State>> localExecution;

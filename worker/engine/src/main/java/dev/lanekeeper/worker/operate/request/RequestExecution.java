@@ -13,11 +13,15 @@ import java.util.function.BooleanSupplier;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Executes a claimed request, from its first unfinished item on. All progress is stored, so another
+ * Executes an operator's request, such as a redrive, whose lease this process holds. Starts at the
+ * first unfinished item (a group, dead letter or external call). All progress is stored, so another
  * process can continue after any step. One thread runs it; any thread may stop it.
  */
 final class RequestExecution {
-  /** Without a limit, a message that crashes its process would crash one worker after the other. */
+  /**
+   * The number of crashes after which an item fails. Without a limit, a message that crashes its
+   * process would crash one worker after the other.
+   */
   static final int MAX_CRASHES = 3;
 
   private static final Duration STOP_POLL_INTERVAL = Duration.ofMillis(200);
@@ -190,7 +194,7 @@ final class RequestExecution {
   private void record(CurrentItem item, ItemOutcome outcome) {
     ItemRows.Row row = item.row();
     GroupKey key = row.item().group();
-    // Only a new failure of the same message uses up an automatic redrive.
+    // Only a new failure of the same message counts toward the limit on automatic redrives.
     boolean usesUpRedrive =
         request.kind() == Request.Kind.AUTOMATIC_REDRIVE
             && outcome.status() == ItemOutcome.Status.FAILED

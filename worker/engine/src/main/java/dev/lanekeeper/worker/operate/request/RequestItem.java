@@ -7,11 +7,12 @@ import dev.lanekeeper.worker.store.GroupKey;
 import java.util.Optional;
 
 /**
- * A group, dead letter or effect that a request acts on. Immutable.
+ * A group, dead letter or effect (call to an external service) that an operator's request acts on.
+ * Immutable.
  *
  * @param target the {@linkplain BlockedGroup#version version} of the group, the name of the dead
  *     letter, or the idempotency key of the effect
- * @param parkedFor the reason that the group had when it was selected for a redrive
+ * @param parkedFor the reason for which the group was parked when it was selected for a redrive
  */
 public record RequestItem(GroupKey group, String target, Optional<String> parkedFor) {
   public static RequestItem of(BlockedGroup group) {

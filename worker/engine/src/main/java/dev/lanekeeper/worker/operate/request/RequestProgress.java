@@ -4,10 +4,11 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A snapshot of a stored request. Immutable.
+ * A snapshot of a stored operator request, such as a redrive. Immutable.
  *
- * @param owner the process that has a valid lease
- * @param finished the number of items that have succeeded or failed
+ * @param owner the process that executes the request under a valid lease
+ * @param finished the number of items (groups, dead letters or external calls) that have succeeded
+ *     or failed
  * @param processed the number of redriven messages
  * @param crashes how often an owner has disappeared since the last progress
  */
@@ -34,13 +35,21 @@ public record RequestProgress(
     /** The database or a service was unavailable. */
     UNAVAILABLE,
     STOPPED,
-    /** The lease of a local request has expired. This state is derived, not stored. */
+    /**
+     * The submitting process was executing the request itself, and its lease has expired. This
+     * state is derived, not stored.
+     */
     ABANDONED,
-    /** No worker claimed the request, and its author did not have the workers' handler. */
+    /**
+     * No worker claimed the request, and the submitting process could not run the workers' handler.
+     */
     WITHDRAWN
   }
 
-  /** Returns whether the state is final. A slow process can still renew an abandoned request. */
+  /**
+   * Returns whether the state is final. A slow process can still renew the lease of an abandoned
+   * request.
+   */
   boolean hasEnded() {
     return !isOpen() && state != State.ABANDONED;
   }

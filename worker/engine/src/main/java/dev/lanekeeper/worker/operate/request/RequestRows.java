@@ -11,10 +11,14 @@ import org.jdbi.v3.core.statement.Query;
 import org.jdbi.v3.core.statement.Update;
 
 /**
- * Reads and writes the requests of a consumer group. Leases use the database's clock. Thread-safe.
+ * Reads and writes the operator requests of a consumer group, such as redrives. The process that
+ * executes a request owns it through a lease, which uses the database's clock. Thread-safe.
  */
 final class RequestRows {
-  /** Matches open requests. A local request ends with the process that executes it. */
+  /**
+   * Matches open requests. A local request, which the submitting process executes itself, ends with
+   * that process.
+   */
   static final String IS_OPEN =
       """
       request.state in ('new', 'started')
@@ -87,7 +91,7 @@ final class RequestRows {
     this.consumerGroup = consumerGroup;
   }
 
-  /** Stores a request with its items. The caller provides the transaction. */
+  /** Stores a request with the items that it acts on. The caller provides the transaction. */
   void insert(Handle handle, Request request, List<RequestItem> items) {
     update(handle, INSERT, request.id())
         .bind("consumer_group", consumerGroup)

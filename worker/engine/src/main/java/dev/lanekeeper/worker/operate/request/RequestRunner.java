@@ -22,9 +22,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Claims requests for this process, executes them and renews their leases. Each request has its own
- * thread, so a long redrive does not delay a later request. Together they use only a few
- * connections, and none of the threads that process new messages.
+ * Executes operator requests, such as redrives. Claims each request by taking a lease in the
+ * database, and keeps renewing that lease. Each request has its own thread, so a long redrive does
+ * not delay a later request. Together they use only a few connections, and none of the threads that
+ * process new messages.
  *
  * <p>The threads are never interrupted, because that can close an embedded database. Thread-safe.
  */
@@ -100,7 +101,9 @@ public final class RequestRunner {
     return rows.claim(handle, request.id(), owner, isLocal);
   }
 
-  /** Executes a request whose claim is committed. The future has its new state. */
+  /**
+   * Executes a request whose claim is committed. The future completes with the request's new state.
+   */
   synchronized CompletableFuture<RequestProgress.State> start(
       Request request, RequestActions actions) {
     if (isShutDown) {

@@ -7,7 +7,10 @@ import dev.lanekeeper.worker.store.GroupKey;
 import java.util.List;
 import java.util.Optional;
 
-/** Shows and stops the requests of a consumer group. Thread-safe. */
+/**
+ * Shows and stops the operator requests of a consumer group, such as redrives. A request acts on a
+ * list of items: groups, dead letters or external calls. Thread-safe.
+ */
 public final class Requests {
   private static final String UNFINISHED_REDRIVES =
       """
@@ -44,7 +47,7 @@ public final class Requests {
     return database.reading().withHandle(handle -> rows.find(handle, id));
   }
 
-  /** Returns the results of a request from a position on, in the order of its items. */
+  /** Returns the results of a request in the order of its items, starting at the given position. */
   public List<ItemResult> results(RequestProgress progress, int first) {
     ItemRows items = new ItemRows(consumerGroup, progress.request().id());
     return database
