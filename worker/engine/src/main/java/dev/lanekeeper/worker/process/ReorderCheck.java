@@ -14,9 +14,10 @@ import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Reports messages that were overtaken when their group moved to another queue. The fast path
- * refuses them, so they always pass here. A group keeps the {@link Origin} of its newest message,
- * so that every late message is reported, not only the first. Callers hold the group's lock.
+ * Reports messages that were overtaken: their group moved to another queue, and a later message was
+ * applied first. The optimized SQL for the common case refuses such messages, so they always reach
+ * this check. A group stores the {@link Origin} (queue and send time) of its newest message, so
+ * that every late message is reported, not only the first. Callers hold the group's lock.
  * Thread-safe.
  */
 final class ReorderCheck {
@@ -64,8 +65,9 @@ final class ReorderCheck {
   }
 
   /**
-   * Like {@link #applied}, for a held message. If it had parked its group, it is already reported,
-   * and the operator's decision extends to the other late messages.
+   * Like {@link #applied}, for a held message. If that message had parked its group, it was already
+   * reported, and the operator's decision to apply it also covers the group's other overtaken
+   * messages.
    */
   void appliedHeld(Handle handle, IncomingMessage message, MessageGroup group, HeldRow row) {
     boolean hasParkedGroup =

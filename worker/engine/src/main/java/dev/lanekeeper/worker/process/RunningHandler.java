@@ -51,7 +51,8 @@ final class RunningHandler {
   }
 
   /**
-   * Returns whether the call has exceeded both this limit and the time that the handler declared.
+   * Returns whether the call has exceeded both the given limit and the maximum duration, if any,
+   * that the handler declared for its call to another service.
    */
   boolean exceeds(Duration limit, long now) {
     return age(now).compareTo(limit) > 0 && age(now).compareTo(externalCallTime.orElse(limit)) > 0;

@@ -28,9 +28,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies several messages in one transaction, or none of them. A failure counts as no attempt: the
- * messages are processed again, and those that caused it get their own transactions (ops/adr/0010).
- * Thread-safe; the caller ensures that no other thread has messages of the same groups.
+ * Applies several messages in one transaction, or none of them. A failure does not count as an
+ * attempt: the messages are processed again, and those that caused it get their own transactions
+ * (ops/adr/0010). Thread-safe; the caller ensures that no other thread has messages of the same
+ * groups.
  */
 public final class SharedTransaction {
   private static final Logger log = LoggerFactory.getLogger(SharedTransaction.class);
@@ -83,10 +84,11 @@ public final class SharedTransaction {
   }
 
   /**
-   * Applies all messages or none. After a failure, at least one is excluded from sharing.
+   * Applies all messages or none. After a failure, at least one message is marked to run in its own
+   * transaction.
    *
    * @param parts messages without earlier attempts; those of one group in their order
-   * @return whether all are applied, and that is committed
+   * @return whether all messages were applied and committed
    */
   public boolean apply(List<Part> parts) {
     boolean applied = isCommitted(parts);
@@ -124,7 +126,8 @@ public final class SharedTransaction {
 
   /**
    * Returns the first message of each group, then the second, and so on. Groups are sorted by name,
-   * so that two workers lock their rows in the same order. Omits messages that cannot share.
+   * so that two workers lock their rows in the same order. Omits messages that need their own
+   * transaction.
    */
   private List<Attempt> attemptsInLockOrder(List<Part> parts) {
     record Ranked(Attempt attempt, int rank) {}
@@ -133,8 +136,9 @@ public final class SharedTransaction {
     List<Ranked> ranked = new ArrayList<>();
     for (Part part : parts) {
       int rank = counts.merge(part.raw().messageGroup(), 1, Integer::sum);
-      // Use the deferred position of the group's first message for all its messages. Their rows
-      // are deleted only at the end of the transaction, and would otherwise block the later ones.
+      // A message is refused while its group has a deferred row at a lower position. These rows
+      // are deleted only at the end of the transaction, so give all messages of a group the
+      // position of the first one. Otherwise its row would block the others.
       long position =
           positions.computeIfAbsent(
               part.raw().messageGroup(), group -> part.run().deferredPosition());
@@ -193,7 +197,8 @@ public final class SharedTransaction {
   }
 
   /**
-   * Logs each kind of failure once, because one that only sharing causes is visible nowhere else.
+   * Logs each kind of failure once, because a failure that occurs only in shared transactions is
+   * reported nowhere else.
    */
   private void logFailure(Exception failure, int messages) {
     if (!(failure instanceof LostLeaseException) && loggedFailures.add(failure.getClass())) {

@@ -6,7 +6,7 @@ package dev.lanekeeper.worker.process;
  * handler that is always too slow fails like one that throws. Not thread-safe.
  */
 final class TimeoutStreak {
-  /** The threshold if other messages are settled in between. */
+  /** The threshold if other messages are settled (their results committed) between the timeouts. */
   static final int THRESHOLD = 3;
 
   /**

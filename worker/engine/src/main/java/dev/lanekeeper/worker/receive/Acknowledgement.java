@@ -6,9 +6,12 @@ import java.util.Locale;
 public enum Acknowledgement {
   /** The broker accepted the acknowledgement. */
   ACCEPTED,
-  /** The broker refused it, or was unreachable until the lease ended. */
+  /** The broker refused it, or was unreachable until the message's lease ended. */
   REFUSED,
-  /** The message was settled after its lease had ended, so it is redelivered as a duplicate. */
+  /**
+   * Processing finished after the message's lease (invisible time) had ended, so the message is
+   * redelivered as a duplicate.
+   */
   LATE;
 
   /** Returns the name used in traces. */

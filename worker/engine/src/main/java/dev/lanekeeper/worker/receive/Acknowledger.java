@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Acknowledges messages or returns them to the broker, and reports each result once. A message
- * whose call fails is delivered again when its lease ends. Thread-safe.
+ * Acknowledges messages or returns them to the broker, and reports each result once. If a call to
+ * the broker fails, the message is redelivered when its lease (invisible time) ends. Thread-safe.
  */
 final class Acknowledger {
 

@@ -17,7 +17,8 @@ import org.apache.rocketmq.client.java.message.MessageViewImpl;
 
 /**
  * Acknowledges the messages of one receive call in one request. The protocol supports this, but the
- * client's API does not. Single requests are the broker's largest cost for a message. Thread-safe.
+ * client's API does not. Individual acknowledgement requests are the broker's largest per-message
+ * cost. Thread-safe.
  */
 final class BatchAcknowledge {
   private final ClientImpl client;

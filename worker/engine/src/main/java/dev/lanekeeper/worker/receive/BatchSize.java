@@ -5,7 +5,7 @@ import java.util.OptionalInt;
 
 /**
  * The number of messages that a receive loop requests. Unless it is fixed, it starts at one,
- * doubles after a full batch that was settled within a second, and halves after a slower batch. A
+ * doubles after a full batch that was processed within a second, and halves after a slower batch. A
  * worker with slow handlers thus leaves messages to other workers (ops/adr/0011). Not thread-safe.
  */
 final class BatchSize {

@@ -5,8 +5,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Detects an outage of one side of the worker. The breaker opens when failures continue for the
- * threshold without a success, and one success closes it. Thread-safe.
+ * Detects an outage of either receiving or processing messages. The breaker opens when failures
+ * continue for a configured time without a success, and one success closes it. Thread-safe.
  */
 public final class CircuitBreaker {
 
@@ -14,7 +14,10 @@ public final class CircuitBreaker {
   public enum Side {
     /** Receiving from the broker. */
     RECEIVING,
-    /** Settling messages, which needs the database and the services that handlers call. */
+    /**
+     * Processing messages and committing their results, which needs the database and the services
+     * that handlers call.
+     */
     SETTLING
   }
 
@@ -114,10 +117,10 @@ public final class CircuitBreaker {
   }
 
   /**
-   * Keeps the breaker open until it is released. A message that settles while receiving is paused
-   * must not make the worker ready.
+   * Keeps the breaker open until it is released. A message that succeeds while receiving is paused
+   * must not make the worker report itself as ready.
    *
-   * @return false when it is not open any more
+   * @return false if the breaker has already closed
    */
   synchronized boolean hold() {
     held = open;
@@ -125,7 +128,7 @@ public final class CircuitBreaker {
     return open;
   }
 
-  /** Returns and clears the flag for a success while the breaker was held open. */
+  /** Returns whether a success occurred while the breaker was held open, and clears that flag. */
   synchronized boolean takePendingSuccess() {
     boolean succeeded = hasPendingSuccess;
     hasPendingSuccess = false;

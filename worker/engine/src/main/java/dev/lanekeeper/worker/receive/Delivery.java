@@ -9,9 +9,10 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.rocketmq.client.apis.message.MessageView;
 
 /**
- * A received message that is neither acknowledged nor returned yet. Thread-safe.
+ * A received message that is neither acknowledged nor returned to the broker yet. Thread-safe.
  *
- * @param lease empty in push mode, where the proxy extends it
+ * @param lease keeps the message invisible to other consumers; empty in push mode, where the
+ *     RocketMQ proxy does that
  */
 record Delivery(MessageView view, RawMessage raw, Optional<Lease> lease, DeliveryTrace trace) {
 
@@ -24,7 +25,9 @@ record Delivery(MessageView view, RawMessage raw, Optional<Lease> lease, Deliver
     return lease.isEmpty() || lease.get().isValid();
   }
 
-  /** Stops extending the lease. The receipt handle may change until the result completes. */
+  /**
+   * Stops extending the lease. The receipt handle may change until the returned future completes.
+   */
   CompletableFuture<?> release() {
     return lease.isPresent() ? lease.get().release() : CompletableFuture.completedFuture(true);
   }

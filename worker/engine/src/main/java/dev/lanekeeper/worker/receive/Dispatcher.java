@@ -27,8 +27,9 @@ import org.apache.rocketmq.client.apis.message.MessageView;
  * blocks nothing else. The broker delivers one batch of a queue at a time, which bounds the threads
  * and the memory. Thread-safe.
  *
- * <p>Messages settle in any order, but are acknowledged in the order of receipt. If the broker has
- * lost its queue lock, a later acknowledgement would move the offset past an unsettled message.
+ * <p>Messages finish in any order, but are acknowledged in the order of receipt. Otherwise, if the
+ * broker had lost its lock on the queue, acknowledging a later message would move the offset past
+ * an unfinished one.
  */
 final class Dispatcher {
 
@@ -52,7 +53,8 @@ final class Dispatcher {
   /**
    * Creates a dispatcher.
    *
-   * @param leases starts to extend the lease of a message, unless the proxy does that
+   * @param leases starts to extend the lease (invisible time) of a message, unless the proxy does
+   *     that
    */
   Dispatcher(
       BrokerCalls calls, Function<MessageView, Optional<Lease>> leases, Receiver.Parts parts) {
@@ -94,7 +96,7 @@ final class Dispatcher {
   }
 
   /**
-   * Hands messages back to the broker that arrived after their receive call was abandoned. Does not
+   * Returns messages to the broker if they arrived after their receive call was abandoned. Does not
    * block.
    */
   // The future need not be checked, because failures are reported to the onFatal callback.

@@ -68,7 +68,9 @@ public final class IdleTimer implements ReceiveListener {
     queueMayBeLocked(Duration.ZERO);
   }
 
-  /** Assumes that the broker had leased messages to the failed call. */
+  /**
+   * Assumes that a queue is locked, because the broker may have handed messages to the failed call.
+   */
   @Override
   public void receiveFailed(Throwable failure) {
     queueMayBeLocked(invisibleTime);

@@ -35,7 +35,10 @@ final class MessageViews {
         .at(queueOffset(view));
   }
 
-  /** Returns the position of an ordered delivery; empty for other deliveries. */
+  /**
+   * Returns the message's queue and offset, or empty if the broker did not deliver it in ordered
+   * (FIFO) mode.
+   */
   static Optional<QueueOffset> queueOffset(MessageView view) {
     return ReceiptHandle.of(view)
         .filter(handle -> handle.ordered() && !handle.fromRetryTopic())

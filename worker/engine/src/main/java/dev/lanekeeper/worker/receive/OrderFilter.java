@@ -24,9 +24,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks that each delivery is ordered. An unordered one is stored and acknowledged, never
- * returned: the broker would move it to a retry topic that ordered receives do not read. An ordered
- * one that would overtake stored messages is postponed, which keeps its queue locked. Thread-safe.
+ * Checks that the broker made each delivery in ordered (FIFO) mode. An unordered delivery is stored
+ * in the database and acknowledged. It is never handed back, because the broker would move it to a
+ * retry topic that ordered receives do not read. An ordered one that would overtake stored messages
+ * is postponed, which keeps its queue locked. Thread-safe.
  */
 public final class OrderFilter implements DeliveryFilter {
   private static final Logger log = LoggerFactory.getLogger(OrderFilter.class);
@@ -46,8 +47,9 @@ public final class OrderFilter implements DeliveryFilter {
   /**
    * Creates the filter.
    *
-   * @param isHalted whether the worker is paused or stops
-   * @param invisibleTime the length of a lease
+   * @param isHalted whether the worker is paused or stopping
+   * @param invisibleTime the duration of a lease, during which the broker does not redeliver a
+   *     message
    * @param timer extends leases while a batch cannot be stored
    */
   public OrderFilter(

@@ -9,14 +9,15 @@ import org.apache.rocketmq.client.java.impl.consumer.OrderedPushConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Push mode: a PushConsumer receives from each queue, and the proxy extends the leases. While
- * receiving is paused, there is no client. Thread-safe; one thread pauses and resumes.
+ * Push mode: a PushConsumer receives from each queue, and the RocketMQ proxy extends each message's
+ * lease (invisible time). While receiving is paused, there is no client. Thread-safe; one thread
+ * pauses and resumes.
  */
 public final class PushReceiver implements Receiver {
 
   /**
-   * How long the proxy holds an empty receive (ops/rocketmq.md, "Long polls"). The client waits
-   * longer.
+   * How long the proxy keeps a receive call open while there are no messages (ops/rocketmq.md,
+   * "Long polls"). The client waits longer.
    */
   public static final Duration LONG_POLL = Duration.ofSeconds(20);
 
@@ -93,7 +94,8 @@ public final class PushReceiver implements Receiver {
   /**
    * Creates a receiver that is not started.
    *
-   * @param shortPolls whether to poll as briefly as simple mode, so that idleness shows sooner
+   * @param shortPolls whether to poll as briefly as simple mode, so that an idle worker is detected
+   *     sooner
    */
   public PushReceiver(Parts parts, boolean shortPolls) {
     this.parts = parts;

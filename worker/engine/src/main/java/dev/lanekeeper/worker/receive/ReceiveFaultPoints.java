@@ -3,7 +3,10 @@ package dev.lanekeeper.worker.receive;
 import dev.lanekeeper.worker.fault.FaultPoints;
 import dev.lanekeeper.worker.fault.Step;
 
-/** Triggers the fault points of receiving and acknowledging. Thread-safe. */
+/**
+ * Reports the steps of receiving and acknowledging to {@link FaultPoints}, so that crash tests can
+ * kill the process at one of them. Thread-safe.
+ */
 public final class ReceiveFaultPoints implements ReceiveListener {
   private final FaultPoints faults;
 

@@ -16,15 +16,18 @@ public interface ReceiveListener {
   /** Called with the result of acknowledging a message. */
   default void acknowledged(Acknowledgement answer) {}
 
-  /** Called after an attempt to extend a lease; {@code accepted} is false if it failed. */
+  /**
+   * Called after an attempt to extend a message's lease (invisible time); {@code accepted} is false
+   * if it failed.
+   */
   default void extended(boolean accepted) {}
 
   /**
-   * Called when the lease of an unsettled message ended, so another worker may have received it.
+   * Called when the lease of an unfinished message ended, so another worker may have received it.
    */
   default void leaseLost() {}
 
-  /** Called when an unsettled message was returned to the broker. */
+  /** Called when an unfinished message was returned to the broker. */
   default void handedBack() {}
 
   default void receiveFailed(Throwable failure) {}

@@ -19,7 +19,9 @@ import org.apache.rocketmq.client.apis.message.MessageView;
  */
 final class ReceiveLoop implements Runnable {
 
-  /** How long a batch may keep the loop from receiving for idle handlers. */
+  /**
+   * How long the loop waits for its last batch before it receives more messages for idle handlers.
+   */
   private static final Duration MAX_BATCH_WAIT = Duration.ofMillis(250);
 
   private static final IntervalFunction BACKOFF =

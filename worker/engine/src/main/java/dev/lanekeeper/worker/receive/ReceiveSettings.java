@@ -12,7 +12,8 @@ import org.apache.rocketmq.client.apis.consumer.FilterExpression;
  * @param filter the tags that the broker delivers
  * @param loops the number of receive loops in simple mode
  * @param batch the batch size in simple mode, from 1 to 32; empty for an adaptive size
- * @param invisibleTime the duration of a lease, from 10 s to 12 h
+ * @param invisibleTime how long a received message stays invisible to other consumers, from 10 s to
+ *     12 h
  * @param watchdog the time without a completed receive call after which push mode counts as
  *     disconnected
  */

@@ -10,8 +10,8 @@ import java.util.function.LongSupplier;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
 
 /**
- * Takes messages off RocketMQ, passes them through the lanes, and acknowledges each once it is
- * settled or deferred (worker/design.md, G3). Started and stopped once.
+ * Takes messages off RocketMQ, passes them through the lanes, and acknowledges each once the
+ * database has the message or its result (worker/design.md, G3). Started and stopped once.
  */
 public interface Receiver {
 

@@ -11,13 +11,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Pauses a worker during an outage of settling, and resumes it afterwards. A pause by an operator
- * ends in the same way. One thread runs it frequently.
+ * Pauses a worker while an outage of the database or of a called service prevents processing, and
+ * resumes it afterwards. Resuming after an operator's pause follows the same steps. Called
+ * frequently by one thread.
  *
  * <p>During the outage, messages return to the broker, and the database is probed with growing
- * delays. When the probe succeeds, a trial begins. The outage ends if a message settles, if none
- * arrives, or if none fails within the maximum trial time. A failure during the trial pauses the
- * worker again, within the same outage.
+ * delays. When the probe succeeds, the worker receives again for a trial period. The outage ends if
+ * the result of a message is committed, if none arrives, or if none fails within the maximum trial
+ * time. A failure during the trial pauses the worker again, within the same outage.
  */
 public final class Recovery implements Runnable {
   private static final Logger log = LoggerFactory.getLogger(Recovery.class);

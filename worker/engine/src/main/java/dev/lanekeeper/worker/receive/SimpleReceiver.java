@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 public final class SimpleReceiver implements Receiver {
 
   /**
-   * How long the proxy holds an empty receive. It is the minimum of a proxy (ops/rocketmq.md, "Long
-   * polls").
+   * How long the proxy keeps a receive call open while there are no messages. This is the shortest
+   * time that a proxy allows (ops/rocketmq.md, "Long polls").
    */
   public static final Duration LONG_POLL = Duration.ofSeconds(5);
 

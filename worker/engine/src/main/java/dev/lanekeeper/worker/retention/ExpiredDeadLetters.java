@@ -31,7 +31,8 @@ final class ExpiredDeadLetters {
       """;
 
   /**
-   * The inbox row only records that the message was not applied, so it goes with the dead letter.
+   * The inbox row only records that the message was not applied, so it is deleted with the dead
+   * letter.
    */
   private static final String DELETE_INBOX_ROW =
       """

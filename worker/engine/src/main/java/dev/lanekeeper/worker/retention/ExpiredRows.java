@@ -24,8 +24,8 @@ final class ExpiredRows {
   private static final int GROUP_BATCH_SIZE = 100;
 
   /**
-   * A row stays while a held message or a dead letter has its dedup key or its sequence: it is the
-   * other side of a conflict.
+   * Selects expired inbox rows. Keeps a row whose dedup key or sequence number is shared by a held
+   * message or a dead letter, because it shows what that message conflicts with.
    */
   static final String FIND_MESSAGES =
       """
@@ -63,7 +63,10 @@ final class ExpiredRows {
          and fate in ('applied', 'stale', 'ignored')
       """;
 
-  /** Keeps the effects of held messages and dead letters, so that their calls are not repeated. */
+  /**
+   * Keeps the records of external calls made for held messages and dead letters, so that the calls
+   * are not repeated.
+   */
   static final String FIND_EFFECTS =
       """
       select source, event_id, name
@@ -110,7 +113,10 @@ final class ExpiredRows {
   private static final String DELETE_HISTORY =
       "delete from group_history where consumer_group = :consumer_group and number = :number";
 
-  /** Rows of skipped gaps identify late messages, so they are deleted only with their group. */
+  /**
+   * The inbox rows that mark skipped sequence numbers are needed to recognize those messages if
+   * they arrive late, so they are deleted only with their group.
+   */
   private static final String ENDED_AND_EMPTY =
       """
          and state = 'ended'

@@ -7,8 +7,9 @@ import org.jdbi.v3.core.Jdbi;
 
 /**
  * Deletes rows that are past their retention by the database's clock, one small batch per
- * transaction. Never deletes unsettled or held messages, or open dead letters. A group's high-water
- * mark still rejects duplicates afterwards (sql/README.md). Thread-safe.
+ * transaction. Never deletes unfinished or held messages, or dead letters that no operator has
+ * discarded. A group keeps its last sequence number, so duplicates with a sequence number are still
+ * detected afterwards (sql/README.md). Thread-safe.
  */
 public final class Purge {
   private final Jdbi jdbi;

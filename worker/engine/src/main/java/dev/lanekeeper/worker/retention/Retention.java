@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.retention;
 import java.time.Duration;
 
 /**
- * The retention periods of settled data. Immutable.
+ * The retention periods of processed messages and ended groups. Immutable.
  *
  * @param inbox how long the inbox row of an applied message stays
  * @param groups how long the row of an ended message group stays; others stay forever

@@ -21,7 +21,8 @@ final class ApiFailures {
   /**
    * Runs a call, and throws its expected failures as {@link LanekeeperException}.
    *
-   * @param spelling rewrites the names of settings in a message
+   * @param spelling replaces the command-line options in an error message with the setting names
+   *     that the application uses
    */
   static <T, X extends Exception> T call(UnaryOperator<String> spelling, Call<T, X> call) throws X {
     try {

@@ -17,9 +17,9 @@ import java.util.concurrent.Callable;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Wraps a handler of the user. Runs the interceptors, keeps the handler's SQL from being
- * translated, and sets the context class loader, so that libraries find the application's classes.
- * Thread-safe.
+ * Wraps an application's handler. Runs the interceptors, exempts the handler's SQL from the dialect
+ * translation that Lanekeeper applies to its own statements, and sets the context class loader, so
+ * that libraries find the application's classes. Thread-safe.
  */
 @SuppressWarnings("try") // close() propagates whatever the handler throws.
 public final class ApplicationHandler implements EffectHandler, AutoCloseable {

@@ -11,7 +11,10 @@ import dev.lanekeeper.worker.settings.ConsumerSettings;
 import java.sql.SQLException;
 import javax.sql.DataSource;
 
-/** An application, from whose pool the engine borrows connections. Thread-safe. */
+/**
+ * The host of an engine that is embedded in an application and borrows connections from the
+ * application's pool. Thread-safe.
+ */
 public record ApplicationHost(DataSource dataSource) implements Host {
   private static final String H2_MODE =
       "select setting_value from information_schema.settings where setting_name = 'MODE'";

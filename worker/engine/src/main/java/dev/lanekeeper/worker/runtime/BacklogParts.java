@@ -24,7 +24,7 @@ final class BacklogParts {
    * queue's acknowledged offset to the {@link LossGuard}, which compares it with the database to
    * detect lost commits.
    *
-   * @param isOutage whether receiving or settling has an outage, or the consumer group is paused.
+   * @param isOutage whether receiving or processing has an outage, or the consumer group is paused.
    *     Queues are not expected to advance then, so that time does not count toward reporting them
    *     as blocked, and no offsets are passed to the guard
    */

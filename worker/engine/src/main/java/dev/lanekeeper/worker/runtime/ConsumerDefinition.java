@@ -8,7 +8,8 @@ import java.util.function.UnaryOperator;
 /**
  * The validated configuration of one consumer. Immutable.
  *
- * @param spelling rewrites the names of settings in a message for the user
+ * @param spelling replaces the command-line options in error and log messages with the names under
+ *     which the application configures those settings
  */
 record ConsumerDefinition(
     String topic,

@@ -114,7 +114,8 @@ public final class EngineConsumer implements LaneConsumer {
       // Messages that share a transaction would also share the framework's persistence context.
       settings = settings.withDefault(EngineSetting.MESSAGES_PER_TRANSACTION, 1);
     }
-    // The other half of the pool is for the application, and for handlers that nest transactions.
+    // By default, handlers use half of the connection pool. The other half is for the application,
+    // and for handlers that nest transactions.
     int share = Math.max(1, PoolSizes.of(settings) / 2 / context.consumerCount());
     return context.host().isDedicated()
         ? settings

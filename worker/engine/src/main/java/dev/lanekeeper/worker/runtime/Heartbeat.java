@@ -48,7 +48,8 @@ final class Heartbeat implements Runnable {
   /**
    * @param running how many messages are processed at the moment
    * @param nanoTime a monotonic clock, in nanoseconds
-   * @param cautiousStart how long after a crash its messages may come again; zero to ignore crashes
+   * @param cautiousStart how long after a worker's crash the messages that it was processing may be
+   *     redelivered; zero to ignore crashes
    */
   Heartbeat(
       Jdbi jdbi,
@@ -69,12 +70,18 @@ final class Heartbeat implements Runnable {
     this.mayHaveCrashed = !cautiousStart.isZero();
   }
 
-  /** Returns whether a message that arrives may have crashed another worker, or an earlier one. */
+  /**
+   * Returns whether a worker may have crashed recently, in which case any arriving message could be
+   * the cause.
+   */
   boolean mayHaveCrashed() {
     return mayHaveCrashed;
   }
 
-  /** Writes a heartbeat if one is due, or if a pause or an incident has changed. */
+  /**
+   * Writes a heartbeat if one is due, or if the worker's pause state or health conditions have
+   * changed.
+   */
   @Override
   public void run() {
     WorkerState state = isPaused.getAsBoolean() ? WorkerState.PAUSED : WorkerState.RECEIVING;

@@ -8,16 +8,22 @@ import dev.lanekeeper.worker.settings.ConsumerSettings;
  * thread-safe.
  */
 public interface Host {
-  /** Returns the database for one consumer, which installs its own commit guard in it. */
+  /**
+   * Returns the database for one consumer, which installs its own check for lost commits in the
+   * returned instance.
+   */
   SqlDatabase database(ConsumerSettings settings);
 
-  /** Returns the flags that select the database in suggested commands. */
+  /**
+   * Returns the command-line flags that select this database, for commands that error messages
+   * suggest.
+   */
   String databaseFlags();
 
   /**
-   * Returns whether the process exists only for one consumer. Such a host wraps its own handlers,
-   * spells settings as options, needs no consumer group in metrics and thread names, and does not
-   * wait for threads.
+   * Returns whether the process exists only for one consumer. If so, the engine does not wrap the
+   * handler, names settings by their command-line options, omits the consumer group from metrics
+   * and thread names, and does not wait for its threads to end when it stops.
    */
   boolean isDedicated();
 

@@ -25,7 +25,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/** Assembles the detection and repair of lost commits, and runs them in a thread of their own. */
+/**
+ * Creates the components that detect and repair lost commits, such as after a database restore, and
+ * runs them in a dedicated thread.
+ */
 final class LossTask {
 
   private static final Logger log = LoggerFactory.getLogger(LossTask.class);
@@ -33,7 +36,8 @@ final class LossTask {
   private static final Duration REWIND_INTERVAL = Duration.ofSeconds(1);
 
   /**
-   * How long a stopping worker waits for its final checkpoints to be written. The wait is short,
+   * How long a stopping worker waits for its final checkpoints to be written. A checkpoint is the
+   * queue offset below which the database has the results of all messages. The wait is short,
    * because the next worker can write them too.
    */
   private static final Duration MAX_STOP_TIME = Duration.ofSeconds(1);
@@ -85,7 +89,8 @@ final class LossTask {
 
   /**
    * Schedules a task with a fixed delay. Unlike a {@link MaintenanceTask}, it also runs during an
-   * outage, because an outage can remain open for as long as the consumer group is paused.
+   * outage, because the circuit breaker that signals the outage can remain open for as long as the
+   * consumer group is paused.
    */
   // The future need not be checked, because the scheduled task reports its own failures.
   @SuppressWarnings("FutureReturnValueIgnored")

@@ -10,8 +10,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs periodic database tasks, such as draining held messages and parking overdue gaps. A task
- * that fails does not prevent the others, unless the database is unavailable. Called by one thread.
+ * Runs periodic database tasks, such as processing held messages and parking groups that have
+ * waited too long for a missing message. A task that fails does not prevent the others, unless the
+ * database is unavailable. Called by one thread.
  */
 final class MaintenanceTask implements Runnable {
   private static final Logger log = LoggerFactory.getLogger(MaintenanceTask.class);
@@ -26,7 +27,8 @@ final class MaintenanceTask implements Runnable {
 
   /**
    * @param what the subject of the tasks, for log lines
-   * @param outage receives database failures; tasks are skipped while it is open
+   * @param outage the circuit breaker to which database failures are reported; tasks are skipped
+   *     while it is open
    */
   MaintenanceTask(
       String what, List<Runnable> tasks, CircuitBreaker outage, Consumer<Throwable> onFatal) {

@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Assembles the handling of unordered deliveries, and runs its periodic part in a thread of its
- * own.
+ * Creates the components that store messages that the broker delivered without ordering, and
+ * periodically applies those messages in offset order from a dedicated thread.
  */
 final class OrderTask {
   private static final Logger log = LoggerFactory.getLogger(OrderTask.class);
@@ -64,7 +64,7 @@ final class OrderTask {
   }
 
   /**
-   * Records the last positions and ends the thread.
+   * Records the offset reached in each queue, and ends the thread.
    *
    * @return false if an unordered delivery could not be stored
    */

@@ -24,7 +24,8 @@ import java.util.function.Consumer;
 
 /**
  * Schedules the periodic tasks of a worker. Maintenance and purging share a thread, and thus one
- * connection. Recovery has its own thread, because it must continue while they wait.
+ * connection. Recovery from outages has its own thread, because it must continue while those tasks
+ * are blocked.
  */
 final class PeriodicTasks {
 
@@ -52,8 +53,9 @@ final class PeriodicTasks {
   private volatile GroupCounts counts = GroupCounts.nothing();
 
   /**
-   * @param isOutage whether nothing can be received or settled at present
-   * @param settling receives database failures; tasks are skipped while it is open
+   * @param isOutage whether nothing can be received or processed at present
+   * @param settling the circuit breaker to which database failures are reported; tasks are skipped
+   *     while it is open
    */
   PeriodicTasks(
       Threads threads,
@@ -142,7 +144,7 @@ final class PeriodicTasks {
     };
   }
 
-  /** Returns the groups whose held messages wait longest, as last seen. */
+  /** Returns the groups whose held messages have waited longest, as last seen. */
   List<SlowestHeld> slowestHeld() {
     return slowestHeld;
   }
@@ -179,7 +181,10 @@ final class PeriodicTasks {
     timer.scheduleWithFixedDelay(task, first.toMillis(), pause.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  /** Parks overdue gaps. Writes nothing unless a group is waiting. */
+  /**
+   * Parks groups that have waited too long for a missing message. Writes nothing unless a group is
+   * waiting.
+   */
   private void parkOverdueGaps() {
     if (counts.groups().containsKey(GroupState.WAITING) && !isOutage.getAsBoolean()) {
       processing.gapTimeout().confirmReceiving();

@@ -29,7 +29,10 @@ public record Pipeline(
     MessageTraces traces,
     Jdbi handlerJdbi) {
 
-  /** Records the consumer's rules in the database, and creates the components. */
+  /**
+   * Records the consumer's rules for identifying and ordering messages in the database, and creates
+   * the components.
+   */
   static Pipeline create(
       EngineContext context,
       ConsumerDefinition consumer,

@@ -12,7 +12,10 @@ import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Decides from the doctor's findings whether a worker may start. Immutable. */
+/**
+ * Decides whether a worker may start, based on the broker and database checks of the {@code doctor}
+ * command. Immutable.
+ */
 final class PreflightCheck {
   private static final Logger log = LoggerFactory.getLogger(PreflightCheck.class);
 

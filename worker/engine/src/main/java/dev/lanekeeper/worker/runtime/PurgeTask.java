@@ -35,7 +35,7 @@ final class PurgeTask implements Runnable {
 
   /**
    * @param nanoTime a monotonic clock, in nanoseconds
-   * @param outage while it is open, nothing is removed
+   * @param outage the circuit breaker for database failures; nothing is deleted while it is open
    */
   PurgeTask(
       Purge purge,

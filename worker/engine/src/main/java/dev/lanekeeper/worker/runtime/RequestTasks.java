@@ -92,7 +92,9 @@ final class RequestTasks {
     return Math.max(finishingTasks, runner.running());
   }
 
-  /** Starts no further message. Other workers continue the open requests. */
+  /**
+   * Stops each running request after its current message. Other workers continue the open requests.
+   */
   void stop() {
     runner.shutdown();
     timer.shutdown();

@@ -9,11 +9,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Rewrites the engine's messages, which name settings as options, into the user's spelling.
- * Immutable.
+ * Replaces command-line options in the engine's error and log messages, such as {@code
+ * --concurrency}, with the names under which the application configures those settings. Immutable.
  *
  * @param origins the names under which the user has given settings, by key
- * @param fallback spells the other keys
+ * @param fallback returns the name to show for a setting that the user has not given
  */
 record SettingSpelling(Map<String, String> origins, UnaryOperator<String> fallback) {
   private static final Pattern OPTION = Pattern.compile("(?<![\\w-])--(no-)?([a-z][a-z-]*)");

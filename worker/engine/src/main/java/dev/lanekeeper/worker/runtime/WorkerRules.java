@@ -8,8 +8,9 @@ import java.util.function.UnaryOperator;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * Determines the rules of a starting worker, records them, and logs how they differ from the last
- * ones.
+ * Determines the rules by which a starting worker identifies and orders messages, such as {@code
+ * --group-key}. Records them in the database, and logs how they differ from those of the previous
+ * start.
  */
 public final class WorkerRules {
   private WorkerRules() {}

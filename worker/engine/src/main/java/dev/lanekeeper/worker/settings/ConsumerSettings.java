@@ -179,7 +179,7 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
   }
 
   /**
-   * Returns the time to stop, which must be enough for the last receive call.
+   * Returns the time allowed for a shutdown, which must be enough for the last receive call.
    *
    * @param requestTimeout the time that a push client adds to its long polls
    */
@@ -246,7 +246,10 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
     }
   }
 
-  /** Returns the rules for keys and sequences that the user has given. */
+  /**
+   * Returns the rules that the user has configured for extracting keys and sequence numbers from
+   * messages.
+   */
   public ConsumerRules keyRules() {
     Map<Rule, String> rules = new EnumMap<>(Rule.class);
     for (Rule rule : EnumSet.complementOf(EnumSet.of(Rule.TAGS))) {
@@ -257,8 +260,8 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
 
   /** Checks each rule, and then their combination. */
   public static void checkKeyRules(ConsumerRules rules) {
-    // Validate each rule separately against rising sequences, which allow every valid key, so that
-    // an error here is caused by that rule alone.
+    // Validate each rule separately with the sequence rule "rising", which is compatible with
+    // every valid key, so that an error here is caused by that rule alone.
     ConsumerRules lenient = ConsumerRules.DEFAULT.with(Rule.SEQUENCE_RULE, "rising");
     Problems problems = new Problems();
     for (Rule rule : Rule.values()) {
@@ -355,7 +358,8 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
   }
 
   /**
-   * Returns what the doctor compares with the broker and the database.
+   * Returns the configuration that the {@code doctor} command checks against the broker and the
+   * database.
    *
    * @param databaseFlags the flags that select the database in suggested commands
    */

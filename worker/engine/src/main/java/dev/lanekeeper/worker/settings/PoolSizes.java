@@ -7,7 +7,10 @@ import dev.lanekeeper.worker.store.Dialect;
 
 /** Relates the size of a connection pool to the number of handlers. Stateless. */
 public final class PoolSizes {
-  /** The connection for deferring, maintenance and recovery, which handlers never take. */
+  /**
+   * The connection reserved for storing deferred messages, maintenance and outage recovery, which
+   * handlers never take.
+   */
   private static final int RESERVED_CONNECTIONS = 1;
 
   private static final int MIN_SIZE = RESERVED_CONNECTIONS + 1;

@@ -4,8 +4,9 @@ import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Counts the attempts of one message that is not settled. A message from the broker has a row in
- * {@link Attempts}, a held message counts its own.
+ * Counts the attempts of one message that has no final result yet. For a message from the broker,
+ * {@link Attempts} keeps the count in a separate table. For a held message, the count is in the
+ * message's own row.
  */
 public interface AttemptCounter {
 
@@ -23,7 +24,7 @@ public interface AttemptCounter {
   /**
    * Records that an attempt is about to start.
    *
-   * @param number from 1
+   * @param number the number of the attempt, starting at 1
    * @param lastError the error of the previous attempt, which may not be recorded yet
    * @param process the id of the calling process
    */
@@ -31,6 +32,6 @@ public interface AttemptCounter {
 
   void fail(Handle handle, int number, String error, String process);
 
-  /** Releases an attempt that does not count, unless another process has started one since. */
+  /** Removes a started attempt from the count, unless another process has started one since. */
   void release(Handle handle, int number, String process);
 }

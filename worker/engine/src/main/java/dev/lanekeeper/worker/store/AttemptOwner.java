@@ -6,11 +6,12 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The process whose recorded attempt has not ended. A live process locks the group within
- * milliseconds of recording, so an old record under a free lock indicates a crash. Immutable.
+ * The process that has recorded the start of an attempt, but not its end. A live process locks the
+ * message group within milliseconds of that record, so an old record for an unlocked group
+ * indicates a crash. Immutable.
  *
  * @param process the id of that process; empty if the last attempt has ended
- * @param recent whether it began within the last {@value #RECENT_SECONDS} seconds, by the
+ * @param recent whether the attempt began within the last {@value #RECENT_SECONDS} seconds, by the
  *     database's clock
  */
 public record AttemptOwner(Optional<String> process, boolean recent) {

@@ -9,8 +9,8 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.SqlStatement;
 
 /**
- * Counts the attempts of an unsettled message from the broker. A row exists only after a failure or
- * a possible crash (ops/adr/0003). Immutable.
+ * Counts the attempts of a message from the broker until it is settled, that is, until its result
+ * is committed. A row exists only after a failure or a possible crash (ops/adr/0003). Immutable.
  */
 public record Attempts(Message message) implements AttemptCounter {
   private static final String READ =

@@ -4,10 +4,11 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The result of trying to claim an effect. Immutable.
+ * The result of trying to claim an effect, that is, to obtain the exclusive, time-limited right to
+ * call another service for a message. Immutable.
  *
- * @param epoch the fencing number with which the caller records its result; 0 if it must not call
- * @param result of an effect that is done
+ * @param epoch the fencing token with which the caller records its result; 0 if it must not call
+ * @param result the stored result, if the call has already succeeded
  * @param claimLeft how long another process may still be calling
  */
 public record ClaimResult(
@@ -15,15 +16,20 @@ public record ClaimResult(
 
   /** The next step for the caller. */
   public enum Status {
-    /** The caller has the claim. It commits, then calls. */
+    /** The caller has the claim. It must commit before it calls the service. */
     CLAIMED,
     /** The effect has already happened, and its result is stored. */
     DONE,
     /** Another process has claimed the effect and may be making the call. */
     BUSY,
-    /** It is unknown whether the effect happened, so the policy decides. */
+    /**
+     * It is unknown whether the effect happened, so the configured policy decides how to continue.
+     */
     UNKNOWN,
-    /** Like {@link #UNKNOWN}, but this call found the expired claim first. */
+    /**
+     * Like {@link #UNKNOWN}, but the caller is the first to find that the previous claim expired
+     * without a result.
+     */
     EXPIRED
   }
 

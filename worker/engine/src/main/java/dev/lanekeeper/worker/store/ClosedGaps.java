@@ -4,8 +4,9 @@ import java.util.List;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Finds groups that are parked for a gap, and now hold the missing message. A partly applied
- * message keeps its group parked. Stateless and thread-safe.
+ * Finds groups that were parked because a sequence number was missing, and have since received that
+ * message. Omits groups with a partly applied message, which must stay parked. Stateless and
+ * thread-safe.
  */
 public final class ClosedGaps {
   private static final String ALL =

@@ -7,12 +7,13 @@ import org.jdbi.v3.core.Jdbi;
 import org.jdbi.v3.core.config.JdbiConfig;
 
 /**
- * Protects the transactions of messages against a database that has lost commits. A worker installs
- * its guard in Jdbi's configuration, so that every handle has it. Implementations are thread-safe.
+ * Prevents messages from being processed on a database that has lost commits, such as after a
+ * restore or a failover. A worker installs its guard in Jdbi's configuration, so that every handle
+ * has it. Implementations are thread-safe.
  */
 public interface CommitGuard {
 
-  /** Returns the guard of a handle; empty in commands, which receive no messages. */
+  /** Returns the guard of a handle; empty in operator commands, which receive no messages. */
   static Optional<CommitGuard> of(Handle handle) {
     return handle.getConfig(Config.class).guard;
   }
@@ -23,16 +24,22 @@ public interface CommitGuard {
   }
 
   /**
-   * Checks the database, if this connection is new. Writes nothing.
+   * Checks the database for lost commits, if this connection is new. Writes nothing.
    *
    * @throws dev.lanekeeper.api.EnvironmentException if commits are lost
    */
   void requireNoLoss(Handle handle);
 
-  /** Expects the message's inbox row to exist once the handle's transaction has committed. */
+  /**
+   * Remembers the message once the handle's transaction commits, so that later checks can verify
+   * that its inbox row still exists.
+   */
   void expectApplied(Handle handle, IncomingMessage message);
 
-  /** Expects the offset to be recorded once the handle's transaction has committed. */
+  /**
+   * Remembers the queue offset once the handle's transaction commits, so that later checks can
+   * verify that it is still recorded.
+   */
   void expectSettled(Handle handle, QueueOffset offset);
 
   /** Holds the guard in Jdbi's configuration. */

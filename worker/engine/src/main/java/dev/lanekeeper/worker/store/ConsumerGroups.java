@@ -52,7 +52,10 @@ public final class ConsumerGroups {
     return union(withMessages(handle), handle.createQuery(WITH_WORKERS));
   }
 
-  /** Returns the used consumer groups, and those that were paused before their first use. */
+  /**
+   * Returns the consumer groups that have message groups or had a worker, and those that were
+   * paused before their first use.
+   */
   public List<String> usedOrPaused(Handle handle) {
     return union(used(handle), handle.createQuery(PAUSED));
   }

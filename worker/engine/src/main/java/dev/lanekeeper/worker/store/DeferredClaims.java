@@ -11,9 +11,9 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.PreparedBatch;
 
 /**
- * Records which worker continues a group from its deferred messages. A claim only avoids wasted
- * work: the group's row lock and the inbox decide. It expires ten seconds after its last renewal.
- * Immutable.
+ * Stores claims, which record the worker that processes a group's deferred messages. A claim only
+ * avoids wasted work: correctness relies on the group's row lock and the inbox. A claim expires ten
+ * seconds after its last renewal. Immutable.
  *
  * @param owner the unique id of this process
  */

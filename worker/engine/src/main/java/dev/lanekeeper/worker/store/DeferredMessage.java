@@ -5,7 +5,7 @@ import dev.lanekeeper.worker.message.RawMessage;
 import java.time.Duration;
 
 /**
- * A message that was acknowledged before it was settled, and waits in the database. Immutable.
+ * A message that was acknowledged before it was processed, and waits in the database. Immutable.
  *
  * @param age the time since the broker delivered the message
  * @param retryIn the time until its next attempt is due; zero if it is due now

@@ -19,8 +19,9 @@ import tools.jackson.databind.json.JsonMapper;
  * The table of deferred messages. None of its statements needs the row of the group, which a
  * running handler may have locked. Stateless and thread-safe.
  *
- * <p>A message is settled only while its group has no row with a lower position. A redelivered
- * message gets a second row, which the inbox recognizes as a duplicate.
+ * <p>A message can be processed only if its group has no row with a lower position, that is, no
+ * earlier deferred message. A redelivered message gets a second row, which the inbox recognizes as
+ * a duplicate.
  */
 public final class DeferredMessages {
 
@@ -30,8 +31,9 @@ public final class DeferredMessages {
       """;
 
   /**
-   * The condition that no deferred message of the group precedes {@code :deferred_position}.
-   * MariaDB evaluates a minimum before it locks any row, but not a large {@code not exists}.
+   * The condition that no deferred message of the group precedes {@code :deferred_position}. It
+   * compares with the minimum position, because MariaDB evaluates a minimum before it locks any
+   * row, but not a large {@code not exists}.
    */
   static final String NONE_AHEAD =
       """
@@ -152,9 +154,7 @@ public final class DeferredMessages {
             .list();
   }
 
-  /**
-   * Returns one of these groups of a topic that has at least {@code maxMessages} deferred messages.
-   */
+  /** Returns any of the given groups that has at least {@code maxMessages} deferred messages. */
   public Optional<GroupKey> findFull(Handle handle, List<GroupKey> keys, int maxMessages) {
     GroupKey first = keys.get(0);
     return handle

@@ -47,7 +47,7 @@ public interface Dialect {
    */
   Instant now(Handle handle);
 
-  /** Returns how to verify a transaction after its handler. */
+  /** Returns the check that detects whether a handler has ended its transaction. */
   TransactionCheck transactionCheck();
 
   /** Returns the server's limit for the size of a statement, if a message can exceed it. */
@@ -101,8 +101,8 @@ public interface Dialect {
 
   /**
    * Returns a query for objects in {@code schema} that have one of the {@code names}, such as
-   * {@code table "inbox"}. It finds none if the table {@code history} exists, because they are then
-   * Lanekeeper's own.
+   * {@code table "inbox"}. The query finds none if the migration history table {@code history}
+   * exists, because the objects are then Lanekeeper's own.
    */
   String conflictingNamesQuery();
 
@@ -111,7 +111,7 @@ public interface Dialect {
     return Map.of();
   }
 
-  /** Returns the other schemas that contain the history table, as SQL identifiers. */
+  /** Returns the other schemas that contain the migration history table, as SQL identifiers. */
   default List<String> otherSchemas(Handle handle, @Nullable String asked, String history) {
     return List.of();
   }
@@ -126,7 +126,7 @@ public interface Dialect {
     return List.of();
   }
 
-  /** Returns a problem if applications get another time zone from the server than UTC. */
+  /** Returns a problem if the server's default time zone for applications is not UTC. */
   default Optional<Problem> timeZoneProblem(Handle handle) {
     return Optional.empty();
   }

@@ -6,9 +6,11 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The row of an effect outside the database. Immutable.
+ * The stored state of an effect: a call to another service for one message. Before calling, a
+ * process claims the effect, which excludes other processes for a limited time. Immutable.
  *
- * @param epoch the number of its last claim, or of the decision that it is unknown
+ * @param epoch a fencing token that increases with each claim, and when the outcome is declared
+ *     unknown
  * @param owner the name of the process that claimed it last
  * @param claimLeft the remaining time of an active claim, by the database's clock
  * @param result what the call returned, when it is done

@@ -11,7 +11,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 
-/** Identifies the effect of one message outside the database. Immutable. */
+/** Identifies an effect: a call to another service that is made for one message. Immutable. */
 public record EffectKey(String consumerGroup, DedupKey dedupKey) {
 
   /** The name of the effect in rows and keys. The format allows several names for one message. */

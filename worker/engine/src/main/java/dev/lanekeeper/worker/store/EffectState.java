@@ -2,9 +2,9 @@ package dev.lanekeeper.worker.store;
 
 import java.util.Arrays;
 
-/** The state of an effect outside the database. */
+/** The state of an effect: a call to another service that is made for one message. */
 public enum EffectState {
-  /** A process has claimed the effect, and may have made the call. */
+  /** A process has reserved the right to make the call, and may have made it. */
   IN_PROGRESS("in_progress"),
   /** The effect happened, and its result is stored. */
   DONE("done"),

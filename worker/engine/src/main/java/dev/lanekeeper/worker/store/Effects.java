@@ -10,11 +10,13 @@ import org.jdbi.v3.core.statement.SqlStatement;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The table of effects that cannot join a transaction. A claim is committed before the call, and
- * the result is written in the transaction that settles the message. Stateless and thread-safe.
+ * The table of effects: calls to other services, which cannot join a transaction. Before a call, a
+ * process commits a claim, which excludes other processes for a limited time. The result is written
+ * in the transaction that completes the message. Stateless and thread-safe.
  *
- * <p>Each claim has an epoch, which every later write must match, so only the latest claimant can
- * record a result. The expiry of a claim only decides when another process may take over.
+ * <p>Each claim has an epoch (a fencing token), which every later write must match, so only the
+ * latest claimant can record a result. The expiry of a claim only decides when another process may
+ * take over.
  */
 public final class Effects {
 
@@ -105,10 +107,10 @@ public final class Effects {
   }
 
   /**
-   * Claims an unknown effect for another call with the same idempotency key. The caller commits
-   * before it calls.
+   * Claims an effect whose outcome is unknown, for another call with the same idempotency key. The
+   * caller commits before it calls.
    *
-   * @param epoch of the unknown effect that was decided upon
+   * @param epoch the epoch that the effect had when the caller decided to call again
    * @return the epoch of the new claim; empty if another process has resolved the effect
    */
   public OptionalLong callAgain(
@@ -120,8 +122,8 @@ public final class Effects {
   }
 
   /**
-   * Records that the effect happened, in the transaction that settles the message. That transaction
-   * must not commit if this returns false.
+   * Records that the effect happened, in the transaction that completes the message. That
+   * transaction must not commit if this returns false.
    *
    * @return false when the claim was lost
    */
@@ -162,7 +164,8 @@ public final class Effects {
   /**
    * Records that the result of the call is unknown, as after a timeout.
    *
-   * @return the epoch for its resolution; empty if the claim was lost
+   * @return the epoch with which the actual outcome must be recorded later; empty if the claim was
+   *     lost
    */
   public Optional<Long> markUnknown(Handle handle, EffectKey key, long epoch) {
     long next = epoch + 1; // The new epoch blocks writes of the previous claimant.

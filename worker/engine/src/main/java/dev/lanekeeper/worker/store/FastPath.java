@@ -4,9 +4,9 @@ import java.util.List;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Records a new message that is next in an open group, in as few round trips as the database
- * allows. It locks and advances the group's row, and writes the inbox row. The conformance tests
- * cover all implementations.
+ * The optimization for the common case: records a new message that is next in a group that is not
+ * blocked, in as few round trips as the database allows. It locks and advances the group's row, and
+ * writes the inbox row. The conformance tests cover all implementations.
  */
 public interface FastPath {
 
@@ -15,7 +15,8 @@ public interface FastPath {
    *
    * @param attempt the number of this attempt
    * @return true if the message is recorded as applied, and its handler may run. Otherwise the
-   *     caller must roll back, and take the slow path in a new transaction
+   *     caller must roll back, and use the general procedure, which handles all cases, in a new
+   *     transaction
    */
   boolean enter(Handle handle, IncomingMessage incoming, int attempt);
 

@@ -1,6 +1,9 @@
 package dev.lanekeeper.worker.store;
 
-/** The number with which the consecutive sequence of a new message group starts. */
+/**
+ * The sequence number with which a new message group starts, if its messages are numbered without
+ * gaps.
+ */
 public enum FirstSequence {
   /** Sequence 0. Later messages wait for it. */
   ZERO,

@@ -11,12 +11,12 @@ import java.util.OptionalLong;
 /**
  * A stored message that a search has found, without its content. Immutable.
  *
- * @param position the row among those of its group; 0 in the inbox
+ * @param position the position of the row among those of its group; 0 in the inbox
  * @param state a fate, a held status, {@code deferred}, or {@code replaced} for the original of a
  *     corrected message
  * @param type the event type; empty if it is unknown
  * @param keys the RocketMQ keys; empty if they are not stored
- * @param storedAt when the message was settled, held or deferred
+ * @param storedAt when the message was recorded in the inbox, held or deferred
  */
 public record FoundMessage(
     Table table,

@@ -17,7 +17,7 @@ public enum GroupEvent {
 
   /** The group was parked. */
   PARKED(false),
-  /** The group continued without a message. */
+  /** A message became a dead letter, and the group continued without it. */
   DEAD_LETTERED(false);
 
   private final String label = name().toLowerCase(Locale.ROOT).replace('_', '-');

@@ -8,7 +8,7 @@ public enum GroupState {
   OPEN,
   /** There is a gap: a later sequence is held until its predecessors arrive. */
   WAITING,
-  /** The head cannot be applied; all later messages are held. */
+  /** The group's next message cannot be applied; all later messages are held. */
   PARKED,
   /** An operator paused the group; all its messages are held. */
   PAUSED,

@@ -6,8 +6,9 @@ import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Finds and changes held messages whose keys are affected by a change of the rules. Methods that
- * write need the lock on the group's row. Stateless and thread-safe.
+ * Finds and changes held messages after a change of the rules that extract the group, dedup key and
+ * sequence number from a message. Methods that write need the lock on the group's row. Stateless
+ * and thread-safe.
  */
 public final class HeldKeys {
   private static final String PARKED_QUEUES =
@@ -81,7 +82,10 @@ public final class HeldKeys {
 
   private final MessageGroups groups = new MessageGroups();
 
-  /** Returns the parked groups that stand for a queue. */
+  /**
+   * Returns the parked groups that each collect the messages of one queue that were sent without a
+   * group.
+   */
   public List<GroupKey> parkedQueues(Handle handle, String consumerGroup) {
     return handle
         .createQuery(PARKED_QUEUES)
@@ -106,7 +110,7 @@ public final class HeldKeys {
         .findOne();
   }
 
-  /** Stores the keys of a held message that had none. */
+  /** Stores the dedup key, type and sequence number of a held message that had none. */
   public void setKeys(Handle handle, IncomingMessage held) {
     Columns.bind(
             Columns.bindGroup(handle.createUpdate(SET_KEYS), held.key()),
@@ -116,8 +120,8 @@ public final class HeldKeys {
   }
 
   /**
-   * Lets messages that were held under the consecutive rule proceed despite gaps. They get new
-   * positions in the order of their numbers.
+   * Stops a group's held messages from waiting for missing sequence numbers, once gaps are allowed.
+   * The messages get new positions in the order of their sequence numbers.
    */
   public void stopWaitingForGaps(Handle handle, GroupKey key) {
     for (long position :

@@ -15,7 +15,7 @@ import java.util.OptionalLong;
  * @param reason why the message is stored
  * @param isConsecutive whether its sequence number decides when it is next. Otherwise its position
  *     among the held messages decides
- * @param fingerprint the fingerprint of the payload, 64 hexadecimal digits
+ * @param fingerprint the hash of the payload, 64 hexadecimal digits
  * @param attempts how often the handler was started for it
  * @param lastError the last error, for operators
  */

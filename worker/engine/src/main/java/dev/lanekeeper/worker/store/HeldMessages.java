@@ -11,8 +11,9 @@ import java.util.OptionalLong;
 import org.jdbi.v3.core.Handle;
 
 /**
- * The rows of held messages and dead letters. Every writer holds the lock on the group's row, which
- * makes the next position safe to take. Stateless and thread-safe.
+ * The rows of held messages and dead letters. Each row has a position, which numbers the rows of
+ * its group. Every writer holds the lock on the group's row, so two writers cannot allocate the
+ * same position. Stateless and thread-safe.
  */
 public final class HeldMessages {
 
@@ -49,7 +50,10 @@ public final class HeldMessages {
        where consumer_group = :consumer_group and topic = :topic and name = :message_group
       """;
 
-  /** Searches one group only, so that a misrouted copy does not block the correct resend. */
+  /**
+   * Searches one group only, so that a copy that was sent to the wrong group does not block a
+   * resend to the correct one.
+   */
   private static final String FIND =
       """
       select *
@@ -204,7 +208,8 @@ public final class HeldMessages {
   }
 
   /**
-   * Gives {@link Reason#REORDERED} to the other held messages that an applied one has overtaken.
+   * Sets {@link Reason#REORDERED} on the group's other held messages that were sent before the
+   * applied message, but to a different queue.
    */
   public void markOvertaken(Handle handle, GroupKey key, long exceptPosition, Origin applied) {
     Columns.bindGroup(handle.createUpdate(MARK_OVERTAKEN), key)

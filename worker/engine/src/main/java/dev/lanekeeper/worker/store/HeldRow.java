@@ -17,8 +17,8 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * A held message with its place among the rows of its group. Immutable.
  *
- * @param position unique in the group and never used again, growing in the order in which messages
- *     were taken
+ * @param position a number that increases in the order in which the group's messages were stored,
+ *     and is never reused
  * @param receivedAt when the broker delivered it
  * @param attemptOwner the process that has started an attempt
  */

@@ -6,9 +6,9 @@ import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
 /**
- * The inbox: one row per consumer group and dedup key whose fate is settled (worker/design.md, G1).
- * Rows are written in the transaction of the effect, or of the decision, that they record.
- * Stateless and thread-safe.
+ * The inbox: one row per consumer group and dedup key whose fate is final (worker/design.md, G1).
+ * Rows are written in the same transaction as the handler's changes, or as the decision not to
+ * apply the message. Stateless and thread-safe.
  */
 public final class Inbox {
 
@@ -103,7 +103,10 @@ public final class Inbox {
         .findOne();
   }
 
-  /** Finds the row of a message, also if it has the message's RocketMQ keys in another order. */
+  /**
+   * Finds the row of a message, even if its event id lists the message's RocketMQ keys in a
+   * different order.
+   */
   public Optional<KnownMessage> find(Handle handle, IncomingMessage incoming) {
     Message message = incoming.message();
     return find(handle, message.consumerGroup(), message.dedupKey())
@@ -121,7 +124,8 @@ public final class Inbox {
   }
 
   /**
-   * Records a fate. The caller holds the lock on the group's row and knows that there is no row.
+   * Records a fate. The caller holds the lock on the group's row and knows that the message has no
+   * inbox row.
    */
   public void settle(Handle handle, IncomingMessage incoming, Fate fate, int attempts) {
     Columns.bind(handle.createUpdate(SETTLE), incoming, attempts)
@@ -130,7 +134,7 @@ public final class Inbox {
   }
 
   /**
-   * Records that a group continued without a sequence number. If that message arrives later, it is
+   * Records that a group skipped a missing sequence number. If that message arrives later, it is
    * refused instead of being treated as a duplicate.
    */
   public void skipGap(Handle handle, GroupKey key, long sequence) {

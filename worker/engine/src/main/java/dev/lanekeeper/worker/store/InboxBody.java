@@ -4,7 +4,7 @@ package dev.lanekeeper.worker.store;
 public enum InboxBody {
   /** The whole body. */
   KEEP,
-  /** Only the fingerprint, which still distinguishes duplicates from conflicts. */
+  /** Only a hash of the body, which still distinguishes duplicates from conflicts. */
   HASH;
 
   /** Returns the message in the form in which the inbox stores it. */

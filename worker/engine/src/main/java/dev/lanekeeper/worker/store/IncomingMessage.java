@@ -18,7 +18,8 @@ import java.util.concurrent.ThreadLocalRandom;
  * @param receivedAt when the broker delivered it, if it was held
  * @param keepsBody whether its inbox row has its body
  * @param attemptId a random number by which an attempt recognizes the inbox row that it wrote
- * @param deferredPosition deferred messages of its group with a lower position must settle first
+ * @param deferredPosition its position among the group's deferred messages; those with a lower
+ *     position must be processed first
  */
 public record IncomingMessage(
     DecodedMessage decoded,
@@ -54,7 +55,7 @@ public record IncomingMessage(
         DeferredCopy.HELD_POSITION);
   }
 
-  /** Returns a copy whose inbox row contains only the fingerprint of the body. */
+  /** Returns a copy whose inbox row contains only the fingerprint (hash) of the body. */
   IncomingMessage withoutBody() {
     return new IncomingMessage(
         decoded, sinceDelivery, heldPosition, receivedAt, false, attemptId, deferredPosition);
@@ -80,7 +81,10 @@ public record IncomingMessage(
     return decoded.fingerprint();
   }
 
-  /** Returns the JSON fingerprint if the inbox must store it, because it does not keep the body. */
+  /**
+   * Returns the hash of the body's canonical JSON form if the inbox must store it, because it does
+   * not keep the body.
+   */
   Optional<String> storedJsonFingerprint() {
     return keepsBody ? Optional.empty() : decoded.jsonFingerprint();
   }
@@ -95,7 +99,10 @@ public record IncomingMessage(
         : Optional.of(keys.substring(0, end));
   }
 
-  /** Returns the origin, unless it is unknown or a sequence number decides the order. */
+  /**
+   * Returns the message's queue and send time, unless the queue is unknown or a sequence number
+   * decides the order.
+   */
   public Optional<Origin> origin() {
     return message().sequence().isPresent()
         ? Optional.empty()

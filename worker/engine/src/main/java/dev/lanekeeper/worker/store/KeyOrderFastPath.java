@@ -4,8 +4,10 @@ import java.util.List;
 import org.jdbi.v3.core.Handle;
 
 /**
- * A fast path that also refuses an event which the inbox knows under another order of its RocketMQ
- * keys. The search runs second, when the group's row is locked. Thread-safe.
+ * Adds a duplicate check to a {@link FastPath}, which records new messages in the inbox. An event
+ * id can consist of several RocketMQ keys, and a resend may list them in a different order. This
+ * class refuses a message if the inbox has an id with the same keys in a different order. It
+ * searches the inbox after calling the delegate, which locks the group's row. Thread-safe.
  */
 public record KeyOrderFastPath(FastPath delegate) implements FastPath {
   @Override

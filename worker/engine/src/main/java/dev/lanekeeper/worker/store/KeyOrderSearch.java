@@ -11,12 +11,16 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.Query;
 
 /**
- * Searches the inbox for an id that has a message's RocketMQ keys in another order. Only consumer
- * groups that started with an earlier version need it, because newer ones sort the keys. Not
- * thread-safe; an instance runs one search.
+ * Searches the inbox for an event id that consists of the same RocketMQ keys as a message's id, but
+ * in a different order. Only consumer groups that were first used with an earlier Lanekeeper
+ * version need this to detect duplicates, because newer ones sort the keys. Not thread-safe; an
+ * instance runs one search.
  */
 final class KeyOrderSearch {
-  /** One query tries all orders of this many keys. With more, the search follows known prefixes. */
+  /**
+   * The maximum number of keys whose permutations are tried in one query. With more keys, the
+   * search builds the id key by key, following only prefixes that exist in the inbox.
+   */
   private static final int MAX_PERMUTED_KEYS = 4;
 
   private static final String FIND_ANY =
@@ -46,7 +50,10 @@ final class KeyOrderSearch {
     this.message = message;
   }
 
-  /** Returns the other dedup key of the same event. Runs no query unless the keys are unsorted. */
+  /**
+   * Returns the dedup key under which the inbox has the same event, if any. Runs no query unless
+   * the keys are unsorted.
+   */
   static Optional<DedupKey> find(Handle handle, IncomingMessage incoming) {
     if (!incoming.decoded().hasUnsortedKeys()) {
       return Optional.empty();

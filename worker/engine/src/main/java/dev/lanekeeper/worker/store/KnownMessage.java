@@ -12,7 +12,7 @@ import java.util.function.Supplier;
  * A recorded message that has the dedup key or the sequence of an arriving one. Immutable.
  *
  * @param type its type; empty in rows that were written before types were recorded
- * @param jsonFingerprint computes the fingerprint of its canonical JSON form, if that is available
+ * @param jsonFingerprint computes the hash of its canonical JSON form, if that is available
  * @param fate its result; {@link Fate#HELD} even if it has since become a dead letter
  * @param result what the handler returned when it was applied
  */
@@ -26,7 +26,10 @@ public record KnownMessage(
     Fate fate,
     Optional<String> result) {
 
-  /** The source of inbox rows for sequence numbers that an operator has skipped. */
+  /**
+   * The {@code source} value of the inbox rows that mark sequence numbers that an operator has
+   * skipped.
+   */
   static final String SKIPPED_GAP = "lanekeeper:skipped-gap";
 
   /** Reads a row of the inbox. */
@@ -67,8 +70,8 @@ public record KnownMessage(
   }
 
   /**
-   * Returns whether the producer built the arriving message again: a resend, or a key that is used
-   * twice.
+   * Returns whether the arriving message has a different RocketMQ message id. If so, it is not a
+   * redelivery: the producer has resent the event or reused its key.
    */
   public boolean isAnotherCopy(IncomingMessage incoming) {
     return !messageId.equals(incoming.raw().messageId());

@@ -49,7 +49,10 @@ final class MariaDbDialect implements Dialect {
        where table_schema = current_schema and table_name = 'inbox'
       """;
 
-  /** MySQL is about to remove the variable, whose only value is then ROW. */
+  /**
+   * Finds statement-based binary logging. Also works without {@code binlog_format}, which MySQL is
+   * about to remove, leaving only row-based logging.
+   */
   private static final String STATEMENT_LOG =
       "show variables where variable_name = 'binlog_format' and value = 'STATEMENT'";
 

@@ -15,9 +15,10 @@ import org.jdbi.v3.core.statement.Batch;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends both statements for an existing group in one batch, which MariaDB's driver pipelines.
- * MySQL's driver waits for each response. Such a batch takes no parameters, so values are literals,
- * and texts from messages are encoded in hexadecimal.
+ * Records a new message that is next in its group. For an existing group, sends the update of the
+ * group's row and the inbox insert in one batch, which MariaDB's driver pipelines. MySQL's driver
+ * waits for each response. Such a batch takes no parameters, so values are literals, and texts from
+ * messages are encoded in hexadecimal.
  */
 final class MariaDbFastPath implements FastPath {
   /** A larger body is sent as a parameter, which takes half the space of a hexadecimal literal. */

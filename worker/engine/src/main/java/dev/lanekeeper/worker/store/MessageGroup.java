@@ -4,14 +4,15 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * The row of a message group: its position and state. Immutable, and valid only while the
+ * The row of a message group: its progress and state. Immutable, and valid only while the
  * transaction that read it holds the row's lock.
  *
  * @param firstSequence the number with which the group started, if that is recorded
- * @param lastSequence the highest settled number; initially 0, and -1 while the group waits for 0
+ * @param lastSequence the highest sequence number with a final result; initially 0, and -1 while
+ *     the group waits for 0
  * @param heldCount the number of held messages
  * @param reason why the group needs an operator
- * @param origin the origin of the newest applied message without a sequence number
+ * @param origin the queue and send time of the newest applied message without a sequence number
  */
 public record MessageGroup(
     GroupState state,
@@ -21,7 +22,7 @@ public record MessageGroup(
     Optional<String> reason,
     Optional<Origin> origin) {
 
-  /** Returns whether the start of the group's sequence is decided. */
+  /** Returns whether the group's first sequence number has been determined. */
   boolean hasStarted() {
     return lastSequence != 0 || firstSequence.isPresent();
   }

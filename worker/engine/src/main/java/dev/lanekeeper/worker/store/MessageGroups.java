@@ -133,8 +133,8 @@ public final class MessageGroups {
   }
 
   /**
-   * Locks a group's row like {@link #lock}. Returns empty, without waiting for the lock, if a
-   * deferred message has a lower position.
+   * Locks a group's row like {@link #lock}. Returns empty, without waiting for the lock, if the
+   * group has a deferred message before the given position.
    */
   public Optional<MessageGroup> lockIfFirst(Handle handle, GroupKey key, long deferredPosition) {
     Supplier<Optional<MessageGroup>> lock =
@@ -163,14 +163,14 @@ public final class MessageGroups {
     return lock(handle, key);
   }
 
-  /** Sets the group's last settled sequence. */
+  /** Sets the group's highest sequence number that has a final result. */
   public void advance(Handle handle, GroupKey key, long lastSequence) {
     Columns.bindGroup(handle.createUpdate(ADVANCE), key)
         .bind("last_sequence", lastSequence)
         .execute();
   }
 
-  /** Records the origin of the group's newest applied message. */
+  /** Records the queue and send time of the group's newest applied message. */
   public void setOrigin(Handle handle, GroupKey key, Origin origin) {
     Origin.bind(Columns.bindGroup(handle.createUpdate(SET_ORIGIN), key), Optional.of(origin))
         .execute();
@@ -181,7 +181,10 @@ public final class MessageGroups {
     Columns.bindGroup(handle.createUpdate(COUNT_HELD), key).bind("more", more).execute();
   }
 
-  /** Makes {@code last_position} the position of the next held message. */
+  /**
+   * Allocates the position of the group's next held message, and stores it in {@code
+   * last_position}.
+   */
   void takePosition(Handle handle, GroupKey key) {
     Columns.bindGroup(handle.createUpdate(TAKE_POSITION), key).execute();
   }

@@ -117,7 +117,10 @@ public final class MessageLookups {
       """
           + HeldMessages.AT_POSITION;
 
-  /** Messages with other fates also have a row among the held messages. */
+  /**
+   * The fates whose messages are stored only in the inbox. Messages with other fates also have a
+   * row among the held messages.
+   */
   private static final List<Fate> INBOX_ONLY_FATES =
       List.of(Fate.APPLIED, Fate.IGNORED, Fate.STALE);
 
@@ -172,9 +175,10 @@ public final class MessageLookups {
     return found;
   }
 
-  /** Returns the settled messages that an optional index has for the text. */
+  /** Returns the inbox rows that match the search text in one of the optional indexes. */
   public List<FoundMessage> byIndex(SearchIndex index, String text) {
-    // The exclamation mark follows the space in byte order, so the range covers further keys.
+    // The exclamation mark follows the space in byte order, so the range also covers lists of keys
+    // that start with the search text.
     return list(
         FoundMessage.Table.INBOX,
         query(INBOX + " and " + index.condition() + FIRST_ROWS, text)
@@ -201,7 +205,9 @@ public final class MessageLookups {
     return query(NTH_HELD).bind("skipped", messages).mapTo(Integer.class).findOne().isPresent();
   }
 
-  /** Compares the text with every message that was settled in a range. */
+  /**
+   * Compares the text with every message that was recorded in the inbox during the given period.
+   */
   public List<FoundMessage> settled(String text, TimeRange range) {
     String sql = INBOX + SETTLED_IN_RANGE + MATCHES_TEXT + NEWEST_ROWS;
     return INBOX_ONLY_FATES.stream()

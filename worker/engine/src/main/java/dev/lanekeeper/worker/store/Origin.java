@@ -24,7 +24,8 @@ public record Origin(String queue, long millis) {
   }
 
   /**
-   * Returns the negation of {@link #isOvertakenBy} for a group's row. It holds for unknown origins.
+   * Returns the SQL condition that a message is not overtaken by the origin stored in its group's
+   * row. The condition is true if either origin is unknown.
    */
   static String notOvertakenSql(String tablePrefix) {
     return String.format(

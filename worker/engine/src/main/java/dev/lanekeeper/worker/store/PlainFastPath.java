@@ -13,18 +13,19 @@ import org.jdbi.v3.core.statement.SqlStatement;
 import org.jdbi.v3.core.statement.UnableToExecuteStatementException;
 
 /**
- * The fast path for databases without data-modifying common table expressions. It needs two
- * statements for an existing group and three for a new one, batched for several messages. The
- * group's row is locked first, so plain inserts suffice. With {@code on duplicate key}, MariaDB
- * would lock more than the row.
+ * Records a new message that is next in its group, on databases without data-modifying common table
+ * expressions. It needs two statements for an existing group and three for a new one, batched for
+ * several messages. The group's row is locked first, so plain inserts suffice. With {@code on
+ * duplicate key}, MariaDB would lock more than the row.
  */
 final class PlainFastPath implements FastPath {
   /** The SQL state class of integrity constraint violations. */
   private static final String CONSTRAINT_VIOLATION_CLASS = "23";
 
   /**
-   * The state is changed last: MariaDB's later assignments see the earlier ones. The check for
-   * deferred messages is part of the key, because MariaDB would otherwise first wait for the row.
+   * Advances the group's row. The state is assigned last, because in MariaDB later assignments see
+   * the earlier ones. The check for deferred messages is written as part of the primary key lookup,
+   * because MariaDB would otherwise wait for the row's lock before checking.
    */
   private static final String ADVANCE =
       """

@@ -10,7 +10,10 @@ import java.util.OptionalLong;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
-/** PostgreSQL; its fast path is in {@link PostgresFastPath}. */
+/**
+ * The SQL dialect of PostgreSQL. The statements that record a new message are in {@link
+ * PostgresFastPath}.
+ */
 final class PostgresDialect implements Dialect {
 
   private static final String PLACE =

@@ -9,9 +9,10 @@ import org.jdbi.v3.core.statement.SqlStatement;
 import org.jdbi.v3.core.statement.Update;
 
 /**
- * The fast path as one data-modifying statement. Its parts see one snapshot, but do not depend on
- * it: an {@code update} waits for the row's lock and evaluates its newest version, as {@code on
- * conflict do update} does, and {@code on conflict do nothing} sees rows that the snapshot does not
+ * Records a new message that is next in its group, with one statement that advances the group's row
+ * and writes the inbox row. The statement's parts see one snapshot, but do not depend on it: an
+ * {@code update} waits for the row's lock and evaluates its newest version, as {@code on conflict
+ * do update} does, and {@code on conflict do nothing} sees rows that the snapshot does not
  * (https://www.postgresql.org/docs/current/transaction-iso.html#XACT-READ-COMMITTED). A group that
  * does not exist yet is created only by its first message; later messages use a cheaper statement
  * that looks up the group's row only once.

@@ -5,7 +5,11 @@ import java.util.OptionalLong;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.Update;
 
-/** The rows of {@code queue_position} for one consumer group and topic. Thread-safe. */
+/**
+ * Tracks how far a consumer group has processed each queue of a topic, in {@code queue_position}.
+ * Messages that the broker delivers without ordering are stored, and these offsets tell when each
+ * of them is next. Thread-safe.
+ */
 public record QueuePositions(String consumerGroup, String topic) {
   /**
    * Selects the state of each queue. An unordered delivery counts as recent for 30 s, which exceeds
@@ -50,7 +54,7 @@ public record QueuePositions(String consumerGroup, String topic) {
   /**
    * The recorded state of one queue.
    *
-   * @param nextOffset the first offset that is not known to be settled
+   * @param nextOffset the first offset that is not known to be processed
    * @param storedCount how many unordered deliveries wait in the database
    * @param firstStored the lowest of their offsets
    */
@@ -78,7 +82,7 @@ public record QueuePositions(String consumerGroup, String topic) {
         .list();
   }
 
-  /** Records that all lower offsets are settled. A position never decreases. */
+  /** Records that all lower offsets are processed. A position never decreases. */
   public void advance(Handle handle, QueueKey queue, long nextOffset) {
     update(handle, INSERT, queue).execute();
     update(handle, ADVANCE, queue).bind("next_offset", nextOffset).execute();
@@ -91,8 +95,8 @@ public record QueuePositions(String consumerGroup, String topic) {
   }
 
   /**
-   * Takes or renews the claim on the stored messages of a queue. The claim only avoids duplicate
-   * work: two workers would submit the same messages in the same order.
+   * Takes or renews the claim that lets one worker process the stored messages of a queue. The
+   * claim only avoids duplicate work: two workers would submit the same messages in the same order.
    *
    * @return false if another worker has the claim
    */

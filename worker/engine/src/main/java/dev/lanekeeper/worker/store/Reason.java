@@ -12,11 +12,14 @@ public enum Reason {
   ATTEMPTS,
   /** The handler rejected the message, or it violates the message contract. */
   REJECTED,
-  /** The message's dedup key or its sequence belongs to another content. */
+  /** The message's dedup key or sequence number is already recorded with different content. */
   CONFLICT,
   /** The message's body belongs to another message group. */
   MISROUTED,
-  /** A message that was sent later, to another queue, was applied before it. */
+  /**
+   * The message was overtaken: a later message of its group, sent to another queue, was applied
+   * first.
+   */
   REORDERED,
 
   /** The message's group had ended. */
@@ -31,7 +34,7 @@ public enum Reason {
    * The message's handler committed inside the transaction, so a part of its work may be stored.
    */
   PARTLY_APPLIED,
-  /** It is unknown whether its effect outside the database happened. */
+  /** It is unknown whether the call to another service for this message took effect. */
   UNKNOWN_EFFECT;
 
   private final String label = name().toLowerCase(Locale.ROOT).replace('_', ' ');

@@ -5,10 +5,12 @@ import dev.lanekeeper.worker.message.SequenceRule;
 import java.util.OptionalLong;
 
 /**
- * Decides which sequence number a message group accepts next. The fast paths use the SQL form of
- * the decision, and the slow path uses the Java form. Immutable.
+ * Decides which sequence number a message group accepts next. A <em>consecutive</em> sequence must
+ * increase by exactly one, whereas a <em>rising</em> sequence may skip numbers. The decision is
+ * available both as a Java method and as an SQL condition, for statements that check and advance a
+ * group in one step. Immutable.
  *
- * @param first the start of a sequence; only consecutive sequences use it
+ * @param first the number with which a new group starts; applies only to consecutive sequences
  */
 public record SequencePolicy(SequenceRule rule, FirstSequence first) {
   public static final SequencePolicy DEFAULT =
@@ -37,8 +39,9 @@ public record SequencePolicy(SequenceRule rule, FirstSequence first) {
   }
 
   /**
-   * Returns the number with which an existing group must start when it sees its first sequence
-   * number. Returns empty if the group has started, or if its initial position fits.
+   * Returns the starting number to record for an existing group that receives its first numbered
+   * message. Returns empty if the group has already started, or if its initial last sequence
+   * number, 0, needs no adjustment.
    */
   public OptionalLong start(MessageGroup group, long sequence) {
     if (group.hasStarted()) {
@@ -75,7 +78,11 @@ public record SequencePolicy(SequenceRule rule, FirstSequence first) {
         : successor;
   }
 
-  /** Returns whether the group has passed this number without necessarily having settled it. */
+  /**
+   * Returns whether the number is too low to be accepted, although the group may never have
+   * processed it. This applies to any number up to the last one of a rising sequence, and to
+   * numbers before the start of a consecutive sequence.
+   */
   public boolean isStale(MessageGroup group, long sequence) {
     return sequence <= group.lastSequence()
         && switch (rule) {

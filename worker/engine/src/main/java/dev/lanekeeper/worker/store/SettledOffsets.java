@@ -32,7 +32,10 @@ public record SettledOffsets(String consumerGroup, String topic) {
        where consumer_group = :consumer_group and topic = :topic
       """;
 
-  /** Uses the index for retention, because another index would slow down every message. */
+  /**
+   * Reuses the inbox index that serves the deletion of expired rows, because another index would
+   * slow down every message.
+   */
   private static final String SELECT_APPLIED =
       """
       select topic, queue_name, queue_offset

@@ -5,7 +5,10 @@ import java.sql.Statement;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.transaction.TransactionException;
 
-/** The ways to ask a database whether a transaction is still the one that was begun. */
+/**
+ * The ways to ask a database whether a handler has committed or rolled back the transaction in
+ * which it was called.
+ */
 public enum TransactionCheck {
   /**
    * For PostgreSQL, where {@code current_timestamp} is constant within a transaction. The inbox row

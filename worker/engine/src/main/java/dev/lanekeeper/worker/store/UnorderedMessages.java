@@ -9,7 +9,11 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.Update;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The rows of {@code unordered_message} for one consumer group and topic. Thread-safe. */
+/**
+ * Stores the messages that the broker delivered without ordering, until they can be applied in
+ * offset order. Covers the rows of {@code unordered_message} for one consumer group and topic.
+ * Thread-safe.
+ */
 public record UnorderedMessages(String consumerGroup, String topic) {
   private static final String ONE_ROW =
       QueueKey.WHERE + "   and queue_offset = :queue_offset and message_id = :message_id\n";

@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The trace of one delivery of a message, from its receive on. Immutable and thread-safe. */
+/**
+ * The trace of one delivery of a message, starting when the message is received. Immutable and
+ * thread-safe.
+ */
 public final class DeliveryTrace {
   /** The no-op instance for messages that are not traced. */
   public static final DeliveryTrace NONE =
@@ -50,7 +53,7 @@ public final class DeliveryTrace {
     return spans.isEnabled();
   }
 
-  /** Starts the span for reporting the message's outcome to the broker. */
+  /** Starts the settle span, which covers reporting the message's outcome to the broker. */
   public Span startSettleSpan() {
     return spans.isEnabled() ? spans.begin(Operation.SETTLE, context, message) : Span.getInvalid();
   }

@@ -11,8 +11,9 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Continues the sender's trace with spans for receiving, each processing attempt, and settling.
- * Starts a new trace for a message that has none. Immutable and thread-safe.
+ * Continues the sender's trace with spans for receiving, each processing attempt, and settling
+ * (reporting the outcome to the broker). Starts a new trace for a message that has none. Immutable
+ * and thread-safe.
  */
 public final class MessageTraces {
   /** Disables tracing. */

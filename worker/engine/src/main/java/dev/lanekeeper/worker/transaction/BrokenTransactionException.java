@@ -10,7 +10,8 @@ public final class BrokenTransactionException extends RuntimeException {
   private static final String INVALID_TRANSACTION_TERMINATION = "2D000";
 
   /**
-   * PostgreSQL's answer to every statement after a failed one, which the driver adds as the cause.
+   * The SQL state with which PostgreSQL rejects every statement after a failed one. The driver
+   * attaches the original failure as the cause.
    */
   private static final String IN_FAILED_TRANSACTION = "25P02";
 
@@ -39,7 +40,10 @@ public final class BrokenTransactionException extends RuntimeException {
         failure);
   }
 
-  /** Replaces a failure that only results from a broken transaction; returns others unchanged. */
+  /**
+   * Converts a failure that is only a symptom of a broken transaction into this exception. Returns
+   * other failures unchanged.
+   */
   static Exception explain(Exception failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof SQLException sql) {

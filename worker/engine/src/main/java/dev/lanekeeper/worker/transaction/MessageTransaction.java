@@ -26,7 +26,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A commit that returns normally does not prove that the work is stored. PostgreSQL answers it
  * with a rollback after a failed statement, and a handler may have replaced the transaction. {@link
- * #runHandlers} therefore asks the database, which needs no knowledge of the handler's statements.
+ * #runHandlers} therefore asks the database whether the original transaction is still intact, which
+ * needs no knowledge of the handler's statements.
  */
 public final class MessageTransaction {
   private static final Logger log = LoggerFactory.getLogger(MessageTransaction.class);
@@ -43,7 +44,7 @@ public final class MessageTransaction {
     this.connection = handle.getConnection();
   }
 
-  /** The content of a transaction. */
+  /** The work to run in a transaction. */
   public interface Work<T, X extends Exception> {
     T in(MessageTransaction transaction) throws X;
   }
