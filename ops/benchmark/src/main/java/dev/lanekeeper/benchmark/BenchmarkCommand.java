@@ -22,7 +22,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code ops/benchmark/run}: measures one series and writes its results. */
+/**
+ * {@code ops/benchmark/run}: runs one series of measurements, such as scaling or isolation, and
+ * writes its results.
+ */
 @Command(
     name = "ops/benchmark/run",
     mixinStandardHelpOptions = true,

@@ -13,7 +13,7 @@ import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** All measurements of one scenario, as results.json keeps them. Immutable. */
+/** All measurements of one benchmark scenario, as stored in results.json. Immutable. */
 record ComparisonResult(
     @JsonProperty("cell") Scenario scenario,
     @JsonProperty("effort") Workload workload,
@@ -44,8 +44,8 @@ record ComparisonResult(
   }
 
   /**
-   * Returns the subjects that use a database. They all run the same business transaction, so their
-   * results are comparable.
+   * Returns the subjects (the compared kinds of consumer) that use a database. They all run the
+   * same business transaction, so their results are comparable.
    */
   List<Subject> comparableSubjects() {
     return runs.keySet().stream().filter(Subject::usesDatabase).toList();

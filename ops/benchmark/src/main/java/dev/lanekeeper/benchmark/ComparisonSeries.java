@@ -23,9 +23,9 @@ import org.apache.rocketmq.client.apis.ClientException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the subjects in each scenario. All subjects of a database stay running and are measured
- * in turn, seconds apart, so that changes in the machine's speed affect them equally. Each
- * repetition starts new processes.
+ * Compares the subjects (Lanekeeper and hand-written consumers) in each benchmark scenario. All
+ * subjects of a database stay running and are measured in turn, seconds apart, so that changes in
+ * the machine's speed affect them equally. Each repetition starts new processes.
  */
 record ComparisonSeries(
     BenchmarkEnvironment environment, Workload workload, List<Subject> subjects) {
@@ -38,7 +38,7 @@ record ComparisonSeries(
    */
   private record RunningSubject(Subject subject, WorkerSet workers, @Nullable Double statements) {}
 
-  /** Measures all scenarios, and saves those of a database after each repetition. */
+  /** Measures all scenarios, and saves a database's results after each repetition. */
   void run(List<Scenario> scenarios, ResultFiles files)
       throws IOException, ClientException, InterruptedException {
     Map<Scenario, Map<Subject, List<Measurement>>> runs = new LinkedHashMap<>();
@@ -81,7 +81,8 @@ record ComparisonSeries(
                 .add(measure(scenario, next));
           }
         }
-        Collections.reverse(order); // Avoids a bias from always measuring in the same order.
+        // Vary the order of the subjects, because a fixed order would bias the results.
+        Collections.reverse(order);
       }
     } finally {
       order.forEach(running -> running.workers().close());

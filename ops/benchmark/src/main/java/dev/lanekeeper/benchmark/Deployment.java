@@ -6,7 +6,7 @@ import dev.lanekeeper.program.output.CountText;
 
 /** A kind of consumer, with its database and its number of processes. Immutable. */
 record Deployment(DatabaseProduct product, Subject subject, int workers) {
-  /** Returns the deployment that Lanekeeper is compared with. */
+  /** Returns the baseline that Lanekeeper is compared with: one hand-written listener. */
   static Deployment listener(DatabaseProduct product) {
     return new Deployment(product, Subject.B, 1);
   }

@@ -10,14 +10,14 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Drains backlogs with increasing numbers of message groups, to show whether a push worker slows
- * down or needs more memory.
+ * Drains backlogs with increasing numbers of message groups, to show whether a worker with {@code
+ * --mode push} slows down or needs more memory.
  *
  * @param groups the number of groups in each backlog
  */
 record GrowthSeries(BenchmarkEnvironment environment, Workload workload, List<Integer> groups) {
 
-  /** Returns the table. */
+  /** Runs the measurements, and returns the results as a Markdown table. */
   String run() throws IOException, InterruptedException {
     Table table =
         new Table(

@@ -21,10 +21,16 @@ record HttpSeries(BenchmarkEnvironment environment, Workload workload) {
   private static final int RAMP_UP_SECONDS = 5;
   private static final int SAMPLE_INTERVAL_MILLIS = 10;
 
-  /** Long enough for messages to be deferred, so that the warm-up runs the same code. */
+  /**
+   * The endpoint's response time during the warm-up. It is long enough for messages to be
+   * deferred, so that the warm-up runs the same code as the measurement.
+   */
   private static final Duration WARM_UP_RESPONSE_TIME = Duration.ofMillis(200);
 
-  /** Measures the deployments of Lanekeeper, and returns the table. */
+  /**
+   * Measures those of the given consumer setups that use Lanekeeper, and returns the results as a
+   * Markdown table.
+   */
   String run(List<Deployment> deployments) throws IOException, InterruptedException {
     Table table = new Table(" | calls at once, mean | median | maximum | calls/s | repeated calls");
     for (Deployment deployment : deployments) {

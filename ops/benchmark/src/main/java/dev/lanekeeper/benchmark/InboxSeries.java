@@ -35,7 +35,7 @@ record InboxSeries(BenchmarkEnvironment environment, Workload workload, List<Lon
   private static final int GROUPS = 1000;
   private static final int PURGED_BATCHES = 200;
 
-  /** Returns the table. */
+  /** Runs the measurements, and returns the results as a Markdown table. */
   String run() throws IOException, InterruptedException {
     Table table =
         new Table(
@@ -98,7 +98,10 @@ record InboxSeries(BenchmarkEnvironment environment, Workload workload, List<Lon
     return bytes / (double) (1 << 30);
   }
 
-  /** Returns operations in round-robin order. Hashed order IDs spread them over the indexes. */
+  /**
+   * Returns events of the sample ledger in round-robin order. Hashed order IDs spread them over
+   * the indexes.
+   */
   private static Supplier<Operation> operations(String prefix, int orders) {
     AtomicInteger next = new AtomicInteger();
     return () -> {
@@ -125,7 +128,7 @@ record InboxSeries(BenchmarkEnvironment environment, Workload workload, List<Lon
         environment.postgres().stopCounting(database, workload.messages).millis());
   }
 
-  /** Removes old rows in the worker's batches, without its pauses. */
+  /** Removes old rows in batches as a worker does, but without pausing between them. */
   private static void purge(Jdbi jdbi, DescriptiveStatistics millis) {
     Duration retention = Duration.ofDays(8);
     Purge purge =

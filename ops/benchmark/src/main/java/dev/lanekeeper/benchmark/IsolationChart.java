@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Draws the isolation series as an SVG with a linear scale. Stateless. */
+/**
+ * Draws the latency of healthy message groups, measured while other groups are slow or fail, as an
+ * SVG with a linear scale. Stateless.
+ */
 final class IsolationChart {
   private static final int TOP = 88;
   private static final int LEFT = 170;
@@ -66,8 +69,9 @@ final class IsolationChart {
   }
 
   /**
-   * Selects the deployments that the chart shows: the hand-written listener, and the Lanekeeper
-   * deployment whose settings are closest to the defaults. Both use the first measured database.
+   * Selects the deployments (consumer setups) that the chart shows: the hand-written listener, and
+   * the Lanekeeper deployment whose settings are closest to the defaults. Both use the first
+   * measured database.
    */
   private static List<Deployment> shownDeployments(List<Deployment> all) {
     DatabaseProduct product = all.get(0).product();

@@ -10,7 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The p99 latency of healthy groups for each deployment and scenario. Not thread-safe. */
+/**
+ * The p99 latency of healthy message groups while other groups are slow or fail, for each consumer
+ * setup and scenario. Not thread-safe.
+ */
 final class IsolationResult {
   private record Cell(Deployment deployment, Disturbance scenario) {}
 
@@ -35,7 +38,7 @@ final class IsolationResult {
     p99Millis.put(new Cell(deployment, scenario), millis);
   }
 
-  /** Returns milliseconds, or empty if the consumer stopped or was not measured. */
+  /** Returns the latency in milliseconds, or empty if the consumer stopped or was not measured. */
   Optional<Double> p99(Deployment deployment, Disturbance scenario) {
     return Optional.ofNullable(p99Millis.get(new Cell(deployment, scenario)));
   }

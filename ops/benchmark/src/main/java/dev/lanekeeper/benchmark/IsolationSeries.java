@@ -18,8 +18,9 @@ import org.jdbi.v3.core.Jdbi;
 
 /**
  * Measures the latency of healthy message groups while other groups are slow or fail. One
- * deployment runs at a time: it is warmed up once, and then goes through all scenarios. The run
- * fails unless the handler's table shows that Lanekeeper applied each event once and in order.
+ * deployment (a kind of consumer with its database) runs at a time: it is warmed up once, and then
+ * goes through all scenarios. The run fails unless the handler's table shows that Lanekeeper
+ * applied each event once and in order.
  */
 record IsolationSeries(
     BenchmarkEnvironment environment, Workload workload, List<Disturbance> scenarios) {
@@ -28,7 +29,10 @@ record IsolationSeries(
   private static final int MAX_WARM_UP_SECONDS = 60;
   private static final Duration LISTENER_STALL_TIMEOUT = Duration.ofSeconds(3);
 
-  /** Measures the deployments, writes {@code isolation.svg}, and returns the table. */
+  /**
+   * Measures the deployments, writes {@code isolation.svg}, and returns the results as a Markdown
+   * table.
+   */
   String run(List<Deployment> deployments, Path folder)
       throws IOException, ClientException, InterruptedException {
     IsolationResult result = new IsolationResult(deployments, scenarios);
@@ -105,7 +109,10 @@ record IsolationSeries(
       throw new IllegalStateException(deployment + ": a worker received no message");
     }
 
-    /** Returns the 99th percentile in milliseconds, or empty if the listener has stopped. */
+    /**
+     * Returns the 99th percentile in milliseconds, or empty if the hand-written listener has
+     * stopped.
+     */
     OptionalDouble measure(Disturbance scenario)
         throws IOException, ClientException, InterruptedException {
       Files.createFile(delaySwitch);
@@ -137,8 +144,8 @@ record IsolationSeries(
       if (scenario == Disturbance.POISON && !deployment.subject().isLanekeeper()) {
         return workers.reaches(this::appliedHealthyEvents, healthy, LISTENER_STALL_TIMEOUT);
       }
-      // Poll the commit logs first, which puts no load on the database. They also count duplicate
-      // commits, so confirm the count in the handler's table afterwards.
+      // Poll the consumers' log files of commits first, which puts no load on the database. They
+      // also count duplicate commits, so confirm the count in the handler's table afterwards.
       workers.await(healthy);
       workers.await(this::appliedHealthyEvents, healthy);
       return true;
@@ -156,7 +163,10 @@ record IsolationSeries(
               MESSAGES_PER_SECOND);
     }
 
-    /** Fails the run, except for the listener, which has no inbox and may apply duplicates. */
+    /**
+     * Reports a violation by failing the run. The hand-written listener is exempt, because it has
+     * no inbox and may apply duplicates.
+     */
     private void reportViolation(String violation) {
       if (deployment.subject().isLanekeeper()) {
         throw new IllegalStateException(deployment + ": " + violation);

@@ -3,7 +3,7 @@ package dev.lanekeeper.benchmark;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of one subject in one round of a scenario. Immutable.
+ * The result of one consumer in one round of a benchmark scenario. Immutable.
  *
  * @param perSecond commits per second while a backlog is drained
  * @param p50 the median latency at a steady rate, in milliseconds

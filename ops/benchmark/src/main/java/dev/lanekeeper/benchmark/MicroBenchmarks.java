@@ -67,7 +67,10 @@ public class MicroBenchmarks {
   private final InMemoryWorker worker =
       new InMemoryWorker(database, (message, handle) -> Optional.empty(), 16);
 
-  /** Deliveries with a lost lease, which pass through a lane without being processed. */
+  /**
+   * Deliveries that the broker no longer reserves for this process. They pass through a lane
+   * without being processed.
+   */
   private final List<DeliveredMessage> lost =
       IntStream.range(0, MESSAGES)
           .mapToObj(i -> new DeliveredMessage(message("order-" + i), () -> false))
@@ -88,7 +91,7 @@ public class MicroBenchmarks {
     return InMemoryWorker.message(operation, properties, BODY);
   }
 
-  /** Measures all steps, in about a minute, and returns the table. */
+  /** Measures all steps, in about a minute, and returns the results as a Markdown table. */
   public static String run() throws RunnerException {
     OptionsBuilder options = new OptionsBuilder();
     options.include(MicroBenchmarks.class.getName()).addProfiler(GCProfiler.class);
@@ -129,7 +132,7 @@ public class MicroBenchmarks {
         });
   }
 
-  /** Decodes a received message, which includes its fingerprint. */
+  /** Decodes a received message, which includes hashing its body. */
   @Benchmark
   public Message decode() {
     return decoder.decode(raw.withBody(BODY)).message();

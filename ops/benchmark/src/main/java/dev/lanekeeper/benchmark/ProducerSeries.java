@@ -20,7 +20,7 @@ import tools.jackson.databind.json.JsonMapper;
 record ProducerSeries(BenchmarkEnvironment environment, Workload workload, Path jar) {
   private static final int RECORDS_TO_READ = 1_000_000;
 
-  /** Returns the table. */
+  /** Runs the measurements, and returns the results as a Markdown table. */
   String run() throws IOException, InterruptedException {
     Path sent = generate("sent.csv", workload.messages);
     Path read = generate("read.csv", RECORDS_TO_READ);

@@ -4,7 +4,7 @@ import static dev.lanekeeper.benchmark.Table.format;
 
 import dev.lanekeeper.benchmark.consumer.Subject;
 
-/** An SVG that compares the throughput of the subjects in one scenario. Stateless. */
+/** An SVG that compares the throughput of the consumers in one benchmark scenario. Stateless. */
 final class RatioChart {
   private static final int ROW_HEIGHT = 30;
   private static final int TOP = 62;

@@ -18,8 +18,9 @@ import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Stores the comparison in {@code results.json}, and generates {@code throughput.svg} and the table
- * of ratios in {@code README.md}, if that file exists. Not thread-safe.
+ * Stores the results of comparing Lanekeeper with hand-written consumers in {@code results.json},
+ * and generates {@code throughput.svg} and the table of throughput ratios in {@code README.md}, if
+ * that file exists. Not thread-safe.
  */
 record ResultFiles(Path folder) {
   private static final JsonMapper JSON =
@@ -28,7 +29,7 @@ record ResultFiles(Path folder) {
           .disable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
           .build();
 
-  /** The order of the results. The chart shows only the first result. */
+  /** The order of the databases in the results. The chart shows only the first result. */
   private static final List<DatabaseProduct> ORDER =
       List.of(DatabaseProduct.POSTGRESQL, DatabaseProduct.MARIADB, DatabaseProduct.H2);
 
@@ -78,7 +79,7 @@ record ResultFiles(Path folder) {
     return table.toString();
   }
 
-  /** The tables of these scenarios, in Markdown. */
+  /** Returns the result tables of the given scenarios, in Markdown. */
   String tables(List<Scenario> scenarios) throws IOException {
     return toMarkdown(
         read().stream().filter(result -> scenarios.contains(result.scenario())).toList());

@@ -15,8 +15,8 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Measures throughput with different numbers of queues and workers on one PostgreSQL server. All
- * worker sets stay running and are measured in turn.
+ * Measures throughput with different numbers of queues and workers on one PostgreSQL server. The
+ * workers of all combinations stay running and are measured in turn.
  */
 record ScalingSeries(BenchmarkEnvironment environment, Workload workload) {
   private static final Duration PAUSE = Duration.ofMillis(5);
@@ -25,7 +25,7 @@ record ScalingSeries(BenchmarkEnvironment environment, Workload workload) {
   private record Configuration(
       Subject subject, int queues, int workers, WorkerSet set, List<Double> perSecond) {}
 
-  /** Returns the table. */
+  /** Runs the measurements, and returns the results as a Markdown table. */
   String run() throws IOException, InterruptedException {
     List<Configuration> configurations = new ArrayList<>();
     try {

@@ -6,7 +6,7 @@ import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import java.time.Duration;
 
 /**
- * The conditions under which the subjects are compared. Immutable.
+ * The conditions under which the benchmark compares consumers. Immutable.
  *
  * @param product the kind of database
  * @param pauseMillis how long the handler sleeps in addition to its statements

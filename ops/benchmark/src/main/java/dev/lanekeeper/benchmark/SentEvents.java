@@ -39,7 +39,10 @@ final class SentEvents {
     return (int) events.stream().filter(event -> event.behavior() == behavior).count();
   }
 
-  /** Returns the number of events that can succeed. */
+  /**
+   * Returns the number of events that the handler can apply, which excludes those that always
+   * fail.
+   */
   int applicable() {
     return events.size() - count(Disturbance.POISON);
   }

@@ -58,7 +58,7 @@ final class WorkerSet implements AutoCloseable {
   }
 
   /**
-   * Starts processes and returns when they are warm.
+   * Starts processes and returns when they have processed the warm-up messages.
    *
    * @param messages the maximum number of messages after the warm-up
    */
@@ -122,9 +122,9 @@ final class WorkerSet implements AutoCloseable {
   }
 
   /**
-   * Has the processes drain a backlog. They are suspended while it is sent.
+   * Sends a backlog while the processes are suspended, and measures how fast they then drain it.
    *
-   * @return messages a second, until the last commit
+   * @return the messages per second, measured up to the last commit
    */
   double drain(Distribution distribution, Duration pause, int messages)
       throws IOException, InterruptedException {
@@ -167,7 +167,10 @@ final class WorkerSet implements AutoCloseable {
     return latenciesSince(begin);
   }
 
-  /** Returns the latencies of all commits since a {@link CommitLog#nowMicros}, in milliseconds. */
+  /**
+   * Returns the latencies of all commits since the given time from {@link CommitLog#nowMicros}, in
+   * milliseconds.
+   */
   double[] latenciesSince(long micros) {
     return logs.stream()
         .flatMapToDouble(
@@ -243,12 +246,12 @@ final class WorkerSet implements AutoCloseable {
     return name;
   }
 
-  /** The first process. */
+  /** Returns the first process. */
   JavaProcess process() {
     return processes.get(0);
   }
 
-  /** The commits of the first process. */
+  /** Returns the commit log of the first process. */
   CommitLog log() {
     return logs.get(0);
   }

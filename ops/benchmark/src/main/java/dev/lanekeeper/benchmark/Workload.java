@@ -5,8 +5,8 @@ import java.util.List;
 import picocli.CommandLine.Option;
 
 /**
- * The command-line options that size a run. They are stored with the figures in results.json, and
- * do not change after initialization.
+ * The command-line options that set the size of a benchmark run. They are stored with the figures
+ * in results.json, and do not change after initialization.
  */
 @JsonAutoDetect(fieldVisibility = JsonAutoDetect.Visibility.ANY)
 final class Workload {
@@ -91,7 +91,7 @@ final class Workload {
     return rate * steadySeconds;
   }
 
-  /** Whether the heap is a number and a unit, as the JVM's -Xmx takes it. */
+  /** Returns whether the heap size is a number and a unit, as the JVM's -Xmx takes it. */
   boolean hasValidHeap() {
     return heap.matches("[1-9][0-9]*[mg]");
   }

@@ -42,8 +42,8 @@ final class Broker implements Closeable {
   }
 
   /**
-   * Creates the group through which proxies share their client lists, because automatic creation is
-   * off.
+   * Creates the consumer group through which proxies share their client lists, because automatic
+   * creation is off.
    */
   private static void createHeartbeatGroup(BrokerController controller) {
     SubscriptionGroupConfig group = new SubscriptionGroupConfig();
@@ -52,8 +52,8 @@ final class Broker implements Closeable {
   }
 
   /**
-   * Repeats the registration until it succeeds. RocketMQ silently skips it while the connection to
-   * the NameServer is not ready.
+   * Repeats the broker's registration with the NameServer until it succeeds. RocketMQ silently
+   * skips it while the connection to the NameServer is not ready.
    */
   private static void register(BrokerController controller, NameServer nameServer)
       throws RefusedException, InterruptedException {

@@ -6,7 +6,10 @@ import org.apache.rocketmq.auth.config.AuthConfig;
 import org.apache.rocketmq.common.BrokerConfig;
 import org.apache.rocketmq.store.config.MessageStoreConfig;
 
-/** The broker's settings: small files and pools, no automatic creation, and no deletion. */
+/**
+ * The broker's settings: small files and pools, no automatic creation of topics or consumer
+ * groups, and no deletion.
+ */
 final class BrokerSettings {
   static final String BROKER_NAME = "local-broker";
   static final String CLUSTER_NAME = "DefaultCluster";
@@ -26,7 +29,7 @@ final class BrokerSettings {
     config.setAutoCreateTopicEnable(false);
     config.setAutoCreateSubscriptionGroup(false);
     config.setRegisterNameServerPeriod((int) TimeUnit.SECONDS.toMillis(10));
-    // Applies in LOCAL mode, where the proxy shares the broker's client table.
+    // This timeout applies in LOCAL mode, where the proxy shares the broker's client table.
     config.setChannelExpiredTimeout(deadClientTimeout.duration().toMillis());
     config.setFlushConsumerOffsetInterval((int) TimeUnit.SECONDS.toMillis(1));
     // RocketMQ's flush thread for transaction metrics busy-waits until this interval has elapsed
@@ -71,7 +74,8 @@ final class BrokerSettings {
 
   static AuthConfig auth(DataFolder folder, Optional<Credentials> credentials) {
     AuthConfig config = new AuthConfig();
-    // Must differ from the proxy's name: RocketMQ caches user providers by this name.
+    // The name of this configuration must differ from the proxy's, because RocketMQ caches its
+    // providers of user accounts by this name.
     config.setConfigName(BROKER_NAME + "-broker");
     config.setClusterName(CLUSTER_NAME);
     config.setAuthConfigPath(folder.store().resolve("config").toString());

@@ -11,8 +11,8 @@ import org.apache.rocketmq.remoting.protocol.subscription.GroupRetryPolicyType;
 import org.apache.rocketmq.remoting.protocol.subscription.SubscriptionGroupConfig;
 
 /**
- * The broker's topics and consumer groups. A change returns when the proxy serves it, so that a
- * client can be started at once.
+ * The broker's topics and consumer groups. A method that changes them returns only when the change
+ * is visible through the proxy, so that a client can be started at once.
  */
 final class Catalog {
   /**
@@ -129,8 +129,8 @@ final class Catalog {
   }
 
   /**
-   * Registers another local port as the broker's, so that a fault proxy can sit between proxies and
-   * broker. The broker keeps listening on its original port.
+   * Registers another local port as the broker's, so that a fault-injecting TCP proxy can sit
+   * between RocketMQ's proxies and the broker. The broker keeps listening on its original port.
    */
   int announce(int port) {
     broker.getNettyServerConfig().setListenPort(port);

@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** Checks that the requested ports are free, and picks a free port for each 0. */
+/** Checks that the requested ports are free, and picks a free port wherever port 0 is requested. */
 final class PortAllocator {
   private static final int FAST_PORT_OFFSET = 2;
   private static final int MAX_PORT = 65_535;

@@ -17,7 +17,7 @@ final class ProxySettings {
     write(folder, ports, options);
     ConfigurationManager.initEnv();
     ConfigurationManager.initConfig();
-    // Set in memory, to keep the secret out of the file.
+    // Set the credentials in memory, to keep the secret out of the file.
     options.credentials().ifPresent(ProxySettings::enableAuthentication);
   }
 
@@ -37,7 +37,7 @@ final class ProxySettings {
     settings.put("namesrvAddr", ports.namesrvAddress());
     settings.put("localServeAddr", Ports.LOOPBACK);
     settings.put("grpcServerPort", ports.grpc());
-    // Applies in CLUSTER mode, where the proxy has its own client table.
+    // This timeout applies in CLUSTER mode, where the proxy has its own client table.
     settings.put("channelExpiredTimeout", options.deadClientTimeout().duration().toMillis());
     settings.put("maxMessageSize", options.maxMessageSize());
     settings.put("enableBatchAck", options.batchAck());

@@ -25,7 +25,7 @@ final class Servers implements Closeable {
     TlsSystemConfig.tlsMode = TlsMode.DISABLED;
     NameServer nameServer = NameServer.start(ports);
     Broker broker = add(Broker.start(folder, ports, nameServer, options));
-    // The proxy reads this for each connection. Clients use TLS by default.
+    // The proxy reads the TLS mode for each connection. Clients use TLS by default.
     TlsSystemConfig.tlsMode = options.tls();
     Proxy proxy = add(Proxy.start(folder, ports, broker, options));
     return new Catalog(broker.controller(), new ServedRoutes(proxy.processor(), ports));

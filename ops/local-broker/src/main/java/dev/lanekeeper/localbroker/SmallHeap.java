@@ -9,7 +9,10 @@ import java.util.List;
  * Uses the flags that HotSpot can change at runtime.
  */
 final class SmallHeap {
-  /** The order matters: the minimum ratio must never exceed the maximum. */
+  /**
+   * The flags in the order in which they are set. {@code MinHeapFreeRatio} is lowered first,
+   * because it must never exceed {@code MaxHeapFreeRatio}.
+   */
   private static final List<Flag> FLAGS =
       List.of(
           new Flag("MinHeapFreeRatio", "10"),

@@ -17,7 +17,8 @@ final class SystemProperties {
         "rmq.logback.configurationFile", "dev/lanekeeper/localbroker/rocketmq-logback.xml");
     System.setProperty("lanekeeper.broker.logs", folder.logs().toString());
     System.setProperty("lanekeeper.broker.log.level", logLevel);
-    // Chunks of 256 KiB instead of 4 MiB for every thread that does I/O.
+    // Make Netty allocate buffer chunks of 256 KiB instead of 4 MiB for every thread that does
+    // I/O.
     System.setProperty("io.netty.allocator.maxOrder", "5");
     System.setProperty("io.grpc.netty.shaded.io.netty.allocator.maxOrder", "5");
   }

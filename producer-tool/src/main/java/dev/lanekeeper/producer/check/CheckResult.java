@@ -23,8 +23,11 @@ import org.jspecify.annotations.Nullable;
  * @param problems the first problems, each with its file and line
  * @param problemCount the total number of problems
  * @param invalidOrders the orders with problems; empty if some problem belongs to no known order
- * @param notes the lines for the summary: unread files, unusual spellings and warnings
- * @param hasExportSpellings see {@link dev.lanekeeper.program.record.Notes#addExportSpelling}
+ * @param notes the lines for the summary: unread files, values in a nonstandard notation and
+ *     warnings
+ * @param hasExportSpellings whether a value uses a notation of database exports, such as {@code
+ *     NULL}, that early versions refused; see {@link
+ *     dev.lanekeeper.program.record.Notes#addExportSpelling}
  */
 public record CheckResult(
     List<CheckedFile> files,

@@ -10,8 +10,8 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /**
- * A file with the checksums from its check. Every later read returns exactly the checked bytes or
- * fails. Immutable once the check has finished.
+ * An input file with the checksums that were recorded while its records were checked. Every later
+ * read returns exactly the checked bytes or fails. Immutable once the check has finished.
  */
 public final class CheckedFile {
   private final LedgerFile file;

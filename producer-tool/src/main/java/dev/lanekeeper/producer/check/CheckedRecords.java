@@ -8,8 +8,8 @@ import dev.lanekeeper.program.record.RecordIdentity;
 import java.util.List;
 
 /**
- * Reads checked files again, with the same order and sequences, omitting skipped records.
- * Stateless.
+ * Reads input files again after their records were checked. Records have the same order and
+ * sequence numbers as during the check, and skipped records are omitted. Stateless.
  */
 public final class CheckedRecords {
   private CheckedRecords() {}
@@ -82,8 +82,8 @@ public final class CheckedRecords {
 
     /**
      * Called for a repeated header or a footer line. Such a line is not sent, but still consumes a
-     * record number: earlier versions sent it as a generic record, and the record numbers in their
-     * checkpoints must stay valid.
+     * record number: earlier versions sent it as a generic (non-ledger) record, and the record
+     * numbers in their checkpoints (the files from which interrupted runs resume) must stay valid.
      */
     default void skipHeaderOrFooter() {}
   }

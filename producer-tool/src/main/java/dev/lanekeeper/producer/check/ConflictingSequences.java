@@ -11,9 +11,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds records with the same order and sequence but different content. This takes another read of
- * the files, and only covers the rare orders whose sequences do not always increase. Not
- * thread-safe.
+ * Finds records with the same order id and sequence number but different content. This takes
+ * another read of the files, and only covers the rare orders whose sequences do not always
+ * increase. Not thread-safe.
  */
 final class ConflictingSequences implements AutoCloseable {
   private final SortedRecords rows = new SortedRecords();

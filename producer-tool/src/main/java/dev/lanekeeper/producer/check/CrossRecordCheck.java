@@ -32,7 +32,10 @@ final class CrossRecordCheck implements AutoCloseable {
   /** A problem of one record. Immutable. */
   record Problem(int file, Position position, String text, String messageGroup, long sequence) {}
 
-  /** Collects problems, and resolves sorted rows to their orders and positions. */
+  /**
+   * Collects problems, and finds the order and file position of each record from its {@link
+   * SortedRecords.Row}.
+   */
   final class Report {
     private final Collection<OrderCheck> orders;
     private final Consumer<Problem> receiver;
@@ -59,7 +62,8 @@ final class CrossRecordCheck implements AutoCloseable {
     }
 
     OrderCheck order(SortedRecords.Row row) {
-      if (byNumber.length == 0) { // Built lazily, because most checks never need it.
+      // The index of orders is built lazily, because most checks never need it.
+      if (byNumber.length == 0) {
         byNumber = new OrderCheck[orders.size()];
         orders.forEach(order -> byNumber[order.number()] = order);
       }
@@ -76,12 +80,15 @@ final class CrossRecordCheck implements AutoCloseable {
     }
   }
 
-  /** Registers a generic record for the check of duplicate ids. */
+  /** Registers a generic (non-ledger) record for the check of duplicate ids. */
   void addId(GenericRecord record, RecordLocation location) {
     ids.add(record, location);
   }
 
-  /** Registers a ledger record for the lifecycle checks. */
+  /**
+   * Registers a ledger record for the lifecycle checks, such as that an order is created before it
+   * is changed.
+   */
   void addToLifecycles(LedgerRecord ledger, RecordLocation location) {
     orders.add(ledger, location);
     transactions.add(ledger, location);

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The orders with invalid records. Determines how much of each can be sent without a gap. File
- * positions count as well as sequences, because an invalid record's sequence may itself be wrong.
- * Immutable.
+ * The orders with invalid records. Determines how much of each can be sent without a gap in its
+ * sequence numbers. File positions count as well as sequences, because an invalid record's
+ * sequence may itself be wrong. Immutable.
  *
  * @param orders the first error by order id
  */
@@ -49,8 +49,8 @@ public record InvalidOrders(Map<String, FirstError> orders) {
   }
 
   /**
-   * Returns the records to skip. Each order keeps its consecutive sequences that precede its first
-   * error. Reads the files again.
+   * Returns the records to skip. Each order is sent up to its first error or its first missing
+   * sequence number, whichever comes first. Reads the files again.
    */
   SkippedOrders skippedOrders(List<CheckedFile> files) {
     if (orders.isEmpty()) {

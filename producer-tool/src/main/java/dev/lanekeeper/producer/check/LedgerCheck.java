@@ -64,8 +64,8 @@ public final class LedgerCheck {
   /**
    * Checks the files in sending order.
    *
-   * @param inputFiles the files, which share their reading rules; entries of folders are skipped
-   *     unless they are readable ledgers or generic data
+   * @param inputFiles the files, which share their parsing options; entries of folders are skipped
+   *     unless they are readable ledgers or generic (non-ledger) data
    * @param wholeOrders whether the files contain each order from its first record
    * @param listener receives every problem
    * @throws dev.lanekeeper.program.ProgramException if a file cannot be read
@@ -87,9 +87,10 @@ public final class LedgerCheck {
       if (check.orders.values().stream().anyMatch(OrderCheck::mayRepeat)) {
         crossCheck.addRereadOrders(check.orders);
       }
-      // Unless the files are declared to contain whole orders, skip the lifecycle checks after a
-      // problem that belongs to no order. Such a problem already prevents sending, and a file in
-      // reverse order would also be reported for violating every lifecycle rule.
+      // Unless the files are declared to contain whole orders, skip the lifecycle checks (such as
+      // that an order is created before it is changed) after a problem that belongs to no order.
+      // Such a problem already prevents sending, and a file in reverse order would also be
+      // reported for violating every lifecycle rule.
       boolean lifecycles = wholeOrders || !check.hasUnattributedProblem;
       crossCheck.forEachProblem(check.orders.values(), lifecycles, check::report);
     }
@@ -201,7 +202,8 @@ public final class LedgerCheck {
     Optional<String> problem = order.checkNext(record, sequence);
     if (problem.isPresent()) {
       report(position + ": " + problem.get());
-      // If only some records have seq, their order is unknown, so all of them are skipped.
+      // If only some records of a group have a sequence number, their ordering is unknown, so all
+      // of them are skipped.
       markInvalid(group, file, position, order.hasDifferentNumbering(record) ? 0 : sequence);
       return;
     }

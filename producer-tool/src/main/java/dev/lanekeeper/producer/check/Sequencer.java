@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Assigns sequences: a record's explicit one, or else its position among the records of its order.
- * The same input always gives the same numbers. Not thread-safe.
+ * Assigns sequence numbers: a record's explicit one, or else its position among the records of its
+ * order. The same input always gives the same numbers. Not thread-safe.
  */
 public final class Sequencer {
   private final Map<String, Long> counts;
@@ -19,7 +19,10 @@ public final class Sequencer {
     this.counts = new HashMap<>(confirmed);
   }
 
-  /** Creates a sequencer that continues after the sequences in the files' shared reading rules. */
+  /**
+   * Creates a sequencer that continues after the last sequence numbers of earlier runs. It takes
+   * them from the options that all the files share.
+   */
   static Sequencer of(List<CheckedFile> files) {
     return new Sequencer(
         files.stream()

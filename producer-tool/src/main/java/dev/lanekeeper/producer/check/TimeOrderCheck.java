@@ -22,8 +22,9 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Detects a file that begins with its newest record and has no sequence numbers, so that its
- * records would be sent backwards. That is the case if one time field only falls within message
- * groups and no other only rises. Checks one file. Not thread-safe.
+ * records would be sent backwards. That is the case if the values of one time field only decrease
+ * within each message group, and no other time field only increases. Checks one file. Not
+ * thread-safe.
  */
 final class TimeOrderCheck {
   /**
@@ -74,7 +75,7 @@ final class TimeOrderCheck {
   }
 
   private void addLedgerRecord(LedgerRecord record) {
-    // A record after the create of its order proves that the oldest record is first.
+    // A record that follows its order's create operation proves that the oldest record is first.
     accepted = createdOrders.contains(record.orderId());
     if (record.operation() == LedgerOperation.CREATE) {
       createdOrders.add(record.orderId());
@@ -116,7 +117,10 @@ final class TimeOrderCheck {
     return "";
   }
 
-  /** Adds a value to the trend of its field, and returns whether the value is a time. */
+  /**
+   * Records whether a value is earlier or later than the previous one of its field, and returns
+   * whether the value is a time.
+   */
   private boolean addValue(String group, String field, String value) {
     Optional<TimeGuess> time = TimeGuess.of(value, timeRules);
     if (time.isPresent() && (trends.size() < MAX_FIELDS || trends.containsKey(field))) {

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks whether the times of one field rise or fall within message groups. Dates such as
- * 01/02/2026 are followed in both readings until a value rules one out. Not thread-safe.
+ * 01/02/2026 are tracked under both interpretations, day first and month first, until a value
+ * rules one out. Not thread-safe.
  */
 final class TimeTrend {
   private static final Pattern TIME_NAME =
@@ -78,12 +79,12 @@ final class TimeTrend {
     return certain;
   }
 
-  /** Returns whether the times have risen in every possible reading. */
+  /** Returns whether the times have risen under every remaining interpretation. */
   boolean hasRisen() {
     return readings().allMatch(reading -> reading.hasRisen);
   }
 
-  /** Returns whether the times rise and never fall in some possible reading. */
+  /** Returns whether the times rise and never fall under some remaining interpretation. */
   boolean mayBeRising() {
     return readings().anyMatch(Reading::onlyRises);
   }

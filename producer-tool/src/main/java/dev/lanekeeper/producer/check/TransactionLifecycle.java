@@ -6,7 +6,10 @@ import dev.lanekeeper.program.record.LedgerRecord;
 import dev.lanekeeper.program.sort.TextDigest;
 import org.jspecify.annotations.Nullable;
 
-/** Checks that each transaction is added once, and modified only afterwards. Not thread-safe. */
+/**
+ * Checks that each transaction of a ledger (an amount booked to an order) is added once, and
+ * modified only afterwards. Not thread-safe.
+ */
 final class TransactionLifecycle implements AutoCloseable {
   private final SortedRecords rows = new SortedRecords();
   private final TextDigest digest = new TextDigest();

@@ -25,7 +25,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code batch}: sends ledger files as ledger messages for {@code split}. */
+/**
+ * {@code batch}: sends ledger files as messages that each contain many records. The command {@code
+ * split} later turns them into one message per record.
+ */
 @Command(
     name = "batch",
     description = {

@@ -10,7 +10,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The summary of {@code batch}. Immutable.
+ * The summary of {@code batch}. A ledger message contains a batch of records (operations on
+ * orders). Immutable.
  *
  * @param ledgerMessages the number of confirmed ledger messages
  * @param notes the notes from checking the files

@@ -13,7 +13,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** A picocli mixin with the options for lifecycle checks and for the fields of generic data. */
+/**
+ * A picocli mixin with the options for checking each order for completeness, and for mapping the
+ * fields of generic (non-ledger) data to message attributes.
+ */
 @InSection(Section.OTHER_DATA)
 final class CheckOptions {
   private static final Pattern TYPE = Pattern.compile("[A-Za-z0-9._-]{1,120}");

@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
 
 /** A picocli mixin with the input files of a command and their reading options. */
 final class LedgerArguments {
-  /** Matches a problem that suggests an option. */
+  /** Matches an error message that suggests a command-line option. */
   private static final Pattern OPTION = Pattern.compile("\\b(?:use|add|with) --[a-z]");
 
   @Parameters(
@@ -51,7 +51,7 @@ final class LedgerArguments {
   /**
    * Returns the input files. May consume standard input, so call it only once.
    *
-   * @param genericData the field mapping; empty for ledgers
+   * @param genericData the mapping of fields to message attributes; empty for ledgers
    */
   List<LedgerFile> files(Optional<FieldMapping> genericData) {
     return LedgerFiles.of(files, reading.rules(genericData), System.in);

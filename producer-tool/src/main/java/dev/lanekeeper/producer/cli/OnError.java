@@ -9,7 +9,7 @@ enum OnError {
   /** Skip each invalid order from its first invalid record, and send all other records. */
   SKIP_ORDER;
 
-  /** Returns the command-line spelling. */
+  /** Returns the name as it is written on the command line. */
   @Override
   public String toString() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');

@@ -114,9 +114,9 @@ final class ReadingOptions {
   }
 
   /**
-   * Returns the reading rules for all files.
+   * Returns the parsing options, which apply to all files.
    *
-   * @param genericData the field mapping; empty for ledgers
+   * @param genericData the mapping of fields to message attributes; empty for ledgers
    */
   ReadingRules rules(Optional<FieldMapping> genericData) {
     return new ReadingRules(

@@ -89,12 +89,16 @@ final class RelayCommand implements Callable<Integer> {
     new Table("sent", "takeovers", "standing_groups", "waiting_groups")
         .row(counts.sent(), counts.takeovers(), counts.blockedGroups(), counts.waitingGroups())
         .print(spec.commandLine().getOut(), output.format());
-    // After a stop signal, a gap is not an error: its transaction may be about to commit.
+    // After a stop signal, a missing sequence number is not an error: the transaction that writes
+    // it may be about to commit.
     requireNothingLeft(counts, stop.isRequested() ? 0 : counts.waitingGroups());
     return ExitCode.OK.code();
   }
 
-  /** Fails if groups are blocked or wait for a missing sequence, so they are not overlooked. */
+  /**
+   * Fails if groups are blocked by a row that cannot be sent, or wait for a missing sequence, so
+   * they are not overlooked.
+   */
   static void requireNothingLeft(RelayCounts counts, long waiting) {
     List<String> left = new ArrayList<>();
     if (counts.blockedGroups() > 0) {

@@ -72,7 +72,7 @@ final class RelayOptions {
   }
 
   /**
-   * Returns the send policy.
+   * Returns the limits for concurrent sends and retries.
    *
    * @throws ProgramException if {@code --in-flight} is out of range
    */

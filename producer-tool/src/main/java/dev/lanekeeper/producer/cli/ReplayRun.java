@@ -130,8 +130,8 @@ record ReplayRun(
   }
 
   /**
-   * Returns the error about skipped orders. No checkpoint remains, because it would not match the
-   * corrected files.
+   * Returns the error about skipped orders. No checkpoint file for resuming the replay is kept,
+   * because it would not match the corrected files.
    */
   private static ProgramException skippedOrders(ReplaySummary summary) {
     return new ProgramException(

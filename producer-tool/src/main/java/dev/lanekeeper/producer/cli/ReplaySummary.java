@@ -83,7 +83,7 @@ record ReplaySummary(
     }
   }
 
-  /** Returns whether every record is confirmed. */
+  /** Returns whether the broker has confirmed every record. */
   boolean isComplete() {
     return isSent() && skippedRecords == 0;
   }

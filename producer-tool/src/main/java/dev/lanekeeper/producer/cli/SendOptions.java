@@ -26,7 +26,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** A picocli mixin with the options for sending, checkpoints and receipts. */
+/**
+ * A picocli mixin with the options for sending, checkpoints and receipts. The checkpoint file lets
+ * an interrupted run resume, and the receipts file lists the sent messages for later verification.
+ */
 final class SendOptions {
   private static final int MAX_IN_FLIGHT = 10_000;
   private static final double MIN_RATE = 0.001;
@@ -83,7 +86,7 @@ final class SendOptions {
   }
 
   /**
-   * Returns the send policy.
+   * Returns the limits for concurrent sends and retries.
    *
    * @throws ProgramException if an option is out of range, or the topic name is invalid
    */
@@ -100,7 +103,7 @@ final class SendOptions {
   }
 
   /**
-   * Returns the send policy.
+   * Returns the limits for concurrent sends and retries.
    *
    * @throws ProgramException if {@code --in-flight} is out of range
    */

@@ -32,7 +32,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** {@code split}: receives ledger messages and sends one message for each of their records. */
+/**
+ * {@code split}: receives ledger messages and sends one message for each of their records. A
+ * ledger message contains a batch of records (operations on orders).
+ */
 @Command(
     name = "split",
     description = {

@@ -103,7 +103,8 @@ final class SplitOptions {
   }
 
   /**
-   * Returns the validated invisible time.
+   * Returns the validated invisible time, during which the broker does not redeliver a received
+   * message.
    *
    * @throws ProgramException if the broker would refuse the value
    */
@@ -116,7 +117,7 @@ final class SplitOptions {
   }
 
   /**
-   * Returns the send policy.
+   * Returns the limits for concurrent sends and retries.
    *
    * @throws ProgramException if {@code --in-flight} is out of range, the topics are equal, or a
    *     name is invalid

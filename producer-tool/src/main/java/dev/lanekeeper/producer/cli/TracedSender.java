@@ -13,7 +13,10 @@ import java.util.concurrent.CompletableFuture;
 
 /** The sender of a command, with the tracing that the environment configures. Not thread-safe. */
 final class TracedSender implements MessageSender {
-  /** The time to export spans on close, when a short replay exports all of them. */
+  /**
+   * The timeout for exporting the remaining spans on close. After a short replay, all spans are
+   * still waiting for export.
+   */
   private static final Duration SPAN_EXPORT_TIMEOUT = Duration.ofSeconds(10);
 
   private final MessageSender sender;

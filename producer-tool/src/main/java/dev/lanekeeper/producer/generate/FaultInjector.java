@@ -110,11 +110,11 @@ public final class FaultInjector implements LedgerGenerator.Receiver {
   private LedgerRecord invalid(LedgerRecord record) {
     int kind = record.money().isEmpty() ? 0 : random.nextInt(3);
     return switch (kind) {
-      case 0 -> // Sequences begin at 1.
+      case 0 -> // Sequence number 0 is invalid.
           with(record, record.transactionId(), OptionalLong.of(0), record.money());
-      case 1 -> // Only a delete may lack a transaction id.
+      case 1 -> // Remove the transaction id, which only a delete may lack.
           with(record, Optional.empty(), record.sequence(), record.money());
-      default -> // No currency has eight decimals.
+      default -> // Give the amount eight decimals, which no currency allows.
           with(
               record,
               record.transactionId(),

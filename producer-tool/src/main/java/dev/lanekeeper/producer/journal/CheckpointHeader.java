@@ -18,14 +18,16 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Identifies the run of a checkpoint: its destination, input files and settings. Immutable.
+ * Identifies the run of a checkpoint: its destination, input files and settings. A checkpoint is
+ * the file that lists the numbers of the records already sent, so that an interrupted run can
+ * resume. Immutable.
  *
  * @param files the files in sending order, which determines the record numbers
  * @param settings the options that also affect the record numbers
  */
 record CheckpointHeader(
     String endpoints, String topic, List<FileDigest> files, SendSettings settings) {
-  /** Version 1 had no settings. */
+  /** Version 1 of the file format had no settings. */
   private static final int VERSION = 2;
 
   CheckpointHeader {

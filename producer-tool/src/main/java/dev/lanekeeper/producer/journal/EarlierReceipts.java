@@ -14,7 +14,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Reads the receipts of earlier runs. Stateless. */
+/**
+ * Reads the receipts files of earlier runs, which have one line for each sent message. Stateless.
+ */
 public final class EarlierReceipts {
   private EarlierReceipts() {}
 

@@ -15,9 +15,10 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * Records each confirmation, first as a receipt and then in the checkpoint, so every record that a
- * resumed run skips has a receipt. Both are written before the group's next message is sent, and
- * synced to disk every second. Not thread-safe.
+ * Records each message that the broker confirms, first as a receipt and then in the checkpoint, so
+ * every record that a resumed run skips has a receipt. Both are written before the group's next
+ * message is sent, and synced to disk every second. The checkpoint file lets an interrupted run
+ * resume, and the receipts file lists the sent messages for later verification. Not thread-safe.
  */
 public final class SendJournal implements Confirmations, AutoCloseable {
   private static final long SYNC_INTERVAL_NANOS = 1_000_000_000L;

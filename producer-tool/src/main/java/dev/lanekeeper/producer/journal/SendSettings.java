@@ -14,8 +14,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The options that determine which records are sent and how they are identified. With other values,
- * a number in a checkpoint could refer to another record. Immutable.
+ * The options that determine which records are sent and how they are identified. With other
+ * values, a number in a checkpoint could refer to another record. A checkpoint is the file that
+ * lists the numbers of the records already sent, so that an interrupted run can resume. Immutable.
  *
  * @param values the values by option name, without unset options
  */
@@ -27,7 +28,7 @@ public record SendSettings(SortedMap<String, String> values) {
   /**
    * Collects the settings of a run.
    *
-   * @param files the input files, which share their reading rules
+   * @param files the input files, which share their parsing options
    * @param onError the value of {@code --on-error}
    */
   public static SendSettings of(List<CheckedFile> files, boolean wholeOrders, String onError) {
@@ -41,9 +42,9 @@ public record SendSettings(SortedMap<String, String> values) {
 
   /**
    * Returns a copy with a marker setting that causes checkpoints of early versions to be refused.
-   * Those versions skipped records with export spellings, such as {@code NULL} for a missing value,
-   * as invalid. These records are valid now, so the record numbers in such a checkpoint would refer
-   * to other records.
+   * Those versions skipped records with notations of database exports, such as {@code NULL} for a
+   * missing value, as invalid. These records are valid now, so the record numbers in such a
+   * checkpoint would refer to other records.
    */
   public SendSettings withExportSpellings() {
     SortedMap<String, String> marked = new TreeMap<>(values);

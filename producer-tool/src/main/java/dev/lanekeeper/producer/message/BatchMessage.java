@@ -13,7 +13,7 @@ import java.net.URLEncoder;
 
 /**
  * Builds a ledger message: a JSON array of canonical records with their sequences. The message id
- * is the fingerprint of the body. Not thread-safe.
+ * is a hash of the body. Not thread-safe.
  */
 public final class BatchMessage {
   /** The size of the array's two brackets. */

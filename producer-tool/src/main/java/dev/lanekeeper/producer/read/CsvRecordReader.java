@@ -160,7 +160,8 @@ final class CsvRecordReader implements RecordReader {
       return problem + "quote a field that holds a " + separator;
     }
     // The short row may be a footer. Advise adding separators only for ledgers: a footer padded
-    // with empty fields is never a valid ledger record, but could be sent as generic data.
+    // with empty fields is never a valid ledger record, but could be sent as generic (non-ledger)
+    // data.
     return problem
         + (genericData
             ? "delete the line if it is a total or a remark, or export the file with all fields"

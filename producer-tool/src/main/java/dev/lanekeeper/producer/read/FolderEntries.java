@@ -23,7 +23,10 @@ final class FolderEntries {
   /** Also matches rotated files and copies, such as {@code ledger.csv.1}. */
   private static final Pattern TABLE = Pattern.compile("\\.([ctp]sv|tab|dat|jsonl?|ndjson|gz)\\b");
 
-  /** Files that accompany data: checkpoints, checksums, documentation, scripts and images. */
+  /**
+   * Files that accompany data: checkpoints of interrupted runs, checksums, documentation, scripts
+   * and images.
+   */
   private static final Pattern COMPANION =
       Pattern.compile(
           "^(readme|license)\\b|\\.(checkpoint(\\.new)?|md5|sha\\d+|crc|sig|md|log|sh|py|jar|png|jpe?g)$");
@@ -31,7 +34,10 @@ final class FolderEntries {
   /** A line with a field separator, unless the separator is punctuation in a sentence. */
   private static final Pattern ROW = Pattern.compile("[,;]\\S|[\t|]|^\\s*[{\\[]");
 
-  /** The beginning of a checkpoint or of receipts, which the user can give any name. */
+  /**
+   * Matches the beginning of this tool's own checkpoint and receipts files. They are recognized by
+   * content, because the user can give them any name.
+   */
   private static final Pattern JOURNAL =
       Pattern.compile("^\\{(\"endpoints\":|.*\"fingerprint\":\"\\p{XDigit}{64}\")");
 

@@ -13,7 +13,10 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Parses JSON objects as generic records, whose body is the unchanged text. Not thread-safe. */
+/**
+ * Parses JSON objects as generic (non-ledger) records, whose body is the unchanged text. Not
+ * thread-safe.
+ */
 final class GenericLineParser implements JsonLinesRecordReader.LineParser {
   private final FieldMapping fields;
   private final ReadingContext context;
@@ -40,7 +43,8 @@ final class GenericLineParser implements JsonLinesRecordReader.LineParser {
     try {
       return CanonicalJson.read(body);
     } catch (JacksonException malformed) {
-      // The streaming parser throws a more helpful message for most errors.
+      // Parse again with the streaming parser, whose exception has a more helpful message for most
+      // errors.
       JsonObjectParser.parse(json, JsonLimits.GENERIC_PARSERS);
       throw new MalformedObjectException(JsonLimits.describe(malformed));
     } catch (NumberFormatException overflow) {

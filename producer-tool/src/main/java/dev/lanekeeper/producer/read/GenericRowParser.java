@@ -23,7 +23,10 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Parses the CSV rows of one file as generic records, keyed by column name. Not thread-safe. */
+/**
+ * Parses the CSV rows of one file as generic (non-ledger) records, keyed by column name. Not
+ * thread-safe.
+ */
 final class GenericRowParser implements CsvRowParser {
   private final FieldMapping fields;
   private final Notes notes;
@@ -84,7 +87,10 @@ final class GenericRowParser implements CsvRowParser {
     return problems;
   }
 
-  /** Returns the column names, stripped and respelled to match the options that refer to them. */
+  /**
+   * Returns the column names without surrounding white space. A name that an option refers to is
+   * returned as the option writes it, if they differ only in case or spacing.
+   */
   private List<String> normalizeColumns(Position position, List<String> names) {
     Set<String> normalized = names.stream().map(Field::normalize).collect(Collectors.toSet());
     List<String> wanted = fields.names(name -> normalized.contains(Field.normalize(name)));

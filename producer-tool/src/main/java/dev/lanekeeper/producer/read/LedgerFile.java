@@ -44,7 +44,8 @@ public final class LedgerFile {
    * Creates a file with a display name.
    *
    * @param path the location of the content
-   * @param name the name in errors; its extension decides the format unless the rules do
+   * @param name the name in errors; its extension decides the format unless the {@link
+   *     ReadingRules} specify one
    */
   public LedgerFile(Path path, Path name, ReadingRules rules) {
     this(new Source.OnDisk(path), name, rules, false);
@@ -59,7 +60,7 @@ public final class LedgerFile {
     this(path, ReadingRules.DEFAULT);
   }
 
-  /** Creates a file for spooled standard input. */
+  /** Creates a file for the temporary copy of standard input. */
   static LedgerFile ofStandardInput(Spool input, ReadingRules rules) {
     return new LedgerFile(input, Path.of("standard input"), rules, false);
   }
@@ -115,7 +116,7 @@ public final class LedgerFile {
    * Opens a reader at the first record.
    *
    * @param streamWrapper wraps the raw stream before decompression
-   * @param notes collects unusual spellings
+   * @param notes collects notes about input in a nonstandard notation
    * @throws ProgramException if the file is missing, is not a regular file, or has an unknown
    *     format
    */
@@ -203,13 +204,16 @@ public final class LedgerFile {
                     .noneMatch(problem -> problem.startsWith(Field.AMOUNT.label())));
   }
 
-  /** Returns whether a path is a pipe or device, which cannot be read again after the check. */
+  /**
+   * Returns whether a path is a pipe or device, which cannot be read again for sending after its
+   * records were checked.
+   */
   private static boolean cannotBeReadTwice(Path path) {
     return Files.exists(path) && !Files.isRegularFile(path);
   }
 
   /**
-   * Returns the format from the rules, or else from the file name.
+   * Returns the format from the {@link ReadingRules}, or else from the file name.
    *
    * @throws ProgramException if neither specifies a format
    */

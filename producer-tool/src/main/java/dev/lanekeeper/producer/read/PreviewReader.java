@@ -83,7 +83,7 @@ final class PreviewReader extends Reader {
       limit += Math.max(0, read);
       return read > 0;
     } catch (MalformedTextException failure) {
-      decodingFailure = failure; // The next read throws it again.
+      decodingFailure = failure; // The next read throws this exception again.
       return false;
     }
   }

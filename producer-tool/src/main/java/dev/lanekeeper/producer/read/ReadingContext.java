@@ -11,8 +11,9 @@ import java.util.function.Supplier;
  * The state shared by the readers of one file.
  *
  * @param name the file's name in errors
- * @param numberFormats finds the other formats that fit all amounts of the file, for errors
- * @param notes collects unusual spellings
+ * @param numberFormats finds the other number formats in which all amounts of the file are valid,
+ *     so that an error can suggest them
+ * @param notes collects notes about input in a nonstandard notation
  */
 record ReadingContext(
     Path name, ReadingRules rules, Supplier<List<NumberFormat>> numberFormats, Notes notes) {

@@ -14,10 +14,10 @@ import java.util.Optional;
  * @param encoding the encoding of files without a byte order mark
  * @param format the format of all files; empty to use their extensions
  * @param values the rules for ambiguous values
- * @param genericData the field mapping for generic data; empty for ledgers
+ * @param genericData the field mapping for generic (non-ledger) data; empty for ledgers
  * @param newestFirst whether to read files backwards; empty to refuse files that begin with the
  *     newest record
- * @param strict whether unusual spellings are refused
+ * @param strict whether input in a nonstandard notation is refused
  * @param earlierSequences the last sequence of each message group in earlier runs
  */
 public record ReadingRules(

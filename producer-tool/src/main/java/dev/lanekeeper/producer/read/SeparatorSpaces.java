@@ -2,7 +2,10 @@ package dev.lanekeeper.producer.read;
 
 import de.siegmar.fastcsv.reader.FieldModifier;
 
-/** Removes the space after each separator, and detects rows that lack some. Not thread-safe. */
+/**
+ * Removes the space after each CSV field separator, and detects rows in which only some separators
+ * are followed by a space. Not thread-safe.
+ */
 final class SeparatorSpaces implements FieldModifier {
   private long line;
   private boolean sawSpace;

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends checked files as ledger messages. They share one message group, so they are sent one at a
- * time. Single-use and not thread-safe.
+ * time. A ledger message contains a batch of records (operations on orders). Single-use and not
+ * thread-safe.
  */
 public final class BatchSender {
   private final GroupDispatcher<PendingMessage> dispatcher;
@@ -43,7 +44,8 @@ public final class BatchSender {
   public static SendResult send(
       CheckResult check, MessageSender sender, String ledger, int maxRecords, int maxBodyBytes) {
     check.requireBodiesFit(maxBodyBytes - BatchMessage.OVERHEAD_BYTES);
-    // No checkpoint is needed: the worker deduplicates the records by their own keys.
+    // Progress is not saved for a rerun, because the worker deduplicates the records by their own
+    // keys.
     GroupDispatcher<PendingMessage> grouped =
         new GroupDispatcher<>(
             sender, SendPolicy.of(1).awaitingFailover(), (pending, stored) -> {}, () -> false);

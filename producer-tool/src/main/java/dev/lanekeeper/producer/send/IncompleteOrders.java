@@ -22,7 +22,7 @@ public final class IncompleteOrders {
   private final Map<String, OrderProgress> incomplete = new LinkedHashMap<>();
 
   /**
-   * An order with unconfirmed records. Immutable.
+   * An order with records that the broker has not confirmed. Immutable.
    *
    * @param lastConfirmed the sequence up to which all records are confirmed; empty if the first is
    *     not
@@ -60,7 +60,10 @@ public final class IncompleteOrders {
     this.confirmations = confirmations;
   }
 
-  /** Reads the files again, and returns the incomplete orders by their first missing record. */
+  /**
+   * Reads the files again, and returns the incomplete orders, sorted by the position of their
+   * first unsent record.
+   */
   public static List<IncompleteOrder> of(List<CheckedFile> files, Confirmations confirmations) {
     IncompleteOrders orders = new IncompleteOrders(files, confirmations);
     orders.read(orders::add, orders::addSkipped);
@@ -132,7 +135,8 @@ public final class IncompleteOrders {
     if (unsorted.isEmpty()) {
       return;
     }
-    try (SortedRows rows = new SortedRows(3)) { // Columns: order, sequence, 0 if confirmed.
+    // Each row holds the order's index, the sequence number, and 0 if confirmed or else 1.
+    try (SortedRows rows = new SortedRows(3)) {
       read(
           (orderId, sequence, confirmed) -> {
             Integer number = numbers.get(orderId);

@@ -6,7 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** The checks for a ledger message in addition to those for a file. Stateless. */
+/**
+ * The checks for a ledger message in addition to those for a file. A ledger message contains a
+ * batch of records (operations on orders). Stateless.
+ */
 final class BatchCheck {
   private static final int MAX_REPORTED_PROBLEMS = 20;
 

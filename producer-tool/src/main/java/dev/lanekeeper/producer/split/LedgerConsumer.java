@@ -23,7 +23,10 @@ import org.apache.rocketmq.client.apis.consumer.SimpleConsumer;
 import org.apache.rocketmq.client.apis.message.MessageView;
 import org.apache.rocketmq.client.java.impl.consumer.OrderedSimpleConsumer;
 
-/** Receives ledger messages, one at a time. Not thread-safe. */
+/**
+ * Receives ledger messages, one at a time. A ledger message contains a batch of records
+ * (operations on orders). Not thread-safe.
+ */
 public final class LedgerConsumer implements AutoCloseable {
 
   /** The long-polling time of a receive call, which is the minimum that proxies allow. */

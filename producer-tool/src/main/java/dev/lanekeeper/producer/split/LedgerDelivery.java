@@ -19,8 +19,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A received ledger message, which can be acknowledged or returned. A failed acknowledgement is
- * retried while the lease lasts. After that the broker redelivers the message, and the worker
- * deduplicates its records. Not thread-safe.
+ * retried as long as the broker reserves the message for this process. After that the broker
+ * redelivers the message, and the worker deduplicates its records. A ledger message contains a
+ * batch of records (operations on orders). Not thread-safe.
  */
 public final class LedgerDelivery {
   private static final Logger log = LoggerFactory.getLogger(LedgerDelivery.class);

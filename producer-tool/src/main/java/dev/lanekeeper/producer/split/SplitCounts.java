@@ -1,7 +1,8 @@
 package dev.lanekeeper.producer.split;
 
 /**
- * The totals of one run. Immutable.
+ * The totals of one run of {@code split}, which receives batches of ledger operations and sends
+ * each operation as a message of its own. Immutable.
  *
  * @param ledgerMessages messages whose operations were all confirmed
  * @param operations the operations of those messages

@@ -16,7 +16,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Receives and splits ledger messages one at a time. A message is acknowledged only after all its
  * operations are confirmed, so any earlier failure causes a redelivery (worker/design.md, G3). The
- * loop ends on a stop request, when idle, or at a message that cannot be split. Not thread-safe.
+ * loop ends on a stop request, when idle, or at a message that cannot be split. A ledger message
+ * contains a batch of operations on orders; splitting sends each operation as a message of its
+ * own. Not thread-safe.
  */
 public final class SplitLoop {
   private static final Logger log = LoggerFactory.getLogger(SplitLoop.class);
@@ -59,7 +61,8 @@ public final class SplitLoop {
   /**
    * The ledger message that ended the loop.
    *
-   * @param saved the file with its body, if it was delivered unordered and has left the broker
+   * @param saved the file with its body, if it was delivered unordered and the broker will not
+   *     deliver it again
    */
   public record Termination(LedgerBatch batch, SplitOutcome outcome, Optional<Path> saved) {}
 
@@ -96,7 +99,8 @@ public final class SplitLoop {
     } catch (ExecutionException failure) {
       receiveBackoff.awaitRetry(failure.getCause() == null ? failure : failure.getCause());
       // The broker may have served the failed receive call, which locks a queue for the invisible
-      // time. Until then, empty responses do not show that the topic is idle.
+      // time (the delay before a redelivery). Until then, empty responses do not show that the
+      // topic is idle.
       notIdleFor(consumer.invisibleTime());
       return Optional.empty();
     }

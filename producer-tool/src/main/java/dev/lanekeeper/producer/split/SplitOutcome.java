@@ -4,7 +4,10 @@ import dev.lanekeeper.producer.send.SendResult;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The result of splitting a ledger message. */
+/**
+ * The result of splitting a ledger message. A ledger message contains a batch of operations on
+ * orders; splitting sends each operation as a message of its own.
+ */
 public sealed interface SplitOutcome {
 
   /** All operations are confirmed, so the ledger message can be acknowledged. */

@@ -19,9 +19,11 @@ import java.util.Optional;
 import java.util.stream.StreamSupport;
 
 /**
- * Decides whether an unordered delivery is next in its queue, and saves those that cannot be split
- * now. They must not return to the broker, which would move them to a retry topic that ordered
- * receives never read. Not thread-safe.
+ * Handles ledger messages (batches of records) that the broker delivered without its ordering
+ * guarantee. Decides whether such a message is next in its queue, so that it can be split into one
+ * message per record, and saves it to a file if it cannot be split now. These messages must not
+ * return to the broker, which would move them to a retry topic that ordered receives never read.
+ * Not thread-safe.
  */
 public final class UnorderedLedgers {
   private static final String PREFIX = "unordered-";
@@ -95,7 +97,7 @@ public final class UnorderedLedgers {
     }
   }
 
-  /** Excludes files with a further extension, such as the checkpoint of a replay. */
+  /** Excludes files with a further extension, such as the progress file of a replay. */
   private boolean isBody(Path file) {
     return file.getFileName().toString().substring(prefix.length()).matches("[^.]+\\.[^.]+");
   }

@@ -9,8 +9,8 @@ import java.util.Set;
  * <p>Name your implementation in {@code META-INF/services/dev.lanekeeper.api.HandlerProvider} of
  * your jar. The class must be public, with a public constructor without parameters.
  *
- * <p>It sees the JDK, its own jar (or all jars of its folder), this API, Jdbi and SLF4J. Pack all
- * other libraries into your jar, in any version.
+ * <p>The provider can load classes from the JDK, its own jar (or all jars of its folder), this
+ * API, Jdbi and SLF4J. Pack all other libraries into your jar, in any version.
  */
 public interface HandlerProvider {
 
@@ -27,8 +27,8 @@ public interface HandlerProvider {
    * Returns the event types that this handler processes, exactly as they are sent. For messages
    * that are not CloudEvents, the type is the RocketMQ tag.
    *
-   * <p>They matter only if the worker runs several handlers. A single handler gets every message.
-   * If the set is empty, the handler can only run alone.
+   * <p>The types matter only if the worker runs several handlers. A single handler gets every
+   * message. If the set is empty, the handler can only run alone.
    */
   Set<String> types();
 

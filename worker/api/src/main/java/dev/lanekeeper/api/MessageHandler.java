@@ -26,24 +26,25 @@ public interface MessageHandler {
    * before the worker starts: except on PostgreSQL, a statement that changes the schema would
    * commit the transaction.
    *
-   * <p>The worker verifies the transaction afterwards. If it was rolled back, the attempt fails. If
-   * a part was committed, the group is parked. To continue after a failed statement, roll back to a
-   * savepoint.
+   * <p>The worker verifies the transaction afterwards. If it was rolled back, the attempt fails.
+   * If a part was committed, the group is parked. To continue after a failed statement, roll back
+   * to a savepoint.
    *
    * @param message the next message of its group
    * @param handle the open transaction. Do not commit, roll back or close it, and do not keep it
    *     after the call
    * @return a result to store, or empty. {@link #repeated} gets it when the message comes again.
-   *     The attempt fails if the result is longer than {@link #MAX_RESULT_LENGTH} or contains a NUL
-   *     character
+   *     The attempt fails if the result is longer than {@link #MAX_RESULT_LENGTH} or contains a
+   *     NUL character
    * @throws RejectedMessageException if the message can never succeed; it is not tried again
    * @throws ConflictingMessageException if the message contradicts what was applied; it is not
    *     tried again
    * @throws TryAgainException if this attempt failed, and you know when to try again
-   * @throws EnvironmentException if something that the handler needs is down; no attempt counts
+   * @throws EnvironmentException if something that the handler needs is down; this does not count
+   *     as an attempt
    * @throws Exception if this attempt failed. The worker retries up to {@code --max-attempts}. A
    *     {@link java.sql.SQLException} about a connection, a lock or a timeout counts as an {@link
-   *     EnvironmentException}, also as a cause
+   *     EnvironmentException}, even if it is only the cause of the thrown exception
    */
   Optional<String> handle(Message message, Handle handle) throws Exception;
 
@@ -85,7 +86,7 @@ public interface MessageHandler {
   }
 
   /**
-   * Called when a message comes again that was already applied. Use it, for example, to send the
+   * Called when an already applied message is delivered again. Use it, for example, to send the
    * stored answer again. It is not called if {@link #handle} returned no result.
    *
    * <p>The call happens outside a transaction, before the message is acknowledged, and possibly in
@@ -93,7 +94,8 @@ public interface MessageHandler {
    * stored ({@code --inbox-retention}).
    *
    * @param result what {@link #handle} returned
-   * @throws Exception is logged and has no other effect, because the message was applied
+   * @throws Exception if the call fails; the exception is logged and has no other effect, because
+   *     the message was applied
    */
   default void repeated(Message message, String result) throws Exception {}
 }

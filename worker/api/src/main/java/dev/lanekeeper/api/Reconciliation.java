@@ -3,7 +3,7 @@ package dev.lanekeeper.api;
 import java.util.Optional;
 
 /**
- * What a handler found out about a call with an unknown outcome. Immutable.
+ * What a handler found out about a call to another service whose outcome was unknown. Immutable.
  *
  * @param result the result of the call, if it happened and the result is known
  */

@@ -25,8 +25,8 @@ final class UsageError implements IParameterExceptionHandler {
         CommandLineProblems.of(root(failure.getCommandLine()), settings, arguments);
     List<String> argumentProblems = new ArrayList<>(all.argumentProblems());
     if (settings.problems().isEmpty() && all.isEmpty()) {
-      argumentProblems.addAll(
-          FailureText.of(failure)); // Thrown after parsing, as for a missing command.
+      // The failure occurred after parsing, for example because no command was given.
+      argumentProblems.addAll(FailureText.of(failure));
     }
     PrintWriter err = failure.getCommandLine().getErr();
     settings.problems().forEach(problem -> print(err, problem));

@@ -46,7 +46,8 @@ public class OutboxTemplate {
   }
 
   /**
-   * Writes a message in the current transaction, whose commit wakes the relay.
+   * Writes a message in the current transaction, whose commit wakes the relay that sends it to
+   * RocketMQ.
    *
    * @return the sequence number of the message in its group, from 1
    * @throws IllegalTransactionStateException if there is no transaction on the data source

@@ -52,7 +52,10 @@ public class SpringProducer {
     };
   }
 
-  /** Sends the steps of each order. A message with the tag "audit" follows every fifth step. */
+  /**
+   * Sends the steps (numbered test events) of each order. A message with the tag "audit" follows
+   * every fifth step.
+   */
   private static void sendOrders(RocketMQTemplate template, String topic) {
     for (int number = 0; number < ORDERS; number++) {
       String order = "o" + number;

@@ -18,7 +18,8 @@ import org.springframework.stereotype.Component;
 
 /**
  * Measures the throughput on a backlog, and then the latency of healthy customers in a steady
- * stream with slow ones. A step's number is its index in the whole run. Thread-safe.
+ * stream with slow ones. Each event is a {@link Step}, whose number is its index in the whole run.
+ * Thread-safe.
  */
 @Component
 @Profile({"lanekeeper", "orderly"})

@@ -15,7 +15,10 @@ import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** The two contenders of the benchmark, and the bean that both call. */
+/**
+ * The two listeners that the benchmark compares (Lanekeeper's and rocketmq-spring's), and the bean
+ * that both call.
+ */
 final class BenchmarkListeners {
   private BenchmarkListeners() {}
 

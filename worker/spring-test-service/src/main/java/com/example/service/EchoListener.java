@@ -4,7 +4,7 @@ import dev.lanekeeper.spring.LaneHandler;
 import dev.lanekeeper.spring.LaneListener;
 import org.springframework.context.annotation.Profile;
 
-/** Records the steps that went through the outbox. */
+/** Records the steps (test events) that went through the outbox. */
 @Profile("steps")
 @LaneListener(topic = "${topic}-echo", consumerGroup = "${topic}-echo")
 class EchoListener {

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import org.springframework.context.annotation.Profile;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** Records each step, and passes it on through the outbox. */
+/** Records each step (test event), and passes it on through the outbox. */
 @Profile("steps")
 @LaneListener(
     topic = "${topic}",

@@ -5,7 +5,7 @@ import jakarta.persistence.GeneratedValue;
 import jakarta.persistence.GenerationType;
 import jakarta.persistence.Id;
 
-/** A step that JPA has written. */
+/** A step (test event) that JPA has written. */
 @Entity
 class StepRow {
   @Id

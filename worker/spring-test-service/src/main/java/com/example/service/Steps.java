@@ -6,7 +6,10 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Business code that writes each step in three ways, and knows nothing of Lanekeeper. */
+/**
+ * Business code that writes each test event with MyBatis, JDBC and JPA, and knows nothing of
+ * Lanekeeper.
+ */
 @Service
 class Steps {
   private final StepMapper mapper;

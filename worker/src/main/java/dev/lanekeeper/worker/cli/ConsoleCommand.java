@@ -118,8 +118,8 @@ final class ConsoleCommand implements Callable<Integer> {
   }
 
   /**
-   * Creates a client. The handler options describe one consumer group, so they never apply to
-   * another.
+   * Creates the client that submits a consumer group's redrives and replays. The handler options
+   * describe one consumer group, so they never apply to another.
    */
   private RequestClient newClient(LocalHandler handler, Database database, String consumerGroup) {
     if (consumerGroup.equals(session.consumerGroup())) {

@@ -17,8 +17,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The receipts of a ledger, from a dry run of the producer-tool, which ensures that the ledger is
- * read exactly as it was sent. Closing deletes their temporary file.
+ * The receipts of a ledger file, which identify each of its messages. They come from a dry run of
+ * the producer-tool, which ensures that the ledger is read exactly as it was sent. Closing deletes
+ * their temporary file.
  */
 final class LedgerDryRun implements AutoCloseable {
   private static final String JAR = "producer-tool.jar";
@@ -89,7 +90,8 @@ final class LedgerDryRun implements AutoCloseable {
     try {
       int code = exitCode(command, summary, err);
       leftOut = SkippedOrders.of(Files.readAllBytes(summary));
-      // With skip-order, this exit code can come with receipts for the remaining orders.
+      // With --on-error skip-order, the tool can exit with the code for invalid data and still
+      // write the receipts of the remaining orders.
       if (code != ExitCode.OK.code() && (code != ExitCode.DATA.code() || leftOut.isEmpty())) {
         throw refused(code);
       }

@@ -54,7 +54,7 @@ final class WorkerProcess implements Host {
             database.dataSource(), ProcessInfo.version(), mode.name().toLowerCase(Locale.ROOT));
   }
 
-  /** Returns the library's builder, with this process as its host. */
+  /** Returns a builder for an engine that uses this process's resources. */
   EngineBuilder builder() {
     return new EngineBuilder(this).meterRegistry(registry).onFatalError(stopSignal::fail);
   }
@@ -74,7 +74,7 @@ final class WorkerProcess implements Host {
     } catch (LanekeeperException failure) {
       throw failure.getCause() instanceof RuntimeException cause
           ? cause
-          : failure; // Unwrapped, because the exit code is derived from the cause.
+          : failure; // Throw the cause, because the exit code is derived from it.
     }
   }
 

@@ -78,7 +78,10 @@ public final class HttpOptions {
   @InSection(Section.RARE)
   private int resultLimit = 65_536;
 
-  /** Returns the handler, which reads its settings only when it is chosen. */
+  /**
+   * Returns the provider of the HTTP handler. It reads the settings only if the handler is
+   * selected.
+   */
   HttpProvider provider() {
     return new HttpProvider(Set.copyOf(types), this::settings);
   }

@@ -5,7 +5,10 @@ import dev.lanekeeper.program.help.Section;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The rules for keys and sequence numbers; a picocli mixin. Filled by picocli, then only read. */
+/**
+ * The options that say how to read a message's group, dedup key and sequence number; a picocli
+ * mixin. Filled by picocli, then only read.
+ */
 @SuppressWarnings("UnusedVariable") // OptionValues reads the options by reflection.
 @InSection(Section.PROCESSING)
 final class KeyOptions {

@@ -39,7 +39,10 @@ public final class LoginOptions {
           "The header in which a proxy with a login sends the user's name, such as X-Forwarded-User. It replaces the token for --allow-changes. The proxy must always set this header itself, and nobody else may reach the console, because the console trusts it.")
   private @Nullable String userHeader;
 
-  /** Returns whether the token may be printed. */
+  /**
+   * Returns whether the sign-in token is generated instead of read from a file, and may therefore
+   * be printed.
+   */
   public boolean isTokenNew() {
     return tokenFile == null;
   }

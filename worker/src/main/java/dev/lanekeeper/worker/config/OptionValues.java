@@ -13,8 +13,8 @@ public final class OptionValues {
   private OptionValues() {}
 
   /**
-   * Returns the settings of a command or a mixin. Omits defaults, so that recorded rules can
-   * replace them.
+   * Returns the settings of a command or a mixin. Omits defaults, so that the key and sequence
+   * settings that workers have recorded in the database can take their place.
    */
   public static ConsumerSettings of(CommandSpec spec) {
     Map<EngineSetting, String> values = new EnumMap<>(EngineSetting.class);

@@ -22,7 +22,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Submits the console's requests, and follows them after the page has been sent. Thread-safe. */
+/**
+ * Submits the console's operator requests, such as redrives, and tracks their progress after the
+ * HTTP response has been sent. A request consists of items, such as groups or dead letters.
+ * Thread-safe.
+ */
 final class BackgroundRequests implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(BackgroundRequests.class);
 

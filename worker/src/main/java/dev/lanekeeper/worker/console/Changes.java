@@ -8,7 +8,8 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Creates handlers that execute a form and redirect to the page that shows its result. Thread-safe.
+ * Creates HTTP handlers that perform the action of a submitted form and redirect to the page that
+ * shows its result. Thread-safe.
  */
 final class Changes {
   private final String consumerGroup;

@@ -114,7 +114,7 @@ public final class Console implements AutoCloseable {
     Optional<SignInPage> signIn =
         settings.login().flatMap(Login::token).map(token -> new SignInPage(renderer, token));
     for (String prefix : prefixes) {
-      // The probe ignores the database, because a restart of the console would not help.
+      // The liveness probe ignores the database, because a restart of the console would not help.
       config.routes.get(prefix + "/livez", request -> request.result("ok\n"));
       config.routes.get(prefix + "/assets-{file}", assets::serve);
       router.add(config.routes, prefix, signIn);

@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * The settings of the console. Immutable.
  *
- * @param consumerGroup the consumer group of addresses that name none
+ * @param consumerGroup the consumer group to show if a URL names none
  * @param showsAll whether the other consumer groups of the database are shown too
  * @param host the address to listen on
  * @param port the port, or 0 for any free one

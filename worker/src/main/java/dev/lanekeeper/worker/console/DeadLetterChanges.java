@@ -20,7 +20,7 @@ final class DeadLetterChanges {
   private final Optional<BackgroundRequests> background;
 
   /**
-   * @param background empty if the console cannot submit requests
+   * @param background submits the replays; empty if the console cannot do that
    */
   DeadLetterChanges(Jdbi jdbi, Optional<BackgroundRequests> background) {
     this.letters = new DeadLetters(jdbi);

@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.jdbi.v3.core.Jdbi;
 
-/** Handles the form that resolves an unknown effect. Thread-safe. */
+/**
+ * Handles the form in which an operator states whether a handler's call to another service, whose
+ * outcome was unknown, took effect. Thread-safe.
+ */
 final class EffectChanges {
   private final String consumerGroup;
   private final EffectReport report;

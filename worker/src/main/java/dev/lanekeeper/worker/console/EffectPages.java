@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.jdbi.v3.core.Jdbi;
 
-/** Renders the list and the details of open effects. Thread-safe. */
+/**
+ * Renders the list and the details of effects (handlers' calls to other services) that are in
+ * progress or have an unknown outcome. Thread-safe.
+ */
 final class EffectPages {
   private static final int MAX_ROWS = 100;
 

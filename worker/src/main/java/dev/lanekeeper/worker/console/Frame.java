@@ -11,7 +11,7 @@ import java.util.Optional;
  * The data of the layout that all pages share. Immutable.
  *
  * @param now the database's time
- * @param scope empty for a page about all consumer groups
+ * @param scope the page's consumer group; empty for a page about all consumer groups
  * @param hidesBodies whether payloads, results and responses are omitted
  */
 public record Frame(
@@ -26,7 +26,7 @@ public record Frame(
    * The consumer group of a page. Immutable.
    *
    * @param section the current entry of the navigation
-   * @param redrive the open bulk redrive
+   * @param redrive the unfinished redrive of several groups, if any
    */
   public record Scope(
       String consumerGroup,

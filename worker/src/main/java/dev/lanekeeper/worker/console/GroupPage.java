@@ -18,7 +18,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.Jdbi;
 
-/** Renders a message group with its advice, messages and history. Thread-safe. */
+/**
+ * Renders a message group with its messages, its history and advice for the operator. Thread-safe.
+ */
 final class GroupPage {
   private static final int MAX_EVENTS = 100;
 

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The unparsed fields of the group search. Each may be empty. Immutable.
  *
- * @param after the time at which a search by error continues
+ * @param after the paging cursor of a search by error: only groups that became blocked (waiting,
+ *     parked or paused) after this time are searched
  * @param isLong whether the page uses the higher row limit
  */
 public record GroupQuery(

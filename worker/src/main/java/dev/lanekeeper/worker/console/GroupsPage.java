@@ -16,7 +16,7 @@ final class GroupsPage {
   private static final int DEFAULT_ROWS = 50;
   private static final int MAX_ROWS = 1000;
 
-  /** The number of groups whose errors one page compares. */
+  /** The number of groups that a search by error text scans for one page. */
   private static final int GROUPS_PER_PERIOD = 1000;
 
   private final Pages pages;

@@ -38,7 +38,10 @@ public record Links(String css, String script, String htmx, String root, boolean
         showsAll);
   }
 
-  /** Returns the overview of a consumer group, to which the URL of another page can be appended. */
+  /**
+   * Returns the URL of the overview of a consumer group, to which the URL of another page can be
+   * appended.
+   */
   public String consumer(String consumerGroup) {
     return showsAll ? root + consumerPath(consumerGroup) : OVERVIEW;
   }
@@ -47,7 +50,10 @@ public record Links(String css, String script, String htmx, String root, boolean
     return "consumers/" + encoded(consumerGroup).replace("+", "%20") + "/";
   }
 
-  /** Returns the URL of the banner, whose form leads back to the current page. */
+  /**
+   * Returns the URL of the banner that shows whether the workers are paused. Its form leads back
+   * to the current page.
+   */
   public static String banner(Visitor visitor) {
     return "banner?page=" + encoded(visitor.page());
   }
@@ -57,12 +63,12 @@ public record Links(String css, String script, String htmx, String root, boolean
     return "find?q=" + encoded(text);
   }
 
-  /** Returns the page of one message. */
+  /** Returns the URL of the page for one message. */
   public static String message(DedupKey key) {
     return "message?source=" + encoded(key.source()) + "&id=" + encoded(key.id());
   }
 
-  /** Returns the page of one message group. */
+  /** Returns the URL of the page for one message group. */
   public static String group(GroupKey key) {
     return "group?topic=" + encoded(key.topic()) + "&name=" + encoded(key.name());
   }
@@ -82,14 +88,14 @@ public record Links(String css, String script, String htmx, String root, boolean
     return Map.of("topic", letter.key().topic(), "name", letter.name());
   }
 
-  /** Returns the hidden form fields that identify a group and its head. */
+  /** Returns the hidden form fields that identify a group and its first held message. */
   public static Map<String, String> about(GroupKey key, Optional<HeldMessage> head) {
     Map<String, String> fields = new TreeMap<>(about(key));
     head.map(ConditionalHeadChanges::identity).ifPresent(identity -> fields.put("head", identity));
     return fields;
   }
 
-  /** Returns the page of one dead letter. */
+  /** Returns the URL of the page for one dead letter. */
   public static String deadLetter(GroupKey key, long position) {
     return "dead-letter?topic="
         + encoded(key.topic())
@@ -97,18 +103,18 @@ public record Links(String css, String script, String htmx, String root, boolean
         + encoded(key.name() + "/" + position);
   }
 
-  /** Returns the page of one effect outside the database. */
+  /** Returns the URL of the page for one effect outside the database. */
   public static String effect(EffectReport.Effect effect) {
     return "effect?key=" + encoded(effect.idempotencyKey());
   }
 
-  /** Returns the page of the effect that a held message has outside the database. */
+  /** Returns the URL of the page for the effect that a held message has outside the database. */
   public static String effect(GroupKey group, HeldMessage message) {
     return "effect?key="
         + new EffectKey(group.consumerGroup(), message.dedupKey()).idempotencyKey();
   }
 
-  /** Returns the URL of the search for groups with one cause. */
+  /** Returns the URL of the search for groups with the given state, reason and error. */
   public static String cause(String state, String reason, String error) {
     return "groups?state="
         + encoded(state)

@@ -49,7 +49,7 @@ final class Pages {
     return blocked;
   }
 
-  /** Returns the oldest open redrive of several groups. */
+  /** Returns the oldest unfinished redrive of several groups. */
   Optional<RequestProgress> bulkRedrive() {
     return requests.open().stream()
         .filter(open -> open.request().kind() == Request.Kind.REDRIVE && open.items() > 1)
@@ -75,7 +75,10 @@ final class Pages {
     renderer.show(request, template, frame, values);
   }
 
-  /** Renders only the banner, for pages whose content does not refresh. */
+  /**
+   * Renders only the banner that shows whether the workers are paused, for pages whose content
+   * does not refresh.
+   */
   void showBanner(Context request) {
     show(request, "banner", frame(request, "", Frame.Section.OVERVIEW), Map.of());
   }

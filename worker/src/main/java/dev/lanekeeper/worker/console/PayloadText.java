@@ -25,7 +25,10 @@ public record PayloadText(Format format, String text, boolean isWhole) {
   private static final int CONTEXT_LINES = 3;
   private static final int DIFF_HEADER_LINES = 3;
 
-  /** Keeps every digit of numbers. Ambiguous JSON fails to parse, and is shown as plain text. */
+  /**
+   * A JSON mapper that keeps every digit of numbers. JSON with duplicate keys or trailing text
+   * fails to parse, and is shown as plain text.
+   */
   private static final JsonMapper JSON =
       JsonMapper.builder()
           .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)

@@ -29,7 +29,10 @@ final class RedriveChanges {
     this.background = background;
   }
 
-  /** Starts a plan, and returns the page that shows its progress. */
+  /**
+   * Starts the redrive of a plan (a stored selection of parked groups), and returns the page that
+   * shows its progress.
+   */
   synchronized String start(Form form) {
     Request.Limits limits =
         new Request.Limits(

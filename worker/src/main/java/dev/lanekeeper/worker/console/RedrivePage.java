@@ -5,7 +5,10 @@ import io.javalin.http.Context;
 import java.util.Map;
 import java.util.Optional;
 
-/** Shows the plan of a redrive, and after its start the progress. Thread-safe. */
+/**
+ * Shows the groups that are selected for a redrive and, once it has started, its progress.
+ * Thread-safe.
+ */
 final class RedrivePage {
   private static final int MAX_FAILURES = 1000;
 

@@ -10,7 +10,10 @@ import java.util.stream.Collectors;
 
 /** The parked groups that an operator has selected for a redrive. Immutable. */
 public final class RedrivePlan {
-  /** Becomes the id of the request, so a plan can be started only once. */
+  /**
+   * The id of this plan. It is reused as the id of the redrive request, so a plan can be started
+   * only once.
+   */
   private final String id = UUID.randomUUID().toString();
 
   private final List<BlockedGroup> groups;
@@ -32,7 +35,7 @@ public final class RedrivePlan {
     return groups.stream().mapToLong(BlockedGroup::heldCount).sum();
   }
 
-  /** Returns how many groups have which error, the most frequent first. */
+  /** Returns the number of groups for each error, the most frequent first. */
   public Map<String, Long> errors() {
     Map<String, Long> numbers =
         groups.stream()

@@ -6,11 +6,14 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 
-/** Keeps the latest redrive plans in memory until an operator starts them. Thread-safe. */
+/**
+ * Keeps the latest redrive plans in memory until an operator starts them. A plan is the list of
+ * parked groups that an operator has selected for a redrive. Thread-safe.
+ */
 final class RedrivePlans {
   private static final int MAX_PLANS = 100;
 
-  /** The limit for all plans together. A group takes about half a kilobyte. */
+  /** The maximum number of groups in all plans together. A group takes about half a kilobyte. */
   private static final int MAX_GROUPS = 300_000;
 
   private final Deque<RedrivePlan> newestFirst = new ArrayDeque<>();

@@ -10,7 +10,10 @@ import io.javalin.http.BadRequestResponse;
 import java.util.List;
 import java.util.Optional;
 
-/** Creates redrive plans from the selections in forms. Thread-safe. */
+/**
+ * Creates redrive plans from the selections in forms. A plan is the list of parked groups that an
+ * operator has selected for a redrive. Thread-safe.
+ */
 final class RedriveSelection {
   static final int MAX_GROUPS = 200_000;
 
@@ -62,7 +65,7 @@ final class RedriveSelection {
     return values.stream().map(this::key).flatMap(key -> blocked.parked(key).stream()).toList();
   }
 
-  /** Reads topic/name. Topics have no slash, but names may. */
+  /** Parses a group's key in the form {@code topic/name}. Topics have no slash, but names may. */
   private GroupKey key(String value) {
     int slash = value.indexOf('/');
     if (slash < 0) {

@@ -23,7 +23,7 @@ final class Routes implements AutoCloseable {
 
   /**
    * @param queries runs the queries that are slow on large databases
-   * @param background submits requests; empty if the console is read-only
+   * @param background submits redrives and replays; empty if the console is read-only
    * @param statuses the states of all visible consumer groups
    */
   Routes(

@@ -11,12 +11,15 @@ import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.Map;
 
-/** Signs operators in with the token. Thread-safe. */
+/** Signs operators in with the console's secret token. Thread-safe. */
 final class SignInPage {
   static final String ROUTE = "sign-in";
   static final int ATTEMPTS_PER_MINUTE = 20;
 
-  /** Must not exceed the 255 characters of the author column. */
+  /**
+   * The maximum length of an operator's name. It must not exceed the 255 characters of the
+   * database column for the author of an action.
+   */
   private static final int MAX_NAME_LENGTH = 100;
 
   private final Renderer renderer;

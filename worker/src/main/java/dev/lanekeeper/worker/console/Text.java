@@ -56,7 +56,7 @@ public final class Text {
     return IdText.readable(key.toString());
   }
 
-  /** Returns the CSS class for the color of a condition. */
+  /** Returns the CSS class for the color of a finding about a consumer group's health. */
   public static String tone(Condition condition) {
     if (condition.kind() == Condition.Kind.UNKNOWN || condition.kind() == Condition.Kind.PAUSED) {
       return "warn";
@@ -64,7 +64,7 @@ public final class Text {
     return condition.isProblem() ? "bad" : "good";
   }
 
-  /** Describes the reason of a blocked group or a held message. */
+  /** Describes why a group is blocked or a message is held. */
   public static String reason(String label) {
     return switch (label) {
       case "early" -> "waits for an earlier message";

@@ -16,8 +16,9 @@ import java.util.TreeMap;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Several handlers as one: each message goes to the one that declares its type, and a message of
- * another type is rejected. All share the order of a message group and the inbox. Thread-safe.
+ * Combines several handlers: each message goes to the one that declares its type, and a message of
+ * another type is rejected. The handlers share one inbox, and a group's messages stay in order
+ * across them. Thread-safe.
  */
 final class RoutedHandler implements EffectHandler {
   private final Map<String, MessageHandler> byType;

@@ -10,7 +10,7 @@ final class SharedClassLoader extends ClassLoader {
   private static final List<String> PREFIXES =
       List.of("dev.lanekeeper.api.", "org.jdbi.v3.", "org.slf4j.");
 
-  /** This package depends on Jackson, which is not shared. */
+  /** The API's internal package is hidden, because it depends on Jackson, which is not shared. */
   private static final String NOT_SHARED = "dev.lanekeeper.api.internal.";
 
   static {

@@ -15,8 +15,8 @@ import java.util.Optional;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * Replaces the payloads of parked groups' heads with the records of a corrected ledger. All are
- * checked before the first is written. Thread-safe.
+ * Replaces the payloads of parked groups' heads (their first held messages) with the records of a
+ * corrected ledger. All are checked before the first is written. Thread-safe.
  */
 public final class HeadReplacements {
   private static final int MAX_PROBLEMS = 20;

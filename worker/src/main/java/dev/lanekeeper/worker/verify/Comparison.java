@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Compares one receipt with the database's records of its message. Stateless. */
+/**
+ * Compares one receipt with the database's records of its message. A receipt is the producer's
+ * record of one sent message. Stateless.
+ */
 final class Comparison {
   private Comparison() {}
 
@@ -41,7 +44,8 @@ final class Comparison {
                     Kind.DEAD_LETTERED, receipt, describeDeadLetter(settled, kept(records))));
       };
     }
-    // Held rows sort before dead letters, because they may still be applied.
+    // The first record is the relevant one: held messages sort before dead letters, because they
+    // may still be applied.
     Optional<HeldEntry> held = first.held();
     if (held.isEmpty() && first.isDeferred()) {
       return List.of(

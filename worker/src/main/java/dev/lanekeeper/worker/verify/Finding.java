@@ -46,7 +46,9 @@ public record Finding(Kind kind, Receipt receipt, String detail) {
     }
   }
 
-  /** Returns the finding as JSON, including the fields of the receipt. */
+  /**
+   * Returns the finding as JSON, including the fields of the producer's receipt for the message.
+   */
   public ObjectNode json() {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("finding", kind.label());

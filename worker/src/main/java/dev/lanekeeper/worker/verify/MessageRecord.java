@@ -11,7 +11,7 @@ import java.util.Optional;
 /**
  * The database rows for one dedup key. Immutable.
  *
- * @param number the index of the receipt in the lookup
+ * @param number the index of the message in the batch that was looked up
  * @param inbox its row in the inbox
  * @param held its row among the held messages and dead letters
  * @param group its message group

@@ -9,11 +9,15 @@ import org.jdbi.v3.core.Jdbi;
 import org.jdbi.v3.core.statement.Query;
 
 /**
- * Looks up the records of many messages. Uses a single statement, so that a message that moves
- * between tables is seen in exactly one. Takes no locks. Thread-safe.
+ * Looks up the database rows for many receipts (the producer's records of sent messages). Uses a
+ * single statement, so that a message that moves between tables is seen in exactly one. Takes no
+ * locks. Thread-safe.
  */
 final class ReceiptLookup {
-  /** The first row of the parameter table. H2 needs its casts to infer the column types. */
+  /**
+   * The first row of the derived table that passes the receipts to the query. H2 needs its casts
+   * to infer the column types.
+   */
   private static final String FIRST_ROW =
       "select cast(:number0 as integer) as number, cast(:source0 as varchar) as source,"
           + " cast(:id0 as varchar) as event_id, cast(:group0 as varchar) as message_group";

@@ -10,7 +10,8 @@ import org.jdbi.v3.core.Jdbi;
 
 /**
  * Compares receipts with the inbox in batches of 500, using bounded memory. Takes no locks, so it
- * can run while workers do; messages in flight are then reported as missing. Not thread-safe.
+ * can run while workers do; messages in flight are then reported as missing. A receipt is the
+ * producer's record of one sent message. Not thread-safe.
  */
 public final class Verification {
   private static final int BATCH_SIZE = 500;

@@ -105,8 +105,9 @@ public final class TestConsumer {
   }
 
   /**
-   * Runs the handler, and fails the transaction just before its commit. This uses no attempt. Call
-   * {@link #deliver} afterwards to check that the handler has left nothing behind.
+   * Runs the handler, and fails the transaction just before its commit. This does not count toward
+   * {@code max-attempts}. Call {@link #deliver} afterwards to check that the handler has left
+   * nothing behind.
    *
    * @throws IllegalStateException if the handler did not run to its end
    */
@@ -227,7 +228,10 @@ public final class TestConsumer {
     };
   }
 
-  /** Wraps the engine's own wrapper of the handler, which is always an {@link EffectHandler}. */
+  /**
+   * Returns a proxy that can fail the transaction after the handler has run. The given handler is
+   * the engine's wrapper around the application's, and is always an {@link EffectHandler}.
+   */
   private MessageHandler withInjectedFailure(MessageHandler handler) {
     return Proxies.proxy(
         EffectHandler.class,

@@ -15,15 +15,15 @@ import java.util.Map;
 import org.apache.rocketmq.client.apis.message.MessageView;
 
 /**
- * When each message was sent and committed, in the order of the commits. The file is mapped into
- * the memory of the consumer, which writes it, and of the benchmark, which reads it, so that
- * logging costs no system call. Thread-safe.
+ * A file that records when each message was sent and committed, in the order of the commits. The
+ * file is mapped into the memory of the consumer, which writes it, and of the benchmark, which
+ * reads it, so that logging costs no system call. Thread-safe.
  */
 public final class CommitLog {
-  /** The message property that holds the {@link #nowMicros} of sending. */
+  /** The message property that holds the send time, as given by {@link #nowMicros}. */
   public static final String SENT = "benchmark-sent-micros";
 
-  /** The number of commits, followed by the send time and commit time of each. */
+  /** The file contains the number of commits, followed by the send time and commit time of each. */
   private final LongBuffer memory;
 
   private CommitLog(LongBuffer memory) {
@@ -51,7 +51,7 @@ public final class CommitLog {
     }
   }
 
-  /** The machine's clock, in microseconds since 1970. */
+  /** Returns the current time, in microseconds since 1970. */
   public static long nowMicros() {
     return ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now());
   }
@@ -78,12 +78,12 @@ public final class CommitLog {
     return (int) size;
   }
 
-  /** Returns the {@link #nowMicros} of the commit with this zero-based index. */
+  /** Returns the time of the commit with this zero-based index. */
   public long committedMicros(int commit) {
     return memory.get(2 + 2 * commit);
   }
 
-  /** Microseconds from the sending of a message to its commit. */
+  /** Returns the microseconds from the sending of a message to its commit. */
   public long latencyMicros(int commit) {
     return committedMicros(commit) - memory.get(1 + 2 * commit);
   }

@@ -1,6 +1,9 @@
 package dev.lanekeeper.benchmark.consumer;
 
-/** The scenarios of the isolation series, in the order in which they run. */
+/**
+ * The ways in which the benchmark slows down or fails some message groups, to measure the effect
+ * on the others. They run in the order of declaration.
+ */
 public enum Disturbance {
   HEALTHY("all healthy"),
   FLAKY("2 % fail for a second"),
@@ -20,7 +23,7 @@ public enum Disturbance {
     return label;
   }
 
-  /** Returns whether the message with this number misbehaves. */
+  /** Returns whether the message with this number is one of those that are slow or fail. */
   public boolean affects(int number) {
     return switch (this) {
       case HEALTHY -> false;

@@ -53,8 +53,9 @@ final class HandWrittenConsumer {
   }
 
   /**
-   * Receives up to 16 messages, handles one after the other and acknowledges each, forever: the
-   * loop and the numbers of SimpleConsumerExample in apache/rocketmq-clients.
+   * Receives up to 16 messages, handles one after the other and acknowledges each, in an endless
+   * loop. The loop and its parameters are those of SimpleConsumerExample in
+   * apache/rocketmq-clients.
    */
   static void loop(ConsumerSettings settings, Handler handler) throws Exception {
     SimpleConsumer consumer =

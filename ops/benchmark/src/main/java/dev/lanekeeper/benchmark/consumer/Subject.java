@@ -3,7 +3,10 @@ package dev.lanekeeper.benchmark.consumer;
 import java.util.List;
 import java.util.Locale;
 
-/** The consumers that are compared. */
+/**
+ * The subjects of the benchmark: the kinds of consumer that it compares, each identified by a
+ * letter.
+ */
 public enum Subject {
   A("listener that does nothing"),
   B("hand-written listener"),

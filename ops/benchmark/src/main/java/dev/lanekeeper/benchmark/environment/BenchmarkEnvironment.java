@@ -56,7 +56,7 @@ public final class BenchmarkEnvironment implements AutoCloseable {
     return postgres;
   }
 
-  /** Returns the server for an engine, or empty for H2. Starts MariaDB on first use. */
+  /** Returns the server for a kind of database, or empty for H2. Starts MariaDB on first use. */
   public Optional<DatabaseServer> server(DatabaseProduct product) {
     return switch (product) {
       case H2 -> Optional.empty();
@@ -93,7 +93,7 @@ public final class BenchmarkEnvironment implements AutoCloseable {
     return url;
   }
 
-  /** A file in the folder that is removed at the end. */
+  /** Returns the path of a file in the folder that is removed at the end. */
   public Path file(String name) {
     return folder.resolve(name);
   }

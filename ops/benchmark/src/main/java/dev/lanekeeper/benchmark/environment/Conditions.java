@@ -13,7 +13,10 @@ import java.util.Locale;
 public record Conditions(String at, int processors, long memoryGib, String java, double others) {
   private static final double MAX_FOREIGN_LOAD = 0.1;
 
-  /** One line for the text above a table; warns when other programs used a tenth or more. */
+  /**
+   * Returns a one-line description for the caption of a result table. It includes a warning if
+   * other programs used at least a tenth of the processor time.
+   */
   public String text() {
     String machine =
         String.format(Locale.ROOT, "%d cores, %d GiB, JDK %s, %s", processors, memoryGib, java, at);

@@ -6,7 +6,10 @@ import dev.lanekeeper.worker.database.Schema;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Connections to the ledger's database, set up as the worker does by default. Stateless. */
+/**
+ * Opens the database of the sample ledger with the worker's default connection settings.
+ * Stateless.
+ */
 public final class LedgerDatabase {
   /** The connections that a worker has in addition to those of its handlers. */
   private static final int SPARE_CONNECTIONS = 3;

@@ -12,8 +12,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * ops/local-broker in a process of its own, since its classes clash with the client's. Not
- * thread-safe.
+ * Runs RocketMQ (ops/local-broker) in a process of its own, since its classes clash with the
+ * client's. Not thread-safe.
  */
 final class LocalBroker implements AutoCloseable {
   private static final Pattern READY = Pattern.compile("^ready .*endpoints=(\\S+)");

@@ -8,8 +8,8 @@ import org.apache.commons.math3.distribution.ZipfDistribution;
 import org.apache.commons.math3.random.JDKRandomGenerator;
 
 /**
- * Operations of many orders, interleaved, those of each order in sequence. Each order is a message
- * group. Not thread-safe.
+ * Generates ledger operations for many orders. The orders are interleaved, and each order's
+ * operations are in sequence. Each order is a message group. Not thread-safe.
  */
 public final class Operations {
   private static final int SEED = 20_261_130;

@@ -11,7 +11,8 @@ import org.jdbi.v3.core.Jdbi;
 /** A {@link DatabaseServer} with PostgreSQL, which also counts statements. */
 public final class PostgresServer implements DatabaseServer {
   /**
-   * Must be set explicitly: the embedded server disables fsync and synchronous_commit by default.
+   * Durability must be enabled explicitly, because the embedded server disables fsync and
+   * synchronous_commit by default.
    */
   private static final List<String> DURABILITY_SETTINGS =
       List.of("fsync", "synchronous_commit", "full_page_writes");

@@ -19,8 +19,8 @@ import org.apache.rocketmq.client.apis.producer.Producer;
 import org.apache.rocketmq.client.apis.producer.SendReceipt;
 
 /**
- * Sends events, those of each message group in order. A message that the broker does not accept
- * ends the run. Not thread-safe.
+ * Sends events, preserving their order within each message group. A message that the broker does
+ * not accept ends the run. Not thread-safe.
  */
 public final class Sender implements AutoCloseable {
   private static final int IN_FLIGHT = 64;
@@ -45,7 +45,7 @@ public final class Sender implements AutoCloseable {
   /**
    * Sends messages as fast as the broker takes them.
    *
-   * @param pause how long the handler waits with each of them
+   * @param pause how long the handler should sleep while processing each message
    */
   public void burst(String topic, Supplier<? extends Event> events, Duration pause, int messages)
       throws InterruptedException {

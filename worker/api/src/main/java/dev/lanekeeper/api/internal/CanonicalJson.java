@@ -21,8 +21,8 @@ import tools.jackson.databind.json.JsonMapper;
  * exact numbers. Thread-safe.
  *
  * <p>Numbers are never converted to double. Repeated members and trailing text are errors.
- * Fingerprints depend on this form, so it must not change (worker/design.md, "The message
- * contract").
+ * Fingerprints (the hashes of message bodies) depend on this form, so it must not change
+ * (worker/design.md, "The message contract").
  */
 public final class CanonicalJson {
   private static final JsonMapper MAPPER =
@@ -125,7 +125,7 @@ public final class CanonicalJson {
     if (isPlain(text)) {
       out.append('"').append(text).append('"');
     } else if (mapper == MAPPER) {
-      out.append('"'); // Escapes like the mapper, without the cost of creating a generator.
+      out.append('"'); // Escapes like Jackson's mapper, without the cost of creating a generator.
       JsonStringEncoder.getInstance().quoteAsString(text, out);
       out.append('"');
     } else {

@@ -10,7 +10,10 @@ import org.apache.rocketmq.client.apis.ClientConfigurationBuilder;
 /** The connection that a {@link ClientConfiguration} describes. Immutable. */
 record ConfiguredBroker(Endpoints endpoints, ClientConfiguration clientConfiguration)
     implements BrokerConnection {
-  /** The ordered consumers extend internal classes of this version. */
+  /**
+   * The oldest supported version of the RocketMQ client. Lanekeeper's consumers extend internal
+   * classes of this version.
+   */
   private static final String MIN_CLIENT_VERSION = "5.2.2";
 
   static void requireSupportedClient(String version) {

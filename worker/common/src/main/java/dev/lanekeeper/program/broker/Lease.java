@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * does not delay the next one.
  *
  * <p>The lease is measured from the return of the receive call, so it ends slightly earlier at the
- * broker. No guarantee depends on it: workers lock the group's row, and concurrent splits only send
- * duplicates. Thread-safe.
+ * broker. No guarantee depends on it: workers lock the group's row, and two {@code split} commands
+ * that process the same message only send duplicates. Thread-safe.
  */
 public final class Lease {
   private final Call call;
@@ -83,7 +83,10 @@ public final class Lease {
     return extending;
   }
 
-  /** Ends the lease of a message that is returned unsettled, so that no handler starts on it. */
+  /**
+   * Ends the lease of a message that is returned to the broker without a result, so that no
+   * handler starts on it.
+   */
   public synchronized void end() {
     release();
     ended = true;

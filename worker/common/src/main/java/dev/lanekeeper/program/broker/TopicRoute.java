@@ -11,10 +11,12 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * A topic as described by its route. Immutable.
+ * A topic as described by its route, the list of queues and brokers that a proxy gives to clients.
+ * Immutable.
  *
  * @param queues how many queues can be read, over all masters
- * @param brokers the number of copies of each broker that has a readable master, by name
+ * @param brokers the number of instances (master and replicas) of each broker that has a readable
+ *     master, by name
  * @param types the message types that the topic accepts
  * @param endpoints the proxy to which the route leads
  */

@@ -9,7 +9,7 @@ public enum DatabaseProduct {
   /** MariaDB and MySQL. */
   MARIADB;
 
-  /** Returns the engine that a JDBC URL is for. */
+  /** Returns the kind of database that a JDBC URL is for. */
   public static Optional<DatabaseProduct> ofUrl(String url) {
     return switch (url.substring(0, url.indexOf(':', "jdbc:".length()) + 1)) {
       case "jdbc:h2:" -> Optional.of(H2);

@@ -4,7 +4,10 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import org.jdbi.v3.core.ConnectionFactory;
 
-/** Opens {@link GuardedConnection}s. Thread-safe. */
+/**
+ * Opens {@link GuardedConnection}s, which can refuse a handler's calls to commit or roll back.
+ * Thread-safe.
+ */
 record GuardedConnections(ConnectionFactory connections, DatabaseProduct product)
     implements ConnectionFactory {
   @Override

@@ -16,7 +16,7 @@ import java.util.StringJoiner;
 
 /**
  * Sets up sessions of MariaDB and MySQL. Their variables cannot be limited to a transaction, so
- * those of a borrowed session are saved and restored. Immutable.
+ * those of a session that is shared with other clients are saved and restored. Immutable.
  */
 record MariaDbSessionSetup(SessionSettings settings) implements SessionSetup {
   /** One year, the maximum that the servers accept. */

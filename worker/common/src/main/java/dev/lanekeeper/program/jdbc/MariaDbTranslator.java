@@ -14,7 +14,10 @@ final class MariaDbTranslator {
 
   private static final Pattern SECONDS = Pattern.compile("(:?\\w+) \\* interval '1' second");
 
-  /** Here, {@code current_timestamp} is in the session's zone and has no fractional seconds. */
+  /**
+   * On MariaDB and MySQL, {@code current_timestamp} is in the session's zone and has no fractional
+   * seconds.
+   */
   private static final Pattern NOW = Pattern.compile("\\bcurrent_timestamp\\b(?!\\()");
 
   private static final Pattern FETCH_FIRST = Pattern.compile("\\bfetch first (\\S+) rows? only\\b");
@@ -24,15 +27,18 @@ final class MariaDbTranslator {
   /** MariaDB and MySQL sort nulls first by default. */
   private static final Pattern NULLS_FIRST = Pattern.compile(" nulls first\\b");
 
-  /** Unlike {@code insert ignore}, the replacement suppresses only duplicate keys. */
+  /**
+   * Matches an insert with {@code on conflict do nothing}. Unlike {@code insert ignore}, its
+   * translation suppresses only duplicate keys.
+   */
   private static final Pattern IF_ABSENT =
       Pattern.compile(
           "\\binsert into ((?:(?:`[^`]*`)+\\.)?\\w+)(\\s*\\(\\s*)(\\w+)\\b(.*?)\\bon conflict do nothing\\b",
           Pattern.DOTALL);
 
   /**
-   * These subqueries should run per row of an index scan. Without a hint, MySQL reads and sorts all
-   * rows first. MariaDB treats the hint as a comment.
+   * Matches {@code not exists} subqueries, which should run per row of an index scan. Without a
+   * hint, MySQL reads and sorts all rows first. MariaDB treats the hint as a comment.
    */
   private static final Pattern NOT_EXISTS = Pattern.compile("\\bnot exists \\(select\\b");
 

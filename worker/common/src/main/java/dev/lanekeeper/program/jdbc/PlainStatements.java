@@ -5,7 +5,10 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 
-/** Runs statements on a connection without Jdbi, and therefore without translation. Stateless. */
+/**
+ * Runs statements on a connection without Jdbi, and therefore without translating them to the
+ * database's dialect. Stateless.
+ */
 public final class PlainStatements {
   private PlainStatements() {}
 

@@ -8,13 +8,15 @@ import java.util.Locale;
 import java.util.StringJoiner;
 
 /**
- * Sets up sessions of PostgreSQL. A borrowed session is changed only within each transaction,
- * because a pooler may give it to another client after the commit. Immutable.
+ * Sets up sessions of PostgreSQL. A session that is shared with other clients is changed only
+ * within each transaction, because a pooler may give it to another client after the commit.
+ * Immutable.
  */
 final class PostgresSessionSetup implements SessionSetup {
   /**
-   * Lets handlers find the outbox without a prefix, after their own tables. {@code set search_path}
-   * would make the driver discard its prepared statements.
+   * Appends Lanekeeper's schema to the search path, so that handlers find the outbox without a
+   * prefix, after their own tables. Uses {@code set_config}, because {@code set search_path} would
+   * make the driver discard its prepared statements.
    */
   private static final String APPEND_TO_SEARCH_PATH =
       """

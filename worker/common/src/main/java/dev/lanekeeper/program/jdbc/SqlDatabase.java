@@ -169,7 +169,7 @@ public class SqlDatabase {
     return dataSource.getConnection();
   }
 
-  /** Closes idle connections during a pause. An application's pool is left alone. */
+  /** Closes idle connections while processing is paused. An application's pool is left alone. */
   public void closeIdleConnections() {}
 
   /** Ends the effect of {@link #closeIdleConnections}. */

@@ -18,7 +18,10 @@ import java.util.regex.Pattern;
  * Statements must therefore join with {@code join}, not with a comma.
  */
 final class TableQualifier {
-  /** Generated from the migrations by {@code SchemaPartsTest}. */
+  /**
+   * The resource that lists Lanekeeper's tables. It is generated from the migrations by {@code
+   * SchemaPartsTest}.
+   */
   private static final String TABLE_LIST = "tables.txt";
 
   private static final Pattern TOKEN =

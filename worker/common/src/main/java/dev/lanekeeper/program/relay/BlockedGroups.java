@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tracks the message groups that are blocked by a row which an operator must correct. Each such row
- * is logged once and retried periodically. Not thread-safe.
+ * Tracks the message groups that are blocked by an outbox row which an operator must correct. Each
+ * such row is logged once and retried periodically. Not thread-safe.
  */
 final class BlockedGroups {
   private static final Logger log = LoggerFactory.getLogger("dev.lanekeeper.events");

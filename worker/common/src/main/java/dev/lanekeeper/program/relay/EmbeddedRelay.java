@@ -21,9 +21,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a {@link Relay} per topic in background threads of an application. Where the command would
- * exit, for example because a topic is missing, the relay logs the failure and starts again.
- * Thread-safe; it can be started once.
+ * Runs a {@link Relay} per topic in background threads of an application. A relay sends the rows
+ * of the outbox table to RocketMQ. Where the {@code relay} command would exit, for example because
+ * a topic is missing, the relay logs the failure and starts again. Thread-safe; it can be started
+ * once.
  */
 public final class EmbeddedRelay implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(Relay.class);
@@ -148,7 +149,10 @@ public final class EmbeddedRelay implements AutoCloseable {
     }
   }
 
-  /** Waits for the messages in flight and releases the leases. Unsent rows stay in the outbox. */
+  /**
+   * Waits for the messages in flight and releases the leases that keep other processes from
+   * relaying the same topics. Unsent rows stay in the outbox.
+   */
   @Override
   public void close() {
     synchronized (this) {

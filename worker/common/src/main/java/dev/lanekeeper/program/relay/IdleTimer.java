@@ -4,7 +4,10 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
-/** Measures how long the relay has had nothing to send. Not thread-safe. */
+/**
+ * Measures how long the relay, which sends outbox rows to RocketMQ, has had nothing to send. Not
+ * thread-safe.
+ */
 final class IdleTimer {
   private final Optional<Duration> limit;
   private final LongSupplier nanoTime;

@@ -96,7 +96,10 @@ public final class JdbcOutbox implements Outbox {
     wakeRelay.accept(topic);
   }
 
-  /** Applies the relay's checks, because a committed row that fails them blocks its group. */
+  /**
+   * Applies the checks that the relay makes before it sends a row to RocketMQ, because a committed
+   * row that fails them blocks its group.
+   */
   private static void requireSendable(OutboxMessage message) {
     if (!Names.isTopic(message.topic())) {
       throw new IllegalArgumentException(

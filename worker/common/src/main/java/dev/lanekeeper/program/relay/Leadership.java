@@ -7,7 +7,11 @@ import org.jdbi.v3.core.JdbiException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tracks whether this relay holds the lease, and logs each change. Not thread-safe. */
+/**
+ * Tracks whether this relay holds the lease, and logs each change. A relay sends outbox rows to
+ * RocketMQ, and the lease is a database row that lets one relay at a time do so for a topic. Not
+ * thread-safe.
+ */
 final class Leadership {
   private static final Logger log = LoggerFactory.getLogger(Relay.class);
 

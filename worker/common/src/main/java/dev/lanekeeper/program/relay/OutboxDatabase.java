@@ -6,7 +6,10 @@ import java.util.function.Function;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.JdbiException;
 
-/** Gives a relay access to the database that contains the outbox. */
+/**
+ * Gives a relay access to the database that contains the outbox. A relay sends the rows of the
+ * outbox table to RocketMQ.
+ */
 @FunctionalInterface
 public interface OutboxDatabase {
   /**

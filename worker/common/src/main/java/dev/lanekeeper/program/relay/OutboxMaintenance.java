@@ -8,7 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The periodic tasks of an idle relay: purging old rows and counting waiting groups. Not
+ * The periodic tasks of an idle relay: purging old rows and counting the groups that wait for a
+ * missing sequence number. A relay sends the rows of the outbox table to RocketMQ. Not
  * thread-safe.
  */
 final class OutboxMaintenance {
@@ -68,7 +69,7 @@ final class OutboxMaintenance {
     }
   }
 
-  /** Refreshes the blocked groups and the sequence gaps. */
+  /** Refreshes the groups that are blocked by an unsendable row, and the sequence gaps. */
   private void countWaiting() throws UnreachableException {
     database.execute(
         handle -> {

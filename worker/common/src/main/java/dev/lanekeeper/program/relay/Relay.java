@@ -12,9 +12,10 @@ import java.util.function.LongSupplier;
 import org.jdbi.v3.core.JdbiException;
 
 /**
- * The relay loop: reads a page of the outbox, sends the ready rows, and marks the confirmed ones.
- * It works only while it holds the lease. After a crash, at most one page is sent again, with the
- * same dedup keys. No transaction is open while it sends or waits. Not thread-safe.
+ * The relay loop: reads a page of the outbox, sends the rows that are next in their groups, and
+ * marks those that the broker confirms. It works only while it holds the lease, a database row
+ * that admits one relay per topic. After a crash, at most one page is sent again, with the same
+ * dedup keys. No transaction is open while it sends or waits. Not thread-safe.
  */
 public final class Relay {
 
@@ -178,7 +179,8 @@ public final class Relay {
     result.confirmed().forEach(blocked::unblock);
     sent += result.confirmed().size();
     if (!result.confirmed().isEmpty() || transientFailure(result).isPresent()) {
-      idleTimer.restart(); // Retries of blocked rows do not count as activity.
+      // Retries of unsendable rows, which block their groups, do not count as activity.
+      idleTimer.restart();
     }
     result.unsendable().forEach(row -> blocked.block(row.row(), row.problem()));
     if (!result.confirmed().isEmpty()) {

@@ -1,7 +1,7 @@
 package dev.lanekeeper.program.relay;
 
 /**
- * The counters of a relay. Immutable.
+ * The counters of a relay. A relay sends the rows of the outbox table to RocketMQ. Immutable.
  *
  * @param sent the number of rows confirmed and marked
  * @param takeovers how often this process became the active relay

@@ -6,12 +6,12 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The settings of a relay. Immutable.
+ * The settings of a relay, which sends outbox rows to RocketMQ. Immutable.
  *
  * @param pageSize the maximum number of rows that are read, sent and marked together
  * @param pollInterval the pause if there is nothing to send or another relay is active
- * @param lease the time after which the lease expires without renewal
- * @param retention how long sent rows are kept; empty for ever
+ * @param lease the time after which a relay's exclusive right to send expires without renewal
+ * @param retention how long sent rows are kept; empty to keep them forever
  * @param untilIdle the idle time after which an active relay exits; empty for never
  */
 public record RelaySettings(
@@ -28,8 +28,8 @@ public record RelaySettings(
   /**
    * Validates a user's values.
    *
-   * @param prefix the start of the names of batch, poll and lease in errors
-   * @param retention zero for ever
+   * @param prefix the text that errors put before the setting names "batch", "poll" and "lease"
+   * @param retention how long sent rows are kept; zero to keep them forever
    * @throws ProgramException if a value is out of range
    */
   public static RelaySettings checked(

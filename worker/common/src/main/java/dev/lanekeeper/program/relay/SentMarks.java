@@ -8,9 +8,9 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.PreparedBatch;
 
 /**
- * Marks confirmed rows as sent, even if the lease has been lost. Otherwise two competing relays
- * could resend the same rows forever. A group's last sent sequence never decreases (ops/adr/0006).
- * Thread-safe.
+ * Marks the outbox rows that the broker has confirmed as sent, even if another relay (sending
+ * process) has taken over in the meantime. Otherwise two competing relays could resend the same
+ * rows forever. A group's last sent sequence never decreases (ops/adr/0006). Thread-safe.
  */
 final class SentMarks {
   private static final String MARK =

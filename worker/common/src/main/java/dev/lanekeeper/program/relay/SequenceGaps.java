@@ -6,8 +6,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Counts the message groups that wait because their next sequence is uncommitted or was never
- * written. Logs when the first gap appears and when the last one closes. Not thread-safe.
+ * Counts the message groups that wait because the outbox row with their next sequence number is
+ * uncommitted or was never written. Logs when the first gap appears and when the last one closes.
+ * Not thread-safe.
  */
 final class SequenceGaps {
   private static final Logger log = LoggerFactory.getLogger("dev.lanekeeper.events");

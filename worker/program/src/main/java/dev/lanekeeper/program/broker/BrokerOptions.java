@@ -81,7 +81,10 @@ public final class BrokerOptions implements BrokerConnection {
     return Optional.ofNullable(namespace).filter(name -> !name.isBlank());
   }
 
-  /** Returns a text that identifies the service. Hosted instances can share their endpoints. */
+  /**
+   * Returns the endpoints and the namespace, which together identify the RocketMQ service. Hosted
+   * instances can share their endpoints.
+   */
   public String destination() {
     return endpoints + namespace().map(name -> "/" + name).orElse("");
   }

@@ -11,7 +11,8 @@ import java.util.concurrent.ConcurrentHashMap;
 /**
  * SQL functions with which other processes acquire and release the transaction lock of an embedded
  * database. H2 stores their SQL names and the names of this class and its methods in the database,
- * so none of these may change. Thread-safe; public only for H2.
+ * so none of these may change. The lock lets only one transaction run at a time. Thread-safe;
+ * public only for H2.
  */
 public final class DoorTurns {
   private static final Map<String, SerialConnections> BY_TOKEN = new ConcurrentHashMap<>();

@@ -30,7 +30,8 @@ final class H2Connector implements Connector {
 
   @Override
   public void check(DatabaseSettings settings) {
-    // H2 would serve the database on every interface; it reads this once, when its classes load.
+    // H2 would serve the database on every interface; it reads this property once, when its
+    // classes load.
     System.setProperty("h2.bindAddress", "127.0.0.1");
     if (H2Url.isServerUrl(settings.url()) && EmbeddedServer.token(settings.url()).isEmpty()) {
       throw new ProgramException(

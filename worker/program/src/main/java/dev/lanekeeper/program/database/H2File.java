@@ -25,7 +25,10 @@ final class H2File {
   /** The size in bytes of a block, and of each of the two copies of the header. */
   private static final int BLOCK_SIZE = 4096;
 
-  /** The header's last block is reliable only if the file was closed cleanly. */
+  /**
+   * Matches the number of the last block in the file's header. The number is reliable only if the
+   * file was closed cleanly.
+   */
   private static final Pattern LAST_BLOCK = Pattern.compile(",block:([0-9a-f]{1,15}),.*clean:1,");
 
   private static final String COUNT_TABLES =

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jdbi.v3.core.Jdbi;
 
-/** MariaDB and MySQL; {@link MariaDbDataSource} makes their connections. */
+/** Connects to MariaDB and MySQL; {@link MariaDbDataSource} makes their connections. */
 final class MariaDbConnector implements Connector {
 
   private static final Pattern USE_AFFECTED_ROWS =
@@ -45,7 +45,8 @@ final class MariaDbConnector implements Connector {
 
   @Override
   public void configure(HikariConfig pool, DatabaseSettings settings) {
-    pool.setJdbcUrl(settings.url()); // Informational; the data source makes the connections.
+    // The URL is only informational, because the data source creates the connections.
+    pool.setJdbcUrl(settings.url());
     pool.setDataSource(new MariaDbDataSource(settings));
     pool.setKeepaliveTime(KEEP_ALIVE.toMillis());
     // A primary that is demoted to a read-only replica keeps its connections open. Evict a

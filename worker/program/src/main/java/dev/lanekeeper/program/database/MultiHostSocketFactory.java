@@ -17,7 +17,10 @@ import javax.net.SocketFactory;
 public final class MultiHostSocketFactory extends SocketFactory {
   private static final Pattern MULTI_HOST_URL = Pattern.compile("^jdbc:postgresql://[^/?]*,");
 
-  /** Allows for one lost packet, which is retransmitted after a second. */
+  /**
+   * The connect timeout per server. It allows for one lost packet, which is retransmitted after a
+   * second.
+   */
   private static final int CONNECT_TIMEOUT_MILLIS = 2000;
 
   /** How long new connections skip a server that did not respond. */

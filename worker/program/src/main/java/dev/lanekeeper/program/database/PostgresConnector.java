@@ -8,7 +8,7 @@ import java.sql.SQLException;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** PostgreSQL; {@link PostgresDataSource} makes its connections. */
+/** Connects to PostgreSQL; {@link PostgresDataSource} makes its connections. */
 final class PostgresConnector implements Connector {
   private static final Pattern USER_BEFORE_HOST = Pattern.compile("^jdbc:postgresql://[^?]*@");
   private static final String READ_ONLY_SQL_TRANSACTION = "25006";
@@ -29,10 +29,11 @@ final class PostgresConnector implements Connector {
 
   @Override
   public void configure(HikariConfig pool, DatabaseSettings settings) {
-    pool.setJdbcUrl(settings.url()); // Informational; the data source makes the connections.
+    // The URL is only informational, because the data source creates the connections.
+    pool.setJdbcUrl(settings.url());
     pool.setDataSource(new PostgresDataSource(settings));
-    // A server that became a standby keeps its connections, while the address may already
-    // lead to the new primary.
+    // Evict a connection after a read-only error. A server that became a standby keeps its
+    // connections, while the address may already lead to the new primary.
     pool.setExceptionOverride(
         new ConnectionEviction(failure -> READ_ONLY_SQL_TRANSACTION.equals(failure.getSQLState())));
   }

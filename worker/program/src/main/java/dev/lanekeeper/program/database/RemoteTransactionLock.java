@@ -9,7 +9,8 @@ import org.jdbi.v3.core.ConnectionFactory;
 
 /**
  * Provides connections to an embedded database that another process serves. Each connection holds
- * that process's transaction lock until it is closed. Thread-safe.
+ * that process's transaction lock until it is closed. The lock lets only one transaction run at a
+ * time. Thread-safe.
  */
 final class RemoteTransactionLock implements ConnectionFactory {
   private final DataSource pool;

@@ -149,7 +149,7 @@ final class SerialConnections implements ConnectionFactory {
           && queryBoolean(connection, idleQuery, current.session())) {
         queryBoolean(connection, "select abort_session(?)", current.session());
       }
-      // H2 removes a session from this table only after rolling it back.
+      // H2 removes a session from information_schema.sessions only after rolling it back.
       String existsQuery = "select true from information_schema.sessions where session_id = ?";
       if (!queryBoolean(connection, existsQuery, current.session())) {
         release(current);

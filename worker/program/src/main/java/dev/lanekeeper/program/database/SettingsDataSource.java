@@ -35,7 +35,10 @@ abstract class SettingsDataSource implements DataSource {
   /** Opens a connection without changing its session. */
   abstract Connection connect() throws SQLException;
 
-  /** Returns whether a pooler is known to be between the connection and the server. */
+  /**
+   * Returns whether a connection pooler, such as PgBouncer, is known to be between the connection
+   * and the server.
+   */
   boolean detectPooler(Connection connection) throws SQLException {
     return false;
   }
@@ -91,7 +94,7 @@ abstract class SettingsDataSource implements DataSource {
 
   @Override
   public void setLoginTimeout(int seconds) {
-    // Ignored, because the pool's timeout would be shared by all servers of the URL.
+    // The pool's login timeout is ignored, because it would be shared by all servers of the URL.
   }
 
   @Override

@@ -19,7 +19,10 @@ final class Amount {
   private static final int MAX_INTEGER_DIGITS = 29;
   private static final int MAX_DECIMALS = 9;
 
-  /** Bounds trailing zeros, which take quadratic time to parse and strip. */
+  /**
+   * The maximum length of an amount's text. It limits trailing zeros, which take quadratic time to
+   * parse and strip.
+   */
   private static final int MAX_LENGTH = 1_000;
 
   private static final Pattern EXPONENT =
@@ -29,7 +32,7 @@ final class Amount {
 
   private Amount() {}
 
-  /** Parses an amount in the declared format; see {@link #parseLenient} for other spellings. */
+  /** Parses an amount in the declared format; see {@link #parseLenient} for other notations. */
   static BigDecimal parse(String original, NumberFormat format) throws FieldException {
     checkLength(original);
     Optional<String> plain = format.toPlain(original);

@@ -11,7 +11,7 @@ import java.time.OffsetDateTime;
 public final class EventTime {
   private EventTime() {}
 
-  /** Parses strict RFC 3339; see {@link TimeRules} for other spellings. */
+  /** Parses strict RFC 3339; see {@link TimeRules} for other formats. */
   static OffsetDateTime parse(String text) throws FieldException {
     if (!Rfc3339.hasValidSyntax(text)) {
       throw problem(text, "not RFC 3339; write it like 2024-02-05T09:30:00Z");
@@ -23,7 +23,7 @@ public final class EventTime {
     }
   }
 
-  /** Returns the canonical spelling that messages use. */
+  /** Returns the time in the canonical format that messages use. */
   public static String format(OffsetDateTime time) {
     return Rfc3339Text.of(time);
   }

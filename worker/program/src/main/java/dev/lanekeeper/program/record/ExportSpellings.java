@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Rewrites the values of a ledger record from the spellings of databases, data frames and payment
+ * Rewrites the values of a ledger record from the notations of databases, data frames and payment
  * providers to the documented ones. Not thread-safe.
  */
 final class ExportSpellings {
-  /** The fields in which a null marker cannot be data. */
+  /** The fields in which a null marker, such as {@code NULL}, cannot be data. */
   private static final List<Field> TYPED_FIELDS =
       List.of(Field.SEQ, Field.AMOUNT, Field.CURRENCY, Field.OCCURRED_AT, Field.LAST);
 

@@ -15,7 +15,8 @@ import tools.jackson.databind.node.ObjectNode;
  * @param id the fields that identify a record
  * @param numbered whether messages carry a sequence
  * @param sequence the field with the sequence number; empty to number records in file order
- * @param type the CloudEvents type of all records; with a type field, only a part of their source
+ * @param type the CloudEvents type of all records; if {@code typeField} is set, it is used only to
+ *     build their CloudEvents source
  * @param typeField the field with each record's own type
  */
 public record FieldMapping(
@@ -90,7 +91,10 @@ public record FieldMapping(
     return typeField.isEmpty() ? type.orElseThrow() : fields.type(typeField.get());
   }
 
-  /** Returns the source. It ignores the type field, so correcting a type keeps the dedup key. */
+  /**
+   * Returns the CloudEvents source. It ignores the type field, so correcting a type keeps the
+   * dedup key.
+   */
   private String source() {
     return type.map(name -> SOURCE + "/" + name).orElse(SOURCE);
   }

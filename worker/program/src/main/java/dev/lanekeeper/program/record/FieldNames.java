@@ -18,7 +18,7 @@ public final class FieldNames {
 
   private static final int MAX_CACHED_NAMES = 1_000;
 
-  /** A name with this part is never ignored, because ordering depends on the sequence. */
+  /** A name that contains "seq" is never ignored, because ordering depends on the sequence. */
   private static final String SEQUENCE = "seq";
 
   private static final String OTHER_DATA_PREFIX = "not a ledger: ";

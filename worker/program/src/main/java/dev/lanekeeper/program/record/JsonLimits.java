@@ -17,7 +17,9 @@ public final class JsonLimits {
   /** Creates parsers for ledgers, whose records are flat. */
   public static final JsonFactory LEDGER_PARSERS = factory(20);
 
-  /** Creates parsers for generic data, which may be as deep as a worker can read it. */
+  /**
+   * Creates parsers for generic (non-ledger) data, which may be as deep as a worker can read it.
+   */
   public static final JsonFactory GENERIC_PARSERS =
       factory(StreamReadConstraints.DEFAULT_MAX_DEPTH);
 

@@ -45,8 +45,8 @@ public record JsonObject(
     }
 
     /**
-     * Returns whether the object is generic data, in which case the rest of the file probably is
-     * too.
+     * Returns whether the object is generic (non-ledger) data, in which case the rest of the file
+     * probably is too.
      */
     public boolean isOtherData() {
       return genericData;

@@ -50,8 +50,8 @@ final class LedgerFieldReader {
    * Returns the parsed value, or null if it is absent or a problem was added.
    *
    * @param kind the expected JSON type; null for a string or number
-   * @param rule parses the documented spelling
-   * @param fallback parses the spellings that the rule refuses
+   * @param rule parses the documented notation
+   * @param fallback parses the notations that {@code rule} refuses
    */
   <T> @Nullable T optional(
       Field field, @Nullable Kind kind, FieldRule<T> rule, FallbackRule<T> fallback) {
@@ -130,7 +130,7 @@ final class LedgerFieldReader {
     return kind == Kind.BOOLEAN ? "true or false without quotes" : "a number without quotes";
   }
 
-  /** Parses an unusual but unambiguous spelling. */
+  /** Parses an unusual but unambiguous notation. */
   interface FallbackRule<T> {
     /** Returns the value, or null to report the problem that the strict rule found. */
     @Nullable T parse(String text) throws FieldException;

@@ -27,7 +27,10 @@ public final class LedgerRecordParser {
 
   static final int MAX_TXN_ID_BYTES = 255;
 
-  /** Sends a formula or a padded id to the fallback rule, which adds a note. */
+  /**
+   * Thrown by the strict parser for an id that is a spreadsheet formula or has surrounding spaces.
+   * The lenient parser then reads the id, and adds a note for the user.
+   */
   private static final FieldException USE_FALLBACK = new FieldException("a formula");
 
   private final ValueRules rules;
@@ -38,8 +41,9 @@ public final class LedgerRecordParser {
   /**
    * Creates a parser for one file.
    *
-   * @param numberFormats finds the other formats that fit all amounts of the file, for errors
-   * @param notes collects unusual spellings
+   * @param numberFormats finds the other number formats in which all amounts of the file are
+   *     valid, so that an error can suggest them
+   * @param notes collects notes about input in a nonstandard notation
    */
   public LedgerRecordParser(
       ValueRules rules, Supplier<List<NumberFormat>> numberFormats, Notes notes) {
@@ -132,8 +136,9 @@ public final class LedgerRecordParser {
   }
 
   /**
-   * Returns whether the ids of a padded row are free of spaces, and adds a problem otherwise. Such
-   * spaces could be either padding or part of the id.
+   * Returns whether the ids have no surrounding spaces, and adds a problem otherwise. Applies to
+   * rows whose other values are padded with spaces. Such spaces could be either padding or part of
+   * the id.
    */
   private static boolean checkIdsUnpadded(LedgerFieldReader fields, Map<Field, RawValue> values) {
     boolean unambiguous = true;

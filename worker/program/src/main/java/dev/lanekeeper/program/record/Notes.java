@@ -7,8 +7,9 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Collects unusual spellings and warnings for the summary. Each kind is reported once, with its
- * first position and its count. Not thread-safe.
+ * Collects warnings and unusual spellings (input that is readable, but not in the documented
+ * notation) for a command's summary. Each kind is reported once, with its first position and its
+ * count. Not thread-safe.
  */
 public final class Notes {
   private final Map<String, Note> notesByKind = new LinkedHashMap<>();
@@ -46,7 +47,8 @@ public final class Notes {
 
   /**
    * Adds a spelling that the first released versions treated as an invalid record. Their
-   * checkpoints do not count such a record if its order was skipped.
+   * checkpoints (the files from which interrupted runs resume) do not count such a record if its
+   * order was skipped.
    */
   public void addExportSpelling(Position position, String kind, Supplier<String> text) {
     hasExportSpellings = true;

@@ -57,7 +57,7 @@ public enum NumberFormat {
         });
   }
 
-  /** Returns the command-line spelling. */
+  /** Returns the name as it is written on the command line. */
   @Override
   public String toString() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');

@@ -55,7 +55,7 @@ public record TimeGuess(@Nullable Instant dayFirst, @Nullable Instant monthFirst
               + "(\\d{1,4})(?:[T ,\\[日일].*)?",
           Pattern.CASE_INSENSITIVE);
 
-  /** Returns the meanings of a text, or empty if it is no usual spelling of a time. */
+  /** Returns the meanings of a text, or empty if it is not in a common time format. */
   public static Optional<TimeGuess> of(String value, TimeRules rules) {
     if (value.length() > MAX_LENGTH) {
       return Optional.empty();

@@ -5,7 +5,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 
-/** A sorted run in a region of a file, read through a small buffer. Not thread-safe. */
+/**
+ * A sorted run (a batch of rows of an external merge sort) in a region of a file, read through a
+ * small buffer. Not thread-safe.
+ */
 final class FileRun implements Run {
   private static final int BUFFER_ROWS = 256;
 

@@ -9,7 +9,10 @@ import java.util.PriorityQueue;
  * a temporary file, which is deleted on close. Not thread-safe.
  */
 public final class SortedRows implements AutoCloseable {
-  /** About 7 MB, including the array overhead of each row. */
+  /**
+   * The number of values that are kept in memory. They take about 7 MB, including the array
+   * overhead of each row.
+   */
   private static final int NUMBERS_IN_MEMORY = 600_000;
 
   private final int width;

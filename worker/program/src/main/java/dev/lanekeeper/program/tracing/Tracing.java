@@ -79,7 +79,8 @@ public final class Tracing implements AutoCloseable {
       log.info("tracing is on, because OTEL_ variables are set");
       return new Tracing(Optional.of(sdk), flushTimeout);
     } catch (ConfigurationException wrong) {
-      // Omits the cause and the value, which may contain the collector's API key.
+      // Omits the exception's cause and the variable's value, which may contain the collector's
+      // API key.
       throw new ProgramException(
           ExitCode.CONFIGURATION,
           "tracing: "

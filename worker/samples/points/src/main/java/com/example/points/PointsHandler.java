@@ -78,7 +78,7 @@ public final class PointsHandler implements MessageHandler, AutoCloseable {
         .bind("points", points)
         .execute();
     handled.incrementAndGet();
-    return Optional.of(Long.toString(points)); // The worker stores it for repeated().
+    return Optional.of(Long.toString(points)); // The worker stores the result for repeated().
   }
 
   /** Called when the worker stops, after its last message. */

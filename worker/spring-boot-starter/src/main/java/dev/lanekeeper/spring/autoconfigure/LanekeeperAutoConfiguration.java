@@ -53,8 +53,8 @@ public final class LanekeeperAutoConfiguration {
   }
 
   /**
-   * Runs after the application's own migrations, because Flyway refuses to begin in a schema with
-   * tables.
+   * Creates the engine. Runs after the application's own migrations, because Flyway refuses to
+   * begin in a schema with tables.
    */
   @Bean
   @ConditionalOnMissingBean
@@ -109,7 +109,8 @@ public final class LanekeeperAutoConfiguration {
             consumer.interceptor(SpringTransaction::flushAfter);
           });
     }
-    // This is no error, because a profile may have switched the listener off.
+    // Properties of a consumer group without a listener cause only a warning, because a profile
+    // may have switched the listener off.
     List<String> groups = listeners.stream().map(ListenerBean::consumerGroup).toList();
     for (String property : properties.ofOtherConsumers(groups)) {
       log.warn("{} has no effect, because the listeners' consumer groups are {}", property, groups);

@@ -127,7 +127,8 @@ final class LanekeeperProperties {
 
   private List<ConfigurationPropertyName> unknown(
       ConfigurationPropertyName scope, List<ConfigurationPropertyName> known) {
-    // Variables and system properties may be meant for other programs, such as worker.jar.
+    // Do not report unknown environment variables and system properties. They may be meant for
+    // other programs, such as worker.jar.
     UnboundElementsSourceFilter isApplicationSource = new UnboundElementsSourceFilter();
     List<ConfigurationPropertyName> unknown = new ArrayList<>();
     for (ConfigurationPropertySource source : sources) {

@@ -22,7 +22,10 @@ import org.springframework.util.ClassUtils;
 final class SetupChecks {
   private SetupChecks() {}
 
-  /** Returns the pool itself, because the engine's own statements must not join a transaction. */
+  /**
+   * Returns the data source without Spring's transaction-aware proxy, because the engine's own
+   * statements must not join a transaction.
+   */
   static DataSource dataSource(ApplicationContext context) {
     return requireNonNull(unwrap(unique(context, DataSource.class)));
   }

@@ -67,8 +67,8 @@ final class SpringTransaction
   }
 
   /**
-   * Runs a handler and writes its JPA changes, while outer interceptors still provide their
-   * context.
+   * Runs a handler and flushes its JPA changes, so that the flush happens within any context that
+   * the enclosing message interceptors have set up.
    */
   static void flushAfter(Message message, MessageInterceptor.Invocation handler) throws Exception {
     handler.proceed();
@@ -104,7 +104,7 @@ final class SpringTransaction
       manager.commit(status);
     } catch (RuntimeException | LinkageError | AssertionError failure) {
       if (!committed) {
-        // Spring replaces the first failure if the rollback fails too.
+        // Throw the original failure. If the rollback fails too, Spring reports only that failure.
         ReflectionUtils.rethrowException(Objects.requireNonNullElse(firstFailure, failure));
       }
       log.warn("an after-commit action failed; its transaction is committed", failure);
@@ -115,8 +115,9 @@ final class SpringTransaction
   }
 
   /**
-   * Replaces each registered transaction synchronization with a wrapper from {@link #guard}. This
-   * object, which is a synchronization itself, is registered last.
+   * Replaces each registered transaction synchronization with a wrapper from {@link #guard}, which
+   * intercepts its failures before the commit. This object, which is a synchronization itself, is
+   * registered last.
    */
   private void guardSynchronizations() {
     List<TransactionSynchronization> all =

@@ -29,7 +29,10 @@ final class StatusView {
     this.requests = requests;
   }
 
-  /** Prints the conditions, the workers and the open requests as text. */
+  /**
+   * Prints the consumer group's health, its workers and its unfinished operator requests, such as
+   * redrives, as text.
+   */
   void print(PrintWriter out) {
     out.println(
         "consumer group "

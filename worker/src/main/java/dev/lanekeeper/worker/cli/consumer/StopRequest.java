@@ -12,7 +12,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Stops an open request. */
+/** Stops an unfinished operator request, such as a redrive, after its current message. */
 @Command(
     name = "stop-request",
     description = {

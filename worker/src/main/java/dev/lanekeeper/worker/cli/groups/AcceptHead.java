@@ -12,7 +12,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Continues a parked group with the latest content of its head. */
+/**
+ * Continues a parked group with the most recently received content of its first held message,
+ * after that message was resent with corrections.
+ */
 @Command(
     name = "accept-head",
     description = {

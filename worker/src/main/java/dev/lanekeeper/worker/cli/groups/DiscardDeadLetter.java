@@ -15,7 +15,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Closes a dead letter. */
+/** Marks a dead letter as one that does not need to be applied. */
 @Command(
     name = "discard",
     description = {

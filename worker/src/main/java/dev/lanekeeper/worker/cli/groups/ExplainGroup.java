@@ -9,7 +9,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Explains one group. */
+/** Explains the state of one message group. */
 @Command(
     name = "explain",
     description = "Explain why a group is blocked, and show the commands that fix it.",

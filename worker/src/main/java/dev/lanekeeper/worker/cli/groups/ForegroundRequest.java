@@ -15,8 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The request that a command waits for. SIGINT and SIGTERM stop it, and delay the exit until this
- * object is closed, so that the command can print its results. Not thread-safe.
+ * An operator request, such as a redrive, that a command waits for. SIGINT and SIGTERM stop it,
+ * and delay the exit until this object is closed, so that the command can print its results. Not
+ * thread-safe.
  */
 final class ForegroundRequest implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(ForegroundRequest.class);
@@ -39,7 +40,7 @@ final class ForegroundRequest implements AutoCloseable {
   /**
    * Submits the request and waits for its end.
    *
-   * @param listener receives each result, in the order of the items
+   * @param listener receives each result, in the order of the request's items, such as its groups
    */
   RequestProgress run(List<RequestItem> items, Consumer<ItemResult> listener)
       throws InterruptedException {
@@ -82,7 +83,7 @@ final class ForegroundRequest implements AutoCloseable {
     try {
       Runtime.getRuntime().removeShutdownHook(shutdownHook);
     } catch (IllegalStateException shuttingDown) {
-      // The hook is already running, and ends now.
+      // The shutdown hook is already running, and ends now.
     }
   }
 }

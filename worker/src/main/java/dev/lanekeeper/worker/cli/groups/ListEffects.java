@@ -18,7 +18,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Lists effects. */
+/**
+ * Lists effects (handlers' calls to other services), by default those that are in progress or have
+ * an unknown outcome.
+ */
 @Command(
     name = "list",
     description = {

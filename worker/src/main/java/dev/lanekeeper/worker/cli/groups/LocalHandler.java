@@ -35,9 +35,9 @@ import picocli.CommandLine.Model.CommandSpec;
 
 /**
  * The message handler that an operator's command or the console runs in its own process. It is
- * loaded only if this process, rather than a worker, has to execute a request such as a redrive. It
- * uses the key and sequence rules that the workers have recorded in the database, unless options
- * override them. Thread-safe.
+ * loaded only if this process, rather than a worker, has to execute a request such as a redrive.
+ * It uses the settings for reading a message's keys and sequence number that the workers have
+ * recorded in the database, unless options override them. Thread-safe.
  */
 public final class LocalHandler implements AutoCloseable {
   private static final Duration OUTAGE_THRESHOLD = Duration.ofSeconds(10);
@@ -61,7 +61,9 @@ public final class LocalHandler implements AutoCloseable {
     }
   }
 
-  /** Returns a client that falls back to this handler. */
+  /**
+   * Returns a client that submits requests, and executes them with this handler if no worker can.
+   */
   public RequestClient newClient(Database database, String consumerGroup) {
     return new RequestClient(
         database,

@@ -20,7 +20,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Asks the handlers whether unknown effects happened. */
+/**
+ * Asks the handlers whether their calls to other services took effect, where the outcome is
+ * unknown.
+ */
 @Command(
     name = "reconcile",
     description = {

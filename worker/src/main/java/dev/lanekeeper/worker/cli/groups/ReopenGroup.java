@@ -9,7 +9,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Reopens one group. */
+/** Lets a message group that has ended accept messages again. */
 @Command(
     name = "reopen",
     description = "Accept messages again for a group that has ended.",

@@ -17,7 +17,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Replaces the payload of a group's head. */
+/** Replaces the payload of a group's first held message. */
 @Command(
     name = "replace-head",
     description = {

@@ -21,7 +21,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Replaces the payloads of many heads from a corrected ledger. */
+/**
+ * Replaces the payload of the first held message of many parked groups with records from a
+ * corrected ledger file.
+ */
 @Command(
     name = "replace-heads",
     description = {

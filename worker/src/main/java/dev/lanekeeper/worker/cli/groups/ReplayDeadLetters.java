@@ -61,7 +61,10 @@ final class ReplayDeadLetters implements Callable<Integer> {
     }
   }
 
-  /** Replays the dead letters up to the first unknown name, which is then reported. */
+  /**
+   * Replays the dead letters named on the command line. Stops at the first name that matches no
+   * dead letter, and reports it.
+   */
   private Integer replay(Database database, LocalHandler handler) throws InterruptedException {
     Request request =
         Request.of(Request.Kind.REPLAY, operator.operatorWithReason(), Request.Limits.NONE);

@@ -17,7 +17,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Records whether an unknown effect happened. */
+/**
+ * Records an operator's decision on whether a call to another service, whose outcome was unknown,
+ * took effect.
+ */
 @Command(
     name = "resolve",
     description = {

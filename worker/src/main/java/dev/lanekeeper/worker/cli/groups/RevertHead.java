@@ -10,7 +10,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Restores the original payload of a group's head. */
+/** Restores the original payload of a group's first held message. */
 @Command(
     name = "revert-head",
     description = {

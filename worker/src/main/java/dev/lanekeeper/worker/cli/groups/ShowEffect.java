@@ -14,7 +14,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Shows one effect. */
+/** Shows one effect: a handler's call to another service. */
 @Command(
     name = "show",
     description = "Show what is known about an effect, and what to do.",

@@ -9,7 +9,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Continues parked groups without their heads. */
+/** Continues parked groups by skipping the first held message of each. */
 @Command(
     name = "skip-head",
     description = {

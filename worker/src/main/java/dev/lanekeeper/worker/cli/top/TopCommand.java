@@ -19,7 +19,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Shows the groups whose head has waited longest. */
+/** Shows the message groups whose first unfinished message has waited longest. */
 @Command(
     name = "top",
     description = {

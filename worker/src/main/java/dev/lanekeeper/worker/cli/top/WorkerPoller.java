@@ -46,7 +46,10 @@ final class WorkerPoller {
    */
   record PollResult(List<ReportedHead> heads, List<String> failures) {}
 
-  /** Queries each worker once. A held group appears once, although every worker reports it. */
+  /**
+   * Queries each worker once. A group whose messages are held in the database appears once,
+   * although every worker reports it.
+   */
   PollResult poll() throws InterruptedException {
     List<ReportedHead> heads = new ArrayList<>();
     List<String> failures = new ArrayList<>();

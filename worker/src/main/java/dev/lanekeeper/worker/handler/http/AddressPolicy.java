@@ -97,7 +97,7 @@ final class AddressPolicy {
       case 192 -> !(second == 0 && (third == 0 || third == 2));
       case 198 -> !(second == 18 || second == 19 || (second == 51 && third == 100));
       case 203 -> !(second == 0 && third == 113);
-      default -> first < 240; // reserved
+      default -> first < 240; // 240.0.0.0/4 is reserved.
     };
   }
 

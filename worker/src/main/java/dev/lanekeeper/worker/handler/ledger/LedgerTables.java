@@ -7,7 +7,10 @@ import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.SqlStatement;
 
-/** The tables of the sample domain. Stateless and thread-safe. */
+/**
+ * Reads and writes the tables of the sample ledger: orders, and their transactions (booked
+ * amounts). Stateless and thread-safe.
+ */
 final class LedgerTables {
 
   private static final String FIND_ORDER =
@@ -128,7 +131,8 @@ final class LedgerTables {
         .bind("operation", entry.operation().tag())
         .bind("sequence", message.sequence())
         .bind("amount", entry.amount())
-        // Truncated, not rounded, so that the row agrees with the message up to the microsecond.
+        // The time is truncated, not rounded, so that the row agrees with the message up to the
+        // microsecond.
         .bind("occurred_at", entry.occurredAt().map(time -> time.truncatedTo(ChronoUnit.MICROS)))
         .bind("note", entry.note())
         .execute();

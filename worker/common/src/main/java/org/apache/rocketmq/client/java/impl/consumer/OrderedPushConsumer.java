@@ -166,7 +166,7 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements Deliv
     return checked(super.ackMessage((MessageViewImpl) message), AckMessageResponse::getStatus);
   }
 
-  /** {@inheritDoc} The proxy does not extend the lease of this message afterwards. */
+  /** {@inheritDoc} The proxy does not extend the invisible time of this message afterwards. */
   @Override
   public CompletableFuture<Void> changeInvisibleTime(MessageView message, Duration invisibleTime) {
     MessageViewImpl view = (MessageViewImpl) message;
