@@ -44,8 +44,8 @@ class ResultFilesTest {
     assertThat(Files.readString(folder.resolve("README.md")))
         .startsWith("before\n")
         .endsWith("<!-- results: end -->\nbehind\n")
-        .contains("|  | textbook loop | Lanekeeper, push |")
-        .contains("| PostgreSQL, 0 ms, uniform |  | 0.90 (0.50 to 1.10) |");
+        .contains("|  | Lanekeeper, push |\n")
+        .contains("| PostgreSQL, 0 ms, uniform | 0.90 (0.50 to 1.10) |");
     assertThat(new ResultFiles(folder).tables(List.of(ONE)))
         .contains("| (b) hand-written listener | 1.00 |  | 1,000 ")
         .contains("| (d) Lanekeeper, push | 0.90 (0.50 to 1.10) |  | 990 (500 to 1,800) |");
