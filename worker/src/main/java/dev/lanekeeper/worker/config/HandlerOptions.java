@@ -32,7 +32,7 @@ public final class HandlerOptions {
 
   @Mixin private HttpOptions http = new HttpOptions();
 
-  /** Returns the given built-in providers, and that of the HTTP handler. */
+  /** Returns the given built-in providers, plus the HTTP handler's provider. */
   public List<HandlerProvider> builtIn(List<HandlerProvider> others) {
     List<HandlerProvider> all = new ArrayList<>(others);
     all.add(http.provider());

@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Finishes the database work of a stopping worker: waits for running maintenance, flushes the
- * pending writes and records the clean stop. Used once.
+ * pending writes and records the clean stop. Not reusable.
  */
 final class FinalMaintenance {
   private static final Logger log = LoggerFactory.getLogger(FinalMaintenance.class);

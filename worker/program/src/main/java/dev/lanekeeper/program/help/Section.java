@@ -20,7 +20,7 @@ public enum Section {
   PROCESS("Process"),
   /** Rarely needed options on any subject. */
   RARE("Rarely needed"),
-  /** Options that all commands have. They do not count as settings. */
+  /** Options that all commands have, such as {@code --help}. The reference page omits them from its tables of settings. */
   GENERAL("General");
 
   private final String title;

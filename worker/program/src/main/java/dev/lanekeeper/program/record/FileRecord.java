@@ -8,6 +8,6 @@ public sealed interface FileRecord permits LedgerRecord, GenericRecord {
   /** Returns the message group, whose records are sent and applied in order. */
   String messageGroup();
 
-  /** Returns the sequence number from 1, or empty if records are numbered in file order. */
+  /** Returns the 1-based sequence number, or empty if records are numbered in file order. */
   OptionalLong sequence();
 }

@@ -6,8 +6,7 @@ import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Partitions blocked groups by the time at which they were blocked. No index supports a search by
- * error, so searching all groups at once can take seconds. Stateless and thread-safe.
+ * Partitions parked, waiting or paused groups into periods by the time at which they entered that state. This lets a search by error text read one period at a time. No index supports that search, so reading all groups at once can take seconds. Stateless and thread-safe.
  */
 public final class WaitingPeriods {
   private static final String END =
