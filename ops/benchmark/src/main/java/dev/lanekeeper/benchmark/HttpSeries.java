@@ -22,8 +22,8 @@ record HttpSeries(BenchmarkEnvironment environment, Workload workload) {
   private static final int SAMPLE_INTERVAL_MILLIS = 10;
 
   /**
-   * The endpoint's response time during the warm-up. It is long enough for messages to be
-   * deferred, so that the warm-up runs the same code as the measurement.
+   * The endpoint's response time during the warm-up. It is long enough for messages to be deferred,
+   * so that the warm-up runs the same code as the measurement.
    */
   private static final Duration WARM_UP_RESPONSE_TIME = Duration.ofMillis(200);
 

@@ -5,9 +5,9 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * Fills an inbox as if it had been used for years. Each group has 100 rows and a hashed name,
- * which spreads the rows over the indexes. The rows' timestamps are far in the past, one second
- * apart. Not thread-safe.
+ * Fills an inbox as if it had been used for years. Each group has 100 rows and a hashed name, which
+ * spreads the rows over the indexes. The rows' timestamps are far in the past, one second apart.
+ * Not thread-safe.
  */
 record InboxGenerator(Jdbi jdbi, String consumerGroup, String topic) {
   private static final int ROWS_PER_GROUP = 100;

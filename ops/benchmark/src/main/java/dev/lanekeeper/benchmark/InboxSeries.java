@@ -99,8 +99,8 @@ record InboxSeries(BenchmarkEnvironment environment, Workload workload, List<Lon
   }
 
   /**
-   * Returns events of the sample ledger in round-robin order. Hashed order IDs spread them over
-   * the indexes.
+   * Returns events of the sample ledger in round-robin order. Hashed order IDs spread them over the
+   * indexes.
    */
   private static Supplier<Operation> operations(String prefix, int orders) {
     AtomicInteger next = new AtomicInteger();

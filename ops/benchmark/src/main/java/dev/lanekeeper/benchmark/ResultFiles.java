@@ -68,7 +68,9 @@ record ResultFiles(Path folder) {
   /** Returns a table with one row per scenario. */
   private static String ratios(List<ComparisonResult> all) {
     List<Subject> subjects =
-        EnumSet.complementOf(EnumSet.of(Subject.A, Subject.B)).stream().filter(subject -> all.stream().anyMatch(result -> result.runs().containsKey(subject))).toList();
+        EnumSet.complementOf(EnumSet.of(Subject.A, Subject.B)).stream()
+            .filter(subject -> all.stream().anyMatch(result -> result.runs().containsKey(subject)))
+            .toList();
     Table table =
         new Table(" | " + subjects.stream().map(Subject::label).collect(Collectors.joining(" | ")));
     for (ComparisonResult result : all) {

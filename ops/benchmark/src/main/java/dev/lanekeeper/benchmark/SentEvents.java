@@ -40,8 +40,7 @@ final class SentEvents {
   }
 
   /**
-   * Returns the number of events that the handler can apply, which excludes those that always
-   * fail.
+   * Returns the number of events that the handler can apply, which excludes those that always fail.
    */
   int applicable() {
     return events.size() - count(Disturbance.POISON);

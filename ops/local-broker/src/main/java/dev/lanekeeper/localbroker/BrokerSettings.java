@@ -7,8 +7,8 @@ import org.apache.rocketmq.common.BrokerConfig;
 import org.apache.rocketmq.store.config.MessageStoreConfig;
 
 /**
- * The broker's settings: small files and pools, no automatic creation of topics or consumer
- * groups, and no deletion.
+ * The broker's settings: small files and pools, no automatic creation of topics or consumer groups,
+ * and no deletion.
  */
 final class BrokerSettings {
   static final String BROKER_NAME = "local-broker";

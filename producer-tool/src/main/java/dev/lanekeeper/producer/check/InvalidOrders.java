@@ -10,8 +10,8 @@ import java.util.Map;
 
 /**
  * The orders with invalid records. Determines how much of each can be sent without a gap in its
- * sequence numbers. File positions count as well as sequences, because an invalid record's
- * sequence may itself be wrong. Immutable.
+ * sequence numbers. File positions count as well as sequences, because an invalid record's sequence
+ * may itself be wrong. Immutable.
  *
  * @param orders the first error by order id
  */

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks whether the times of one field rise or fall within message groups. Dates such as
- * 01/02/2026 are tracked under both interpretations, day first and month first, until a value
- * rules one out. Not thread-safe.
+ * 01/02/2026 are tracked under both interpretations, day first and month first, until a value rules
+ * one out. Not thread-safe.
  */
 final class TimeTrend {
   private static final Pattern TIME_NAME =

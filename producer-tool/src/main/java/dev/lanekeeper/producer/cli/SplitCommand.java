@@ -33,8 +33,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
 /**
- * {@code split}: receives ledger messages and sends one message for each of their records. A
- * ledger message contains a batch of records (operations on orders).
+ * {@code split}: receives ledger messages and sends one message for each of their records. A ledger
+ * message contains a batch of records (operations on orders).
  */
 @Command(
     name = "split",

@@ -14,9 +14,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The options that determine which records are sent and how they are identified. With other
- * values, a number in a checkpoint could refer to another record. A checkpoint is the file that
- * lists the numbers of the records already sent, so that an interrupted run can resume. Immutable.
+ * The options that determine which records are sent and how they are identified. With other values,
+ * a number in a checkpoint could refer to another record. A checkpoint is the file that lists the
+ * numbers of the records already sent, so that an interrupted run can resume. Immutable.
  *
  * @param values the values by option name, without unset options
  */

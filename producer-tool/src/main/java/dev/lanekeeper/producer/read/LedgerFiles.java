@@ -17,9 +17,9 @@ public final class LedgerFiles {
   private LedgerFiles() {}
 
   /**
-   * Resolves paths to files. A folder expands to its entries that look like data, in natural
-   * order. For {@code -}, standard input is first copied to a temporary file, because every file
-   * is read twice.
+   * Resolves paths to files. A folder expands to its entries that look like data, in natural order.
+   * For {@code -}, standard input is first copied to a temporary file, because every file is read
+   * twice.
    *
    * @throws ProgramException if a folder contains no data, or reading fails
    */

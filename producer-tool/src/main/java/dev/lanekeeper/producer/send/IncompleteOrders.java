@@ -61,8 +61,8 @@ public final class IncompleteOrders {
   }
 
   /**
-   * Reads the files again, and returns the incomplete orders, sorted by the position of their
-   * first unsent record.
+   * Reads the files again, and returns the incomplete orders, sorted by the position of their first
+   * unsent record.
    */
   public static List<IncompleteOrder> of(List<CheckedFile> files, Confirmations confirmations) {
     IncompleteOrders orders = new IncompleteOrders(files, confirmations);

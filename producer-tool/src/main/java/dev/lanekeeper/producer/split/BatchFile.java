@@ -15,10 +15,10 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The body of a ledger message as a temporary file, so it is checked and sent like any ledger
- * file. The folder may be shared, so the file has a random name and, where supported, owner-only
- * permissions. It is deleted on close unless it is kept for correction. A ledger message contains
- * a batch of records (operations on orders). Not thread-safe.
+ * The body of a ledger message as a temporary file, so it is checked and sent like any ledger file.
+ * The folder may be shared, so the file has a random name and, where supported, owner-only
+ * permissions. It is deleted on close unless it is kept for correction. A ledger message contains a
+ * batch of records (operations on orders). Not thread-safe.
  */
 final class BatchFile implements AutoCloseable {
   private static final String PREFIX = "ledger-message-";

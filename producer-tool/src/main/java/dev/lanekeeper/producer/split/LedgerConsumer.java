@@ -24,8 +24,8 @@ import org.apache.rocketmq.client.apis.message.MessageView;
 import org.apache.rocketmq.client.java.impl.consumer.OrderedSimpleConsumer;
 
 /**
- * Receives ledger messages, one at a time. A ledger message contains a batch of records
- * (operations on orders). Not thread-safe.
+ * Receives ledger messages, one at a time. A ledger message contains a batch of records (operations
+ * on orders). Not thread-safe.
  */
 public final class LedgerConsumer implements AutoCloseable {
 

@@ -22,10 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks a whole ledger message, then sends each operation in the message group of its order.
- * Dedup keys and sequences are the same on every delivery. During a broker outage, sending waits
- * and then resumes. A ledger message contains a batch of records (operations on orders). Not
- * thread-safe.
+ * Checks a whole ledger message, then sends each operation in the message group of its order. Dedup
+ * keys and sequences are the same on every delivery. During a broker outage, sending waits and then
+ * resumes. A ledger message contains a batch of records (operations on orders). Not thread-safe.
  *
  * <p>Two processes can safely split the same message. Each sends an operation only after the
  * previous one is stored, so the first stored copy always follows its predecessor. The inbox

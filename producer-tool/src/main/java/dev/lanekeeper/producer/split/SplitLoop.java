@@ -17,8 +17,8 @@ import org.slf4j.LoggerFactory;
  * Receives and splits ledger messages one at a time. A message is acknowledged only after all its
  * operations are confirmed, so any earlier failure causes a redelivery (worker/design.md, G3). The
  * loop ends on a stop request, when idle, or at a message that cannot be split. A ledger message
- * contains a batch of operations on orders; splitting sends each operation as a message of its
- * own. Not thread-safe.
+ * contains a batch of operations on orders; splitting sends each operation as a message of its own.
+ * Not thread-safe.
  */
 public final class SplitLoop {
   private static final Logger log = LoggerFactory.getLogger(SplitLoop.class);

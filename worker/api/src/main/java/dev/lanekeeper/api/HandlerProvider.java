@@ -9,8 +9,8 @@ import java.util.Set;
  * <p>Name your implementation in {@code META-INF/services/dev.lanekeeper.api.HandlerProvider} of
  * your jar. The class must be public, with a public constructor without parameters.
  *
- * <p>The provider can load classes from the JDK, its own jar (or all jars of its folder), this
- * API, Jdbi and SLF4J. Pack all other libraries into your jar, in any version.
+ * <p>The provider can load classes from the JDK, its own jar (or all jars of its folder), this API,
+ * Jdbi and SLF4J. Pack all other libraries into your jar, in any version.
  */
 public interface HandlerProvider {
 

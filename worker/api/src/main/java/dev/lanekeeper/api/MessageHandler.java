@@ -26,16 +26,16 @@ public interface MessageHandler {
    * before the worker starts: except on PostgreSQL, a statement that changes the schema would
    * commit the transaction.
    *
-   * <p>The worker verifies the transaction afterwards. If it was rolled back, the attempt fails.
-   * If a part was committed, the group is parked. To continue after a failed statement, roll back
-   * to a savepoint.
+   * <p>The worker verifies the transaction afterwards. If it was rolled back, the attempt fails. If
+   * a part was committed, the group is parked. To continue after a failed statement, roll back to a
+   * savepoint.
    *
    * @param message the next message of its group
    * @param handle the open transaction. Do not commit, roll back or close it, and do not keep it
    *     after the call
    * @return a result to store, or empty. {@link #repeated} gets it when the message comes again.
-   *     The attempt fails if the result is longer than {@link #MAX_RESULT_LENGTH} or contains a
-   *     NUL character
+   *     The attempt fails if the result is longer than {@link #MAX_RESULT_LENGTH} or contains a NUL
+   *     character
    * @throws RejectedMessageException if the message can never succeed; it is not tried again
    * @throws ConflictingMessageException if the message contradicts what was applied; it is not
    *     tried again

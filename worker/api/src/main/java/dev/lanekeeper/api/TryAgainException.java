@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  * HTTP response with {@code Retry-After}. The attempt counts toward {@code --max-attempts}, unless
  * it is an {@link EnvironmentException}.
  *
- * <p>The message and its group wait without using a thread or a transaction. Other groups
- * continue. The worker waits at least 10 ms, and at most {@code --try-again-max}.
+ * <p>The message and its group wait without using a thread or a transaction. Other groups continue.
+ * The worker waits at least 10 ms, and at most {@code --try-again-max}.
  */
 public class TryAgainException extends RuntimeException {
   private static final long serialVersionUID = 1L;

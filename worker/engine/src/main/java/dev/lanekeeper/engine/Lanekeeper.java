@@ -125,10 +125,9 @@ public interface Lanekeeper extends AutoCloseable {
     Builder transactions(TransactionProvider provider);
 
     /**
-     * Sets the function that maps a setting's name to the name shown in error messages, for
-     * example {@code name -> "lanekeeper." + name}. The function also gets the names {@code
-     * endpoints}, {@code tls}, {@code access-key} and {@code secret-key} for the parts of {@link
-     * #broker}.
+     * Sets the function that maps a setting's name to the name shown in error messages, for example
+     * {@code name -> "lanekeeper." + name}. The function also gets the names {@code endpoints},
+     * {@code tls}, {@code access-key} and {@code secret-key} for the parts of {@link #broker}.
      */
     Builder settingNames(UnaryOperator<String> spelling);
 

@@ -3,10 +3,10 @@ package dev.lanekeeper.engine;
 import dev.lanekeeper.api.Message;
 
 /**
- * Wraps each call of a handler method, for example to set a tenant or a logging context. It runs
- * in the handler's thread: inside the transaction for the methods {@code handle} and {@code
- * settle}, and without one for {@code call}, {@code reconcile} and {@code repeated}.
- * Implementations must be thread-safe.
+ * Wraps each call of a handler method, for example to set a tenant or a logging context. It runs in
+ * the handler's thread: inside the transaction for the methods {@code handle} and {@code settle},
+ * and without one for {@code call}, {@code reconcile} and {@code repeated}. Implementations must be
+ * thread-safe.
  */
 @FunctionalInterface
 public interface MessageInterceptor {

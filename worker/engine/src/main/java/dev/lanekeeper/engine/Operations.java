@@ -19,8 +19,8 @@ public interface Operations {
   void resumeGroup(String messageGroup);
 
   /**
-   * Turns the first held message of a parked group into a dead letter. If the group was parked for missing
-   * sequence numbers, skips those instead.
+   * Turns the first held message of a parked group into a dead letter. If the group was parked for
+   * missing sequence numbers, skips those instead.
    */
   void skipHead(String messageGroup);
 

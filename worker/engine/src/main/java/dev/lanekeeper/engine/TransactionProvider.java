@@ -31,9 +31,9 @@ public interface TransactionProvider {
     Connection connection();
 
     /**
-     * Runs the framework's before-commit actions, flushes, calls {@link Callbacks#beforeCommit}
-     * and {@link Callbacks#beforeCompletion}, and commits. Exceptions from after-commit actions
-     * must not propagate to the caller.
+     * Runs the framework's before-commit actions, flushes, calls {@link Callbacks#beforeCommit} and
+     * {@link Callbacks#beforeCompletion}, and commits. Exceptions from after-commit actions must
+     * not propagate to the caller.
      *
      * @throws Exception if the transaction was rolled back instead, or its result is unknown
      */

@@ -8,8 +8,8 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.stereotype.Component;
 
 /**
- * Sends the steps (test events) with rocketmq-spring. After every third step, it sends the
- * previous one again.
+ * Sends the steps (test events) with rocketmq-spring. After every third step, it sends the previous
+ * one again.
  */
 @Component
 @ConditionalOnProperty("send.steps")

@@ -29,7 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Hosts the engine in {@code worker.jar}, which creates the connection pool, handles termination signals and serves the HTTP endpoints. Not reusable.
+ * Hosts the engine in {@code worker.jar}, which creates the connection pool, handles termination
+ * signals and serves the HTTP endpoints. Not reusable.
  */
 final class WorkerProcess implements Host {
   private static final Logger log = LoggerFactory.getLogger(WorkerProcess.class);

@@ -51,8 +51,8 @@ public record Links(String css, String script, String htmx, String root, boolean
   }
 
   /**
-   * Returns the URL of the banner that shows whether the workers are paused. Its form leads back
-   * to the current page.
+   * Returns the URL of the banner that shows whether the workers are paused. Its form leads back to
+   * the current page.
    */
   public static String banner(Visitor visitor) {
     return "banner?page=" + encoded(visitor.page());

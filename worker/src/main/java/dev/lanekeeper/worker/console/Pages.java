@@ -76,8 +76,8 @@ final class Pages {
   }
 
   /**
-   * Renders only the banner that shows whether the workers are paused, for pages whose content
-   * does not refresh.
+   * Renders only the banner that shows whether the workers are paused, for pages whose content does
+   * not refresh.
    */
   void showBanner(Context request) {
     show(request, "banner", frame(request, "", Frame.Section.OVERVIEW), Map.of());

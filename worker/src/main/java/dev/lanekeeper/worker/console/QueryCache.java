@@ -24,8 +24,8 @@ final class QueryCache<T> {
   private static final int IDLE_TO_QUERY_RATIO = 9;
 
   /**
-   * The idle period after which a result is too old. It is longer than the five seconds between
-   * the refreshes of an open page.
+   * The idle period after which a result is too old. It is longer than the five seconds between the
+   * refreshes of an open page.
    */
   private static final Duration MAX_IDLE_TIME = Duration.ofSeconds(15);
 

@@ -15,8 +15,8 @@ import org.jdbi.v3.core.statement.Query;
  */
 final class ReceiptLookup {
   /**
-   * The first row of the derived table that passes the receipts to the query. H2 needs its casts
-   * to infer the column types.
+   * The first row of the derived table that passes the receipts to the query. H2 needs its casts to
+   * infer the column types.
    */
   private static final String FIRST_ROW =
       "select cast(:number0 as integer) as number, cast(:source0 as varchar) as source,"

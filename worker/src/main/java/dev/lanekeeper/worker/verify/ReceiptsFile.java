@@ -15,8 +15,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Streams receipts from a file with one receipt per line. A receipt is the producer's record of
- * one sent message. Not thread-safe.
+ * Streams receipts from a file with one receipt per line. A receipt is the producer's record of one
+ * sent message. Not thread-safe.
  */
 public final class ReceiptsFile implements Closeable {
   private static final int BUFFER_SIZE = 1 << 16;

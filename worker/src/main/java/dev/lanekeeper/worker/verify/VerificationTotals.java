@@ -7,14 +7,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The totals of comparing a producer's receipts file, which has one line per sent message, with
- * the database. Immutable.
+ * The totals of comparing a producer's receipts file, which has one line per sent message, with the
+ * database. Immutable.
  *
  * @param receipts the lines read, including those of messages that were sent again
  * @param sent the number of distinct dedup keys
  * @param appliedCorrectly the messages that were applied once, in order and unchanged
- * @param discrepancies the other messages by kind of discrepancy; a message may count under
- *     several
+ * @param discrepancies the other messages by kind of discrepancy; a message may count under several
  */
 public record VerificationTotals(
     long receipts, long sent, long appliedCorrectly, Map<Kind, Long> discrepancies) {

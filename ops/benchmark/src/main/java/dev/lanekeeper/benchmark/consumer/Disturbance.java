@@ -1,8 +1,8 @@
 package dev.lanekeeper.benchmark.consumer;
 
 /**
- * The ways in which the benchmark slows down or fails some message groups, to measure the effect
- * on the others. They run in the order of declaration.
+ * The ways in which the benchmark slows down or fails some message groups, to measure the effect on
+ * the others. They run in the order of declaration.
  */
 public enum Disturbance {
   HEALTHY("all healthy"),

@@ -7,8 +7,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Opens the database of the sample ledger with the worker's default connection settings.
- * Stateless.
+ * Opens the database of the sample ledger with the worker's default connection settings. Stateless.
  */
 public final class LedgerDatabase {
   /** The connections that a worker has in addition to those of its handlers. */

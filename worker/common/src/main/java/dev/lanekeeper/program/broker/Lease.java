@@ -84,8 +84,8 @@ public final class Lease {
   }
 
   /**
-   * Ends the lease of a message that is returned to the broker without a result, so that no
-   * handler starts on it.
+   * Ends the lease of a message that is returned to the broker without a result, so that no handler
+   * starts on it.
    */
   public synchronized void end() {
     release();

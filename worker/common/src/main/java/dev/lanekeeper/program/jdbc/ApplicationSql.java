@@ -14,8 +14,8 @@ public final class ApplicationSql {
   }
 
   /**
-   * Runs application code without the SQL translation and UTC conversion that apply to
-   * Lanekeeper's own statements. Switching them off needs no database round trip.
+   * Runs application code without the SQL translation and UTC conversion that apply to Lanekeeper's
+   * own statements. Switching them off needs no database round trip.
    */
   public static <T, X extends Exception> T run(Handle handle, Work<T, X> work) throws X {
     SqlStatements statements = handle.getConfig(SqlStatements.class);

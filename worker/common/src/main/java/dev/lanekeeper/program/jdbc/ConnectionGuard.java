@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
  * Implements {@link GuardedConnection} as a proxy that can refuse a handler's calls to commit or
  * roll back. Not thread-safe.
  *
- * <p>Unlike PostgreSQL, the other databases undo only a failed statement and would commit the
- * rest. On these, the guard records failed statements so that the transaction does not commit,
- * because a handler that catches duplicate keys often catches lock timeouts too. Constraint
- * violations are not recorded, and a rollback to a savepoint clears the record.
+ * <p>Unlike PostgreSQL, the other databases undo only a failed statement and would commit the rest.
+ * On these, the guard records failed statements so that the transaction does not commit, because a
+ * handler that catches duplicate keys often catches lock timeouts too. Constraint violations are
+ * not recorded, and a rollback to a savepoint clears the record.
  */
 final class ConnectionGuard implements InvocationHandler {
   private static final String INVALID_TRANSACTION_TERMINATION = "2D000";

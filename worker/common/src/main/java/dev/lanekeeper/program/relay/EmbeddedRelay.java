@@ -21,9 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a {@link Relay} per topic in background threads of an application. A relay sends the rows
- * of the outbox table to RocketMQ. Where the {@code relay} command would exit, for example because
- * a topic is missing, the relay logs the failure and starts again. Thread-safe; it can be started
+ * Runs a {@link Relay} per topic in background threads of an application. A relay sends the rows of
+ * the outbox table to RocketMQ. Where the {@code relay} command would exit, for example because a
+ * topic is missing, the relay logs the failure and starts again. Thread-safe; it can be started
  * once.
  */
 public final class EmbeddedRelay implements AutoCloseable {

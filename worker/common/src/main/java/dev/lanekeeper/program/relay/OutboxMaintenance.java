@@ -9,8 +9,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The periodic tasks of an idle relay: purging old rows and counting the groups that wait for a
- * missing sequence number. A relay sends the rows of the outbox table to RocketMQ. Not
- * thread-safe.
+ * missing sequence number. A relay sends the rows of the outbox table to RocketMQ. Not thread-safe.
  */
 final class OutboxMaintenance {
   private static final Logger log = LoggerFactory.getLogger(Relay.class);

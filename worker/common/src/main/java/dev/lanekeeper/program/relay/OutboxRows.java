@@ -63,8 +63,8 @@ final class OutboxRows {
   private static final long MAX_PAGE_BYTES = 32L * 1024 * 1024;
 
   /**
-   * A placeholder that keeps the SQL list of excluded groups from being empty. No real group has
-   * an empty name.
+   * A placeholder that keeps the SQL list of excluded groups from being empty. No real group has an
+   * empty name.
    */
   private static final String NO_GROUP = "";
 

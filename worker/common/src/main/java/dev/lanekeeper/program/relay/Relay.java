@@ -13,9 +13,9 @@ import org.jdbi.v3.core.JdbiException;
 
 /**
  * The relay loop: reads a page of the outbox, sends the rows that are next in their groups, and
- * marks those that the broker confirms. It works only while it holds the lease, a database row
- * that admits one relay per topic. After a crash, at most one page is sent again, with the same
- * dedup keys. No transaction is open while it sends or waits. Not thread-safe.
+ * marks those that the broker confirms. It works only while it holds the lease, a database row that
+ * admits one relay per topic. After a crash, at most one page is sent again, with the same dedup
+ * keys. No transaction is open while it sends or waits. Not thread-safe.
  */
 public final class Relay {
 

@@ -7,9 +7,9 @@ import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
 /**
- * A lease that lets one process at a time relay a topic, that is, send its outbox rows to
- * RocketMQ. A row stores the holder, the expiry by the database's clock, and an epoch that counts
- * takeovers. Two active relays would only send duplicates, still in order (ops/adr/0006).
+ * A lease that lets one process at a time relay a topic, that is, send its outbox rows to RocketMQ.
+ * A row stores the holder, the expiry by the database's clock, and an epoch that counts takeovers.
+ * Two active relays would only send duplicates, still in order (ops/adr/0006).
  *
  * <p>No relay waits for the row lock. A standby relay reads without locking, so it never blocks a
  * renewal. Not thread-safe.

@@ -97,8 +97,8 @@ public final class EventMessage {
   }
 
   /**
-   * Returns a copy that repeats the CloudEvents extension attributes with the attribute prefix.
-   * The CloudEvents SDKs read only prefixed extensions, and older workers only unprefixed ones.
+   * Returns a copy that repeats the CloudEvents extension attributes with the attribute prefix. The
+   * CloudEvents SDKs read only prefixed extensions, and older workers only unprefixed ones.
    */
   public EventMessage withPrefixedExtensions() {
     Map<String, String> prefixed = new HashMap<>();

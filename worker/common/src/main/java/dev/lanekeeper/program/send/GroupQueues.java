@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Queues unconfirmed messages by message group. Only the head (oldest message) of each group can
- * be sent, and groups are served in the order in which they become ready. Empty groups take no
- * memory. Not thread-safe.
+ * Queues unconfirmed messages by message group. Only the head (oldest message) of each group can be
+ * sent, and groups are served in the order in which they become ready. Empty groups take no memory.
+ * Not thread-safe.
  */
 final class GroupQueues<T extends Dispatchable> {
   private final Map<String, Deque<T>> groups = new HashMap<>();

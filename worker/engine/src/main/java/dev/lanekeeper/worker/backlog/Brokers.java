@@ -63,8 +63,8 @@ final class Brokers {
   }
 
   /**
-   * Throws if a broker of the topic has only replicas, because {@link #request} would skip a
-   * broker without a master.
+   * Throws if a broker of the topic has only replicas, because {@link #request} would skip a broker
+   * without a master.
    */
   void requireMasters() throws IOException {
     for (JsonNode broker : route().path("brokerDatas")) {

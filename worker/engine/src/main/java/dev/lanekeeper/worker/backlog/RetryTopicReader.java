@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 
 /**
  * Finds messages in the retry topics of a consumer group. A broker moves a message there if it was
- * delivered without FIFO ordering and then not acknowledged. Ordered receive calls never read
- * these topics. Thread-safe.
+ * delivered without FIFO ordering and then not acknowledged. Ordered receive calls never read these
+ * topics. Thread-safe.
  */
 public final class RetryTopicReader {
   private final Brokers brokers;

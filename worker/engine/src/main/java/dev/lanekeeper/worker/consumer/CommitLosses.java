@@ -71,8 +71,8 @@ public record CommitLosses(String consumerGroup) {
 
   /**
    * Claims the right to run the automatic rewind of a topic, which resets its offsets so that the
-   * lost messages are redelivered. Returns false if no loss is recorded, or if a worker has
-   * claimed the rewind within the last 15 seconds.
+   * lost messages are redelivered. Returns false if no loss is recorded, or if a worker has claimed
+   * the rewind within the last 15 seconds.
    */
   public boolean claim(Handle handle, String topic) {
     return update(handle, CLAIM, topic).execute() == 1;

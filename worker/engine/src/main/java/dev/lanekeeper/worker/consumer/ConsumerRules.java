@@ -62,8 +62,7 @@ public record ConsumerRules(Map<Rule, String> values) {
   }
 
   /**
-   * Returns the rules for extracting the group, dedup key, sequence number and type from a
-   * message.
+   * Returns the rules for extracting the group, dedup key, sequence number and type from a message.
    *
    * @throws IllegalArgumentException if a value is invalid; the message names its option
    */

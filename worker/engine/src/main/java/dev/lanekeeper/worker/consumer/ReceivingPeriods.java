@@ -10,9 +10,9 @@ import org.jdbi.v3.core.Handle;
 
 /**
  * Records the periods in which at least one worker of a consumer group was receiving. A missing
- * message can arrive only then, so restarts, outages and missing brokers do not count toward
- * {@code --gap-timeout}, the longest wait for such a message. Times come from the database's
- * clock. Stateless and thread-safe.
+ * message can arrive only then, so restarts, outages and missing brokers do not count toward {@code
+ * --gap-timeout}, the longest wait for such a message. Times come from the database's clock.
+ * Stateless and thread-safe.
  */
 public final class ReceivingPeriods {
 

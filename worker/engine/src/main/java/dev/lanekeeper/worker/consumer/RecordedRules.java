@@ -7,8 +7,8 @@ import org.jdbi.v3.core.Handle;
 
 /**
  * Stores the rules with which the latest worker of each consumer group started. Rules are the
- * settings that determine how messages are filtered, grouped, identified and ordered. Stateless
- * and thread-safe.
+ * settings that determine how messages are filtered, grouped, identified and ordered. Stateless and
+ * thread-safe.
  */
 public final class RecordedRules {
   private static final String READ =
@@ -61,10 +61,10 @@ public final class RecordedRules {
       """;
 
   /**
-   * Returns the recorded rules. Earlier versions recorded none. If only they have used the
-   * consumer group, returns rules that reproduce their behavior: RocketMQ keys are not sorted,
-   * and, if the database shows messages that were sent without a group, each such message forms
-   * its own group. For a new consumer group, no rule is set.
+   * Returns the recorded rules. Earlier versions recorded none. If only they have used the consumer
+   * group, returns rules that reproduce their behavior: RocketMQ keys are not sorted, and, if the
+   * database shows messages that were sent without a group, each such message forms its own group.
+   * For a new consumer group, no rule is set.
    */
   public ConsumerRules read(Handle handle, String consumerGroup) {
     // Check for earlier use before reading the rules. A worker that starts concurrently records

@@ -40,9 +40,9 @@ public final class Schema {
    * Applies the pending migrations, without a time limit.
    *
    * @return how many migrations were applied
-   * @throws ProgramException if a migration fails, an applied migration has since been modified,
-   *     or a later version has made the schema incompatible. Also thrown, before any change, if
-   *     the application uses one of the table names or the user may not create tables
+   * @throws ProgramException if a migration fails, an applied migration has since been modified, or
+   *     a later version has made the schema incompatible. Also thrown, before any change, if the
+   *     application uses one of the table names or the user may not create tables
    */
   public int migrate() {
     SchemaHistory history = history();

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Checks that a message's lease, the time for which the broker reserves it for one worker, lasts
- * at least as long as one statement may take.
+ * Checks that a message's lease, the time for which the broker reserves it for one worker, lasts at
+ * least as long as one statement may take.
  */
 final class InvisibleTimeCheck implements Check {
   private final CheckContext context;

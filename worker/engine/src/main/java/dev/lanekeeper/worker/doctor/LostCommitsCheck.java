@@ -9,10 +9,10 @@ import java.util.List;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Reports commits that the database has lost, for example in a restore, and configurations in
- * which workers may fail to detect them. A loss does not prevent a start, because the worker
- * starts paused and may be needed to reset the offsets automatically, so that the lost messages
- * are redelivered.
+ * Reports commits that the database has lost, for example in a restore, and configurations in which
+ * workers may fail to detect them. A loss does not prevent a start, because the worker starts
+ * paused and may be needed to reset the offsets automatically, so that the lost messages are
+ * redelivered.
  */
 record LostCommitsCheck(SqlDatabase database, CheckContext context, boolean starting)
     implements Check {

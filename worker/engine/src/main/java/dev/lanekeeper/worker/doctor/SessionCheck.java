@@ -16,8 +16,7 @@ import org.jdbi.v3.core.transaction.TransactionIsolationLevel;
 
 /**
  * Checks that database sessions use {@code READ COMMITTED}, are writable and have timeouts. These
- * settings are lost if a pooler such as PgBouncer switches sessions without the worker's
- * knowledge.
+ * settings are lost if a pooler such as PgBouncer switches sessions without the worker's knowledge.
  */
 final class SessionCheck implements Check {
   /** SQLSTATEs for a duplicate or unknown prepared statement, which reveal a changed session. */

@@ -50,8 +50,8 @@ final class EffectCall {
    *
    * @param epoch the number that distinguishes this claim from others for the same call
    * @param claimedAt a moment before the claim began, by this process's clock
-   * @param mayHaveHappened whether an earlier call may have taken effect, in which case the
-   *     outcome remains unknown even if this call fails
+   * @param mayHaveHappened whether an earlier call may have taken effect, in which case the outcome
+   *     remains unknown even if this call fails
    * @throws ClaimedEffectException if so much of the claim's time has passed that it could expire
    *     during the call; the service is not called
    * @throws Exception what the handler threw; whether it had an effect is recorded by then

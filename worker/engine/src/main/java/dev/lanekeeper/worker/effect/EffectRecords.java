@@ -15,10 +15,10 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * Reads and writes the records of effects (a handler's calls to external services) without making
- * a call. Checks for active claims, finds effects with an unknown outcome, and records call
- * results for messages that are not applied. A claim is one process's exclusive, time-limited
- * right to make a call. Thread-safe.
+ * Reads and writes the records of effects (a handler's calls to external services) without making a
+ * call. Checks for active claims, finds effects with an unknown outcome, and records call results
+ * for messages that are not applied. A claim is one process's exclusive, time-limited right to make
+ * a call. Thread-safe.
  */
 public final class EffectRecords {
   private final Jdbi jdbi;

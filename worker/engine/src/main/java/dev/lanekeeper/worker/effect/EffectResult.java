@@ -7,8 +7,8 @@ import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
 /**
- * The result of an effect (a handler's call to an external service), which may not be recorded
- * yet. Immutable.
+ * The result of an effect (a handler's call to an external service), which may not be recorded yet.
+ * Immutable.
  *
  * @param epoch the number of the claim (the exclusive right to make the call) under which the
  *     result is to be recorded

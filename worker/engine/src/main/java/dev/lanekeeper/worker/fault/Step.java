@@ -37,8 +37,8 @@ public enum Step {
   /** The broker has received the acknowledgement; in push mode, it is about to. */
   ACKNOWLEDGED,
   /**
-   * The broker has extended the time for which the message is reserved for this worker. Occurs
-   * only with the simple consumer; the proxy extends it for push consumers.
+   * The broker has extended the time for which the message is reserved for this worker. Occurs only
+   * with the simple consumer; the proxy extends it for push consumers.
    */
   LEASE_EXTENDED,
   /** The transaction that stores the message as held has committed. */

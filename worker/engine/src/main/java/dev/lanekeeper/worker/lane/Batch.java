@@ -15,8 +15,8 @@ import java.util.function.LongSupplier;
 
 /**
  * Received messages that were submitted to their lanes together. Their broker queue delivers
- * nothing more until all are acknowledged, so the thread that waits for the batch defers those
- * that take too long. Only one thread may wait.
+ * nothing more until all are acknowledged, so the thread that waits for the batch defers those that
+ * take too long. Only one thread may wait.
  */
 public final class Batch {
 

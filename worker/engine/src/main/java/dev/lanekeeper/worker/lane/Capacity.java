@@ -5,9 +5,9 @@ import java.util.function.LongSupplier;
 
 /**
  * Tracks the number of idle handlers, and the total time during which at least one was idle.
- * Deferring messages unblocks their queue, which helps only if a handler is free to process
- * further messages. A {@link Batch} of received messages therefore uses this idle time, not
- * elapsed time, to decide when to defer them. Thread-safe.
+ * Deferring messages unblocks their queue, which helps only if a handler is free to process further
+ * messages. A {@link Batch} of received messages therefore uses this idle time, not elapsed time,
+ * to decide when to defer them. Thread-safe.
  */
 final class Capacity {
 

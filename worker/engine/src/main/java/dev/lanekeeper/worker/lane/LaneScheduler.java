@@ -113,8 +113,8 @@ public final class LaneScheduler {
   }
 
   /**
-   * Starts to process the held messages of a group. Does nothing if the group already has a lane;
-   * a periodic task then calls this method again later.
+   * Starts to process the held messages of a group. Does nothing if the group already has a lane; a
+   * periodic task then calls this method again later.
    */
   public void drain(GroupKey key) {
     lanes.open(key, new LaneTask.NextHeld(new ProcessingState(true)));

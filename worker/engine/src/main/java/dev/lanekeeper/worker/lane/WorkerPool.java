@@ -8,9 +8,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /**
- * The threads that run attempts. Each attempt also holds a permit for a database connection,
- * except while it calls another service. If a handler times out, its attempt is abandoned and its
- * thread is replaced. Thread-safe.
+ * The threads that run attempts. Each attempt also holds a permit for a database connection, except
+ * while it calls another service. If a handler times out, its attempt is abandoned and its thread
+ * is replaced. Thread-safe.
  */
 final class WorkerPool {
 
@@ -66,8 +66,8 @@ final class WorkerPool {
   }
 
   /**
-   * The thread and connection permit of one task. The watchdog thread, which abandons attempts
-   * that time out, accesses them only while the task is inside a handler.
+   * The thread and connection permit of one task. The watchdog thread, which abandons attempts that
+   * time out, accesses them only while the task is inside a handler.
    */
   final class Slot implements HandlerSlot {
 

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A queue's <em>checkpoint</em> is the offset below which the database has the results of all
  * messages. It is <em>exact</em> if every later offset is recorded, in the inbox or in {@code
  * settled_offset}, before it is acknowledged. Otherwise, for example with a tag filter, the
- * recorded offsets have <em>gaps</em>. An exact checkpoint advances only over offsets whose
- * records the audit has read in the same transaction, so it never skips a lost commit.
+ * recorded offsets have <em>gaps</em>. An exact checkpoint advances only over offsets whose records
+ * the audit has read in the same transaction, so it never skips a lost commit.
  */
 final class CheckpointWriter {
 

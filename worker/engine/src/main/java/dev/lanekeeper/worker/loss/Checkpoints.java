@@ -17,10 +17,10 @@ import org.jdbi.v3.core.statement.SqlStatement;
  * Reads and writes the checkpoints of one consumer group and topic. Thread-safe.
  *
  * <p>The transaction that stores a message's result also records its queue offset. A queue's
- * <em>checkpoint</em> is the offset below which the database has the results of all messages. If
- * an offset beyond it is acknowledged but not recorded, the database has lost commits, for example
- * in a restore or a failover. A <em>rewind</em> repairs such a loss: it resets the broker's
- * offsets to the checkpoints, so that the messages are delivered again.
+ * <em>checkpoint</em> is the offset below which the database has the results of all messages. If an
+ * offset beyond it is acknowledged but not recorded, the database has lost commits, for example in
+ * a restore or a failover. A <em>rewind</em> repairs such a loss: it resets the broker's offsets to
+ * the checkpoints, so that the messages are delivered again.
  *
  * <p>Tag filters, workers of older versions and unordered deliveries advance the broker's offset
  * without such records. While these <em>gaps</em> occur, a missing record does not prove a loss,

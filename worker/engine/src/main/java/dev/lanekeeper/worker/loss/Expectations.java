@@ -16,12 +16,12 @@ import java.util.function.LongSupplier;
 
 /**
  * The commits that this worker expects to find in the database, as known from the broker's
- * acknowledged offsets and from its own transactions. An {@link Audit} verifies that none was
- * lost, for example in a restore. A queue's <em>checkpoint</em> is the offset below which the
- * database has the results of all messages. Thread-safe.
+ * acknowledged offsets and from its own transactions. An {@link Audit} verifies that none was lost,
+ * for example in a restore. A queue's <em>checkpoint</em> is the offset below which the database
+ * has the results of all messages. Thread-safe.
  *
- * <p>Only the latest applied messages are kept. A replica or backup contains all commits up to
- * some moment, so if it has the latest commits, it also has the earlier ones.
+ * <p>Only the latest applied messages are kept. A replica or backup contains all commits up to some
+ * moment, so if it has the latest commits, it also has the earlier ones.
  */
 final class Expectations {
 
@@ -41,8 +41,7 @@ final class Expectations {
    * The expectations at one moment. The snapshot must be taken before the database is read.
    *
    * @param positions the latest position of each queue; all lower offsets are acknowledged
-   * @param startingPoints the first position of each queue since the last update of the
-   *     checkpoints
+   * @param startingPoints the first position of each queue since the last update of the checkpoints
    * @param checkpoints the offsets of the checkpoints after that update
    * @param settled offsets beyond the checkpoints that this worker has stored or skipped
    * @param applied the messages that this worker applied last

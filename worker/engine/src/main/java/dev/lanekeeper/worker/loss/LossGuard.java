@@ -29,10 +29,10 @@ import org.jdbi.v3.core.Handle;
  * <p>A restored database or a promoted replica is always reached through a new connection. The
  * first transaction on each connection therefore runs an {@link Audit}, which checks that the
  * commits known to this worker (its {@link Expectations}) still exist. This protects the messages
- * that the worker has already received. Another audit runs when each queue delivers its next
- * batch, because the batch's offset shows what other workers have acknowledged. All other
- * transactions execute no additional SQL. Once an audit has found a loss, this guard fails every
- * transaction that it checks, until {@link LossWatch} releases it.
+ * that the worker has already received. Another audit runs when each queue delivers its next batch,
+ * because the batch's offset shows what other workers have acknowledged. All other transactions
+ * execute no additional SQL. Once an audit has found a loss, this guard fails every transaction
+ * that it checks, until {@link LossWatch} releases it.
  */
 public final class LossGuard implements CommitGuard {
 

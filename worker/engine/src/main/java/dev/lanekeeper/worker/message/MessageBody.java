@@ -13,8 +13,8 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
- * The bytes of a message and, on demand, their JSON tree. The tree is used both to extract keys
- * and to compute the fingerprint (a hash of the content), so the body is parsed once. Thread-safe;
+ * The bytes of a message and, on demand, their JSON tree. The tree is used both to extract keys and
+ * to compute the fingerprint (a hash of the content), so the body is parsed once. Thread-safe;
  * callers must not change the bytes.
  */
 public final class MessageBody {

@@ -3,8 +3,8 @@ package dev.lanekeeper.worker.message;
 import java.util.Locale;
 
 /**
- * How the decoder read a message. It is stored with a held message, so that the message is read
- * the same way after the settings change.
+ * How the decoder read a message. It is stored with a held message, so that the message is read the
+ * same way after the settings change.
  */
 public enum MessageFormat {
   /** The body is the payload: a plain message, or a CloudEvent in binary mode. */

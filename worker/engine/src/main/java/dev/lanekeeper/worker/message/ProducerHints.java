@@ -60,8 +60,8 @@ public final class ProducerHints {
   }
 
   /**
-   * Describes a message in one line. Values of properties and of the body are left out, because
-   * the description is logged.
+   * Describes a message in one line. Values of properties and of the body are left out, because the
+   * description is logged.
    *
    * @param option the option whose configured field is missing from the message
    */

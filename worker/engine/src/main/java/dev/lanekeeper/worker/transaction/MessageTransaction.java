@@ -98,7 +98,8 @@ public final class MessageTransaction {
    * Runs handler code, then verifies that this is still the same transaction and that it can
    * commit.
    *
-   * @param first the first message of the transaction. Its inbox row must already be written, because the check may read it to recognize the transaction
+   * @param first the first message of the transaction. Its inbox row must already be written,
+   *     because the check may read it to recognize the transaction
    * @param onUnverified is called after the rollback if the handlers threw or the verification
    *     failed. They may then have committed a part of their work
    * @throws BrokenTransactionException if the transaction has ended or can only roll back

@@ -20,7 +20,10 @@ public enum Section {
   PROCESS("Process"),
   /** Rarely needed options on any subject. */
   RARE("Rarely needed"),
-  /** Options that all commands have, such as {@code --help}. The reference page omits them from its tables of settings. */
+  /**
+   * Options that all commands have, such as {@code --help}. The reference page omits them from its
+   * tables of settings.
+   */
   GENERAL("General");
 
   private final String title;

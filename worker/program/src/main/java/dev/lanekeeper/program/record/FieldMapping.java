@@ -92,8 +92,8 @@ public record FieldMapping(
   }
 
   /**
-   * Returns the CloudEvents source. It ignores the type field, so correcting a type keeps the
-   * dedup key.
+   * Returns the CloudEvents source. It ignores the type field, so correcting a type keeps the dedup
+   * key.
    */
   private String source() {
     return type.map(name -> SOURCE + "/" + name).orElse(SOURCE);

@@ -8,8 +8,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Reads the fields of one generic (non-ledger) record and collects all problems. A field is named
- * by its key, or by {@code json:} and a JSON pointer (RFC 6901). Methods return null after adding
- * a problem. Not thread-safe.
+ * by its key, or by {@code json:} and a JSON pointer (RFC 6901). Methods return null after adding a
+ * problem. Not thread-safe.
  */
 final class GenericFieldReader {
   private static final String POINTER_PREFIX = "json:";

@@ -41,8 +41,8 @@ public final class LedgerRecordParser {
   /**
    * Creates a parser for one file.
    *
-   * @param numberFormats finds the other number formats in which all amounts of the file are
-   *     valid, so that an error can suggest them
+   * @param numberFormats finds the other number formats in which all amounts of the file are valid,
+   *     so that an error can suggest them
    * @param notes collects notes about input in a nonstandard notation
    */
   public LedgerRecordParser(

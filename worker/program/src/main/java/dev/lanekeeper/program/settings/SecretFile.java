@@ -41,8 +41,8 @@ public record SecretFile(String option, Path file) {
   }
 
   /**
-   * Returns the error for an unusable file. No cause is attached, because a cause could reveal
-   * part of the secret.
+   * Returns the error for an unusable file. No cause is attached, because a cause could reveal part
+   * of the secret.
    */
   public ProgramException unusable(String why) {
     return new ProgramException(

@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * An operator request, such as a redrive, that a command waits for. SIGINT and SIGTERM stop it,
- * and delay the exit until this object is closed, so that the command can print its results. Not
+ * An operator request, such as a redrive, that a command waits for. SIGINT and SIGTERM stop it, and
+ * delay the exit until this object is closed, so that the command can print its results. Not
  * thread-safe.
  */
 final class ForegroundRequest implements AutoCloseable {

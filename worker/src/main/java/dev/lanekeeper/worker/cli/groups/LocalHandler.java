@@ -35,9 +35,9 @@ import picocli.CommandLine.Model.CommandSpec;
 
 /**
  * The message handler that an operator's command or the console runs in its own process. It is
- * loaded only if this process, rather than a worker, has to execute a request such as a redrive.
- * It uses the settings for reading a message's keys and sequence number that the workers have
- * recorded in the database, unless options override them. Thread-safe.
+ * loaded only if this process, rather than a worker, has to execute a request such as a redrive. It
+ * uses the settings for reading a message's keys and sequence number that the workers have recorded
+ * in the database, unless options override them. Thread-safe.
  */
 public final class LocalHandler implements AutoCloseable {
   private static final Duration OUTAGE_THRESHOLD = Duration.ofSeconds(10);

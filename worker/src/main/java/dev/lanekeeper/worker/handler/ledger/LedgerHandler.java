@@ -9,8 +9,10 @@ import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Keeps orders with their balances: {@code create} opens an order with its first amount, {@code add} adds another amount, {@code modify} replaces an earlier amount, and {@code delete} closes the order at zero. The row of the order needs no
- * lock of its own: one message of its group is processed at a time. Stateless and thread-safe.
+ * Keeps orders with their balances: {@code create} opens an order with its first amount, {@code
+ * add} adds another amount, {@code modify} replaces an earlier amount, and {@code delete} closes
+ * the order at zero. The row of the order needs no lock of its own: one message of its group is
+ * processed at a time. Stateless and thread-safe.
  */
 public final class LedgerHandler implements MessageHandler {
   private final LedgerTables tables = new LedgerTables();
