@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** The options that every command has; a picocli mixin. Filled by picocli, then only read. */
+/** The options that every command has; a picocli mixin. Not modified after parsing. */
 @SuppressWarnings("UnusedVariable") // Picocli itself answers --help and --version.
 @Command(
     abbreviateSynopsis = true,

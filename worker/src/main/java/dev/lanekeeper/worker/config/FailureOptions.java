@@ -9,8 +9,8 @@ import java.time.Duration;
 import picocli.CommandLine.Option;
 
 /**
- * Retries, and what happens to a message that cannot be processed; a picocli mixin. Filled by
- * picocli, then only read.
+ * Retries, and what happens to a message that cannot be processed; a picocli mixin. Not modified
+ * after parsing.
  */
 @SuppressWarnings("UnusedVariable") // OptionValues reads the options by reflection.
 @InSection(Section.FAILURES)

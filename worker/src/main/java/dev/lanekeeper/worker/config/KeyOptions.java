@@ -7,7 +7,7 @@ import picocli.CommandLine.Option;
 
 /**
  * The options that say how to read a message's group, dedup key and sequence number; a picocli
- * mixin. Filled by picocli, then only read.
+ * mixin. Not modified after parsing.
  */
 @SuppressWarnings("UnusedVariable") // OptionValues reads the options by reflection.
 @InSection(Section.PROCESSING)

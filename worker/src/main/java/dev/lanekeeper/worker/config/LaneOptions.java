@@ -6,9 +6,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/**
- * How groups are kept from delaying each other; a picocli mixin. Filled by picocli, then only read.
- */
+/** How groups are kept from delaying each other; a picocli mixin. Not modified after parsing. */
 @SuppressWarnings("UnusedVariable") // OptionValues reads the options by reflection.
 @InSection(Section.PROCESSING)
 public final class LaneOptions {

@@ -5,7 +5,7 @@ import dev.lanekeeper.program.help.Section;
 import java.time.Duration;
 import picocli.CommandLine.Option;
 
-/** How a worker shows its state; a picocli mixin. Filled by picocli, then only read. */
+/** A picocli mixin with the monitoring options. Not modified after parsing. */
 @SuppressWarnings("UnusedVariable") // OptionValues reads the options by reflection.
 @InSection(Section.MONITORING)
 final class MonitoringOptions {

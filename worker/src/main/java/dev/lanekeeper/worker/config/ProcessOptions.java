@@ -12,7 +12,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** How messages are processed; a picocli mixin. Filled by picocli, then only read. */
+/** How messages are processed; a picocli mixin. Not modified after parsing. */
 @SuppressWarnings("UnusedVariable") // OptionValues reads the options by reflection.
 @InSection(Section.PROCESSING)
 public final class ProcessOptions {

@@ -56,10 +56,10 @@ public record JavaProcess(Process process, Path log) implements AutoCloseable {
   }
 
   /**
-   * Runs a packaged program to its end.
+   * Runs a packaged program to completion.
    *
    * @return what it printed to standard output
-   * @throws IllegalStateException when it fails, with the end of its log
+   * @throws IllegalStateException if it fails; the message contains the last log lines
    */
   public static String run(Path jar, Path log, String... arguments)
       throws IOException, InterruptedException {

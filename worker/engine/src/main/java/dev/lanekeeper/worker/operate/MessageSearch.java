@@ -48,7 +48,7 @@ public final class MessageSearch {
    * @param text a complete name or id
    * @param period how far to look back from {@code until}; if empty, the scan is limited to {@link
    *     #DEFAULT_SCANNED_ROWS} rows
-   * @param until the latest time at which a message was stored; empty for now
+   * @param until the end of the period to search; if empty, the current time
    */
   public record Criteria(
       String text, Optional<Duration> period, Optional<Instant> until, int limit) {}

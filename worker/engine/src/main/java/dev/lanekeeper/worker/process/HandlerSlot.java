@@ -13,7 +13,8 @@ public interface HandlerSlot {
   default void acquireConnection() {}
 
   /**
-   * Hands the messages of a hanging attempt to another thread.
+   * Lets another thread retry the message whose handler hangs, and any other messages that share
+   * its transaction.
    *
    * @return false if no other thread can take them over
    */

@@ -35,9 +35,9 @@ public final class HandlerWatchdog {
   /**
    * The time limits of a handler.
    *
-   * @param reportAfter when the handler counts as hanging. From then on, the attempt also fails if
-   *     the database has ended its transaction
-   * @param timeout when the attempt fails
+   * @param reportAfter the time after which the handler counts as hanging. From then on, the
+   *     attempt also fails if the database has ended its transaction
+   * @param timeout the time after which the attempt fails
    */
   public record Limits(Duration reportAfter, Duration timeout) {
 

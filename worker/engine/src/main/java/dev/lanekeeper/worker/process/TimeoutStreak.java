@@ -10,8 +10,8 @@ final class TimeoutStreak {
   static final int THRESHOLD = 3;
 
   /**
-   * The threshold if no other message is settled, perhaps because this one blocks the queue. It
-   * equals five minutes of the default statement timeout.
+   * The threshold if no other message is settled, perhaps because this one blocks the queue. With
+   * the default statement timeout, it is reached after five minutes.
    */
   static final int THRESHOLD_WITHOUT_PROGRESS = 10;
 

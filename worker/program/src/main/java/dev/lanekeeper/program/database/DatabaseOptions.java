@@ -16,7 +16,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** How to reach the database; a picocli mixin. Filled by picocli, then only read. */
+/** How to reach the database; a picocli mixin. Not modified after parsing. */
 @InSection(Section.DATABASE)
 public final class DatabaseOptions {
   @Option(

@@ -91,8 +91,9 @@ public final class FieldNames {
   }
 
   /**
-   * Returns advice for data that is not a ledger: no name resembles {@code op}, and some names are
-   * unknown. Returns empty for a ledger, even with misspelled names.
+   * Returns advice if the data does not appear to be a ledger. This is the case if some field names
+   * are unknown and none resembles {@code op}, the field that names the operation of every ledger
+   * record. Returns empty for a ledger, even with misspelled names.
    *
    * @param missing the phrase for an absent name, such as "it has no key"
    */

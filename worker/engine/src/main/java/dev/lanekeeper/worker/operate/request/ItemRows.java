@@ -75,7 +75,8 @@ final class ItemRows {
   /**
    * An item with the progress recorded so far. Immutable.
    *
-   * @param actionNumber the row of {@code operator_action} that counts its messages
+   * @param actionNumber the key of the audit log row ({@code operator_action}) that records how
+   *     many messages were processed for this item
    */
   record Row(
       int position,
