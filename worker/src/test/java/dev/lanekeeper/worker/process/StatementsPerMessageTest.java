@@ -33,16 +33,13 @@ class StatementsPerMessageTest {
   StatementsPerMessageTest(DatabaseProduct product) {
     this.product = product;
     fixture = new ProcessingFixture(product, OnExhausted.SKIP, FirstSequence.ONE);
-    fixture
-        .database()
-        .jdbi()
-        .setSqlLogger(
-            new SqlLogger() {
-              @Override
-              public void logBeforeExecution(StatementContext context) {
-                statements.incrementAndGet();
-              }
-            });
+    fixture.setSqlLogger(
+        new SqlLogger() {
+          @Override
+          public void logBeforeExecution(StatementContext context) {
+            statements.incrementAndGet();
+          }
+        });
   }
 
   @AfterEach

@@ -196,9 +196,9 @@ class TwoProcessesTest {
   @Test
   void recordedButUnusedAttemptIsReused() {
     ProcessingState given = new ProcessingState(true);
-    first.database().jdbi().setSqlLogger(new OutageAfterRecord());
+    first.setSqlLogger(new OutageAfterRecord());
     assertThat(first.process(sequenced("A", 1), given)).isInstanceOf(Outcome.TryAgain.class);
-    first.database().jdbi().setSqlLogger(SqlLogger.NOP_SQL_LOGGER);
+    first.setSqlLogger(SqlLogger.NOP_SQL_LOGGER);
     assertThat(first.query("select started from attempt")).containsExactly("1");
 
     assertThat(first.process(sequenced("A", 1), new ProcessingState(true)))
@@ -211,7 +211,7 @@ class TwoProcessesTest {
   }
 
   private void betweenRecordAndRun(Runnable action) {
-    first.database().jdbi().setSqlLogger(new ActionAfterRecord(action));
+    first.setSqlLogger(new ActionAfterRecord(action));
   }
 
   private static boolean recordsAttempt(StatementContext context) {

@@ -41,6 +41,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
+import org.jdbi.v3.core.statement.SqlLogger;
 
 /** Processes messages on a real database, with a handler that records its effects. */
 public final class ProcessingFixture implements AutoCloseable {
@@ -447,6 +448,11 @@ public final class ProcessingFixture implements AutoCloseable {
   /** Returns the JDBC URL of the database. */
   public String url() {
     return url;
+  }
+
+  /** Observes the statements of message processing, on whichever pool they run. */
+  public void setSqlLogger(SqlLogger logger) {
+    jdbi.setSqlLogger(logger);
   }
 
   public Database database() {
