@@ -12,8 +12,8 @@ import java.util.List;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Sends a file with the producer tool, one message at a time and 64 at a time, and measures how
- * fast it reads.
+ * Measures the send rate of the producer tool with 1 and with 64 messages in flight, and separately
+ * the rate at which it reads and validates a file.
  *
  * @param jar producer-tool.jar
  */

@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.process;
 
-/** The thread and the share of the connection pool in which an attempt runs. */
+/** The resources of a running attempt: its thread, and its permit to use a database connection. */
 public interface HandlerSlot {
 
   /** The slot of an attempt outside the lanes, such as a redrive. */

@@ -27,7 +27,7 @@ public final class HandlerWatchdog {
 
   private static final Logger log = LoggerFactory.getLogger(HandlerWatchdog.class);
 
-  /** With this many threads that ignore their interrupt, the process needs a restart. */
+  /** The number of unresponsive handler threads at which the process must be restarted. */
   private static final int MAX_LOST_THREADS = 16;
 
   private static final int PROBE_TIMEOUT_SECONDS = 1;

@@ -15,12 +15,13 @@ import org.apache.rocketmq.client.apis.message.MessageView;
 
 /**
  * Receives batches for the dispatcher, in one thread. While all handlers are busy, the loop waits
- * for its last batch, so that the backlog stays in the broker.
+ * for its previous batch to finish, so that the backlog stays in the broker.
  */
 final class ReceiveLoop implements Runnable {
 
   /**
-   * How long the loop waits for its last batch before it receives more messages for idle handlers.
+   * How long the loop waits for its previous batch to finish before it receives more messages for
+   * idle handlers.
    */
   private static final Duration MAX_BATCH_WAIT = Duration.ofMillis(250);
 
