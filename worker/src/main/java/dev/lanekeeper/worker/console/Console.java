@@ -141,7 +141,8 @@ public final class Console implements AutoCloseable {
   }
 
   private void refuse(HttpResponseException refusal, Context request) {
-    renderer.error(request, refusal.getStatus(), "The request was refused", text(refusal));
+    String title = refusal.getStatus() == 404 ? "There is no such page" : "The request was refused";
+    renderer.error(request, refusal.getStatus(), title, text(refusal));
   }
 
   private void databaseFailed(JdbiException failure, Context request) {

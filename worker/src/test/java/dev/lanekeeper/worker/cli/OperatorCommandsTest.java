@@ -263,7 +263,7 @@ class OperatorCommandsTest {
             handler,
             "java -jar worker.jar groups explain A --group tests --topic typo --db "
                 + fixture.url());
-    assertThat(elsewhere.err()).contains("it has a group of this name with --topic test");
+    assertThat(elsewhere.err()).contains("there is a group of this name with --topic test");
   }
 
   @Test
@@ -407,6 +407,15 @@ class OperatorCommandsTest {
     handler.broken = "";
     assertThat(redrive("--all-parked", "--canary", "1").exitCode()).isZero();
     assertThat(handler.applied).containsExactly("A1", "B1", "B2", "C1", "C2", "A2");
+  }
+
+  @Test
+  void redriveInTheWrongTopicNamesTheRightOne() {
+    CommandRun run =
+        CommandRun.onDatabase(fixture, "groups", "redrive", "A", "--group=tests", "--reason=fixed");
+
+    assertThat(run.exitCode()).isEqualTo(65);
+    assertThat(run.err()).contains("of topic ledger is not parked", "with --topic test");
   }
 
   @Test

@@ -130,14 +130,20 @@ public final class KnownGroups {
    * Creates the exception for an unknown group. It lists the topics that have a group of this name.
    */
   public NotPossibleException unknown(GroupKey key) {
-    List<String> topics = topicsOf(key.consumerGroup(), key.name());
     return new NotPossibleException(
-        key
-            + " was never seen by consumer group "
-            + key.consumerGroup()
-            + (topics.isEmpty()
-                ? ""
-                : "; it has a group of this name with --topic " + String.join(" or ", topics)));
+        key + " was never seen by consumer group " + key.consumerGroup() + topicHint(key));
+  }
+
+  /** Creates the exception for a group that is not parked, perhaps because the topic is wrong. */
+  public NotPossibleException notParked(GroupKey key) {
+    return new NotPossibleException(key + " is not parked" + topicHint(key));
+  }
+
+  private String topicHint(GroupKey key) {
+    List<String> topics = topicsOf(key.consumerGroup(), key.name());
+    return topics.isEmpty() || topics.contains(key.topic())
+        ? ""
+        : "; there is a group of this name with --topic " + String.join(" or ", topics);
   }
 
   /** Returns another topic of which the consumer group has processed messages. */

@@ -8,6 +8,7 @@ import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
 import dev.lanekeeper.worker.operate.BlockedGroups;
+import dev.lanekeeper.worker.operate.KnownGroups;
 import dev.lanekeeper.worker.operate.blocked.BlockedGroup;
 import dev.lanekeeper.worker.operate.request.ItemResult;
 import dev.lanekeeper.worker.operate.request.Request;
@@ -191,7 +192,7 @@ final class RedriveGroups implements Callable<Integer> {
             key ->
                 groups
                     .parked(key)
-                    .orElseThrow(() -> new ProgramException(ExitCode.DATA, key + " is not parked")))
+                    .orElseThrow(() -> new KnownGroups(database.reading()).notParked(key)))
         .toList();
   }
 }
