@@ -7,10 +7,12 @@ import static dev.lanekeeper.worker.testing.ProcessingFixture.CONSUMER_GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.message.RawMessage;
 import dev.lanekeeper.worker.process.OnExhausted;
 import dev.lanekeeper.worker.process.Outcome;
+import dev.lanekeeper.worker.process.ProcessingState;
 import dev.lanekeeper.worker.retention.Purge;
 import dev.lanekeeper.worker.retention.Retention;
 import dev.lanekeeper.worker.store.FirstSequence;
@@ -20,6 +22,7 @@ import dev.lanekeeper.worker.testing.TestRequests;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -41,6 +44,23 @@ class HistoryReportTest {
   @AfterEach
   void close() {
     fixture.close();
+  }
+
+  @Test
+  void timeOfReceiptIsNotDelayedByASlowAttempt() {
+    AtomicReference<Duration> sinceDelivery = new AtomicReference<>(Duration.ZERO);
+    fixture.handlerDoes(
+        (message, handle) -> {
+          sinceDelivery.set(Duration.ofHours(1));
+          throw new RejectedMessageException("refused after an hour");
+        });
+
+    fixture.process(sequenced("A", 1), new ProcessingState(false, () -> true, sinceDelivery::get));
+
+    assertThat(
+            fixture.query(
+                "select event_id from held_message where received_at < held_at - interval '59' minute"))
+        .containsExactly("1");
   }
 
   @Test
@@ -176,7 +196,7 @@ class HistoryReportTest {
         .isInstanceOf(NotPossibleException.class)
         .hasMessage("several topics have a group A; choose one with --topic one or two");
     assertThatThrownBy(() -> report.of(CONSUMER_GROUP, Optional.of("three"), "A", MAX_ENTRIES))
-        .hasMessageContaining("it has a group of this name with --topic one or two");
+        .hasMessageContaining("there is a group of this name with --topic one or two");
     assertThatThrownBy(() -> report.of(CONSUMER_GROUP, Optional.empty(), "B", MAX_ENTRIES))
         .hasMessage("group B was never seen by consumer group " + CONSUMER_GROUP);
   }

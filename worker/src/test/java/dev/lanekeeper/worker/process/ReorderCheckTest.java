@@ -117,7 +117,7 @@ class ReorderCheckTest {
       Decoder decoder = new Decoder(ProcessingFixture.CONSUMER_GROUP, KeyRules.DEFAULT);
       List<IncomingMessage> messages =
           Stream.of("a1", "b3", "a2")
-              .map(id -> IncomingMessage.of(decoder.decode(message(id)), Duration.ZERO))
+              .map(id -> IncomingMessage.of(decoder.decode(message(id)), () -> Duration.ZERO))
               .toList();
       FastPath fastPath = Dialect.of(product).fastPath(ConsumerRules.DEFAULT.sequences());
 

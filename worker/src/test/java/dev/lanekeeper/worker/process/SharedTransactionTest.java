@@ -184,17 +184,17 @@ class SharedTransactionTest {
         parts(sequenced("A", 1), sequenced("B", 2), sequenced("C", 1));
     assertThat(fixture.processing().shared().apply(parts)).isFalse();
 
-    assertThat(parts.stream().map(part -> part.run().mayShare()))
+    assertThat(parts.stream().map(part -> part.state().mayShare()))
         .containsExactly(true, false, true);
-    assertThat(parts.stream().map(part -> part.run().mayTakeFastPath()))
+    assertThat(parts.stream().map(part -> part.state().mayTakeFastPath()))
         .containsExactly(true, false, true);
     assertThat(fixture.runs()).isZero();
 
     fixture.handlerDoes(failing("C"));
     assertThat(fixture.processing().shared().apply(List.of(parts.get(0), parts.get(2)))).isFalse();
-    assertThat(parts.stream().map(part -> part.run().mayShare()))
+    assertThat(parts.stream().map(part -> part.state().mayShare()))
         .containsExactly(true, false, false);
-    assertThat(parts.get(2).run().mayTakeFastPath()).isTrue();
+    assertThat(parts.get(2).state().mayTakeFastPath()).isTrue();
   }
 
   private static MessageHandler failing(String group) {

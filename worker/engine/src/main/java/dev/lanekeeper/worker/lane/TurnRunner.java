@@ -133,7 +133,7 @@ final class TurnRunner {
             .map(MessageTask.class::cast)
             .map(message -> new SharedTransaction.Part(message.raw(), message.state()))
             .toList();
-    parts.forEach(part -> part.run().runIn(slot));
+    parts.forEach(part -> part.state().runIn(slot));
     if (processing.shared().apply(parts)) {
       turns.forEach(turn -> lanes.end(turn, new Outcome.Applied(false)));
     } else {

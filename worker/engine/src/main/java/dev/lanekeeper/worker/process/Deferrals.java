@@ -199,7 +199,7 @@ public final class Deferrals {
    * the database, because a failover may have lost a commit that this process remembers.
    */
   private boolean hasResult(Handle handle, GroupKey key, DeferredMessage message) {
-    IncomingMessage incoming = IncomingMessage.of(decoder.decode(message.raw()), message.age());
+    IncomingMessage incoming = IncomingMessage.of(decoder.decode(message.raw()), message::age);
     return Stream.concat(
             new Inbox().find(handle, key.consumerGroup(), message.dedupKey()).stream(),
             new HeldMessages()

@@ -72,7 +72,7 @@ public final class MessageProcessor {
     private final ProcessingState state;
 
     Delivered(DecodedMessage decoded, ProcessingState state) {
-      IncomingMessage complete = IncomingMessage.of(decoded, state.sinceDelivery());
+      IncomingMessage complete = IncomingMessage.of(decoded, state::sinceDelivery);
       this.state = state;
       this.incoming = state.isTooLarge() ? InboxBody.HASH.of(complete) : complete;
     }

@@ -123,7 +123,7 @@ final class Rekeying {
     groups.change(
         handle, key, group, opens ? GroupState.OPEN : group.state(), left, Optional.empty());
 
-    IncomingMessage moved = IncomingMessage.of(decoded, Duration.ZERO);
+    IncomingMessage moved = IncomingMessage.of(decoded, () -> Duration.ZERO);
     MessageGroup target = groupRows.lock(handle, moved.key());
     if (transaction.settleUnlessNext(handle, moved, target).isEmpty()) {
       transaction.hold(handle, moved, target, Reason.BEHIND);

@@ -76,7 +76,7 @@ public final class SharedTransaction {
   }
 
   /** A message of a shared transaction, with its state. */
-  public record Part(RawMessage raw, ProcessingState run) {}
+  public record Part(RawMessage raw, ProcessingState state) {}
 
   /** Returns the maximum number of messages in one transaction. */
   public int messages() {
@@ -99,7 +99,7 @@ public final class SharedTransaction {
         failures.settled();
         listeners.notifyListeners(
             listener ->
-                listener.settled(part.raw(), part.run().current(), new Outcome.Applied(false)));
+                listener.settled(part.raw(), part.state().current(), new Outcome.Applied(false)));
       }
     }
     return applied;
@@ -116,10 +116,10 @@ public final class SharedTransaction {
       // If the result of the commit is unknown, the next attempts find it in the inbox.
       logFailure(failure, parts.size());
     }
-    parts.forEach(part -> part.run().undo());
-    boolean isCauseUnknown = parts.stream().allMatch(part -> part.run().mayShare());
+    parts.forEach(part -> part.state().undo());
+    boolean isCauseUnknown = parts.stream().allMatch(part -> part.state().mayShare());
     if (isCauseUnknown) {
-      parts.forEach(part -> part.run().excludeFromSharing());
+      parts.forEach(part -> part.state().excludeFromSharing());
     }
     return false;
   }
@@ -141,10 +141,10 @@ public final class SharedTransaction {
       // position of the first one. Otherwise its row would block the others.
       long position =
           positions.computeIfAbsent(
-              part.raw().messageGroup(), group -> part.run().deferredPosition());
+              part.raw().messageGroup(), group -> part.state().deferredPosition());
       attemptOf(part, position)
           .ifPresentOrElse(
-              attempt -> ranked.add(new Ranked(attempt, rank)), part.run()::excludeFromSharing);
+              attempt -> ranked.add(new Ranked(attempt, rank)), part.state()::excludeFromSharing);
     }
     return ranked.stream()
         .sorted(
@@ -159,15 +159,15 @@ public final class SharedTransaction {
       DecodedMessage decoded = decoder.decode(part.raw()).orThrow();
       Message message = decoded.message();
       faults.passed(Step.DECODED);
-      if (partialCommits.resolve(GroupKey.of(message), part.run()).isPresent()
+      if (partialCommits.resolve(GroupKey.of(message), part.state()).isPresent()
           || decoded.isIgnored()
           || HandlerCode.guarded(() -> effects.hasEffect(message))) {
         return Optional.empty();
       }
       IncomingMessage incoming =
-          IncomingMessage.of(decoded, part.run().sinceDelivery())
+          IncomingMessage.of(decoded, part.state()::sinceDelivery)
               .atDeferredPosition(deferredPosition);
-      return Optional.of(new Attempt(rules.inboxBody().of(incoming), part.run(), 1));
+      return Optional.of(new Attempt(rules.inboxBody().of(incoming), part.state(), 1));
     } catch (Exception failure) {
       // Exclude the message from the shared transaction. Its separate attempt fails in the same
       // way, and reports the failure.

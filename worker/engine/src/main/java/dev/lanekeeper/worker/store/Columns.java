@@ -58,7 +58,7 @@ public final class Columns {
         .bind("attempts", attempts)
         .bind("deferred_position", incoming.deferredPosition())
         .bind("received_at", incoming.receivedAt().map(Timestamp::from))
-        .bind("seconds_here", incoming.sinceDelivery().toNanos() / 1e9)
+        .bind("seconds_here", incoming.sinceDelivery().get().toNanos() / 1e9)
         .bind("message_id", raw.messageId())
         .bind("delivery_attempt", raw.deliveryAttempt())
         .bind("queue_name", raw.queueOffset().map(QueueOffset::queue).orElse(""))

@@ -170,7 +170,7 @@ public final class HeldMessages {
     }
     SettledOffsets.record(handle, incoming.message().consumerGroup(), incoming.raw());
     HeldMessage message = incoming.hold(reason, attempts, error);
-    add(handle, incoming.key(), status, message, incoming.sinceDelivery());
+    add(handle, incoming.key(), status, message, incoming.sinceDelivery().get());
   }
 
   /** Finds the held messages and dead letters with a dedup key. Conflicts give more than one. */

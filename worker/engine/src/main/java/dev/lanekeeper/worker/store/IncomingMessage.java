@@ -9,11 +9,13 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
 
 /**
  * A decoded message on its way into the inbox. Immutable.
  *
- * @param sinceDelivery how long ago the broker delivered the message, if it was not held
+ * @param sinceDelivery returns how long ago the broker delivered the message, if it was not held.
+ *     It is evaluated when a row is written, because a handler or a call may have run in between
  * @param heldPosition its place among the held messages of its group, if it was held
  * @param receivedAt when the broker delivered it, if it was held
  * @param keepsBody whether its inbox row has its body
@@ -23,7 +25,7 @@ import java.util.concurrent.ThreadLocalRandom;
  */
 public record IncomingMessage(
     DecodedMessage decoded,
-    Duration sinceDelivery,
+    Supplier<Duration> sinceDelivery,
     OptionalLong heldPosition,
     Optional<Instant> receivedAt,
     boolean keepsBody,
@@ -33,7 +35,7 @@ public record IncomingMessage(
   private static final int MAX_KEYS_LENGTH = 512;
 
   /** Creates a message that the broker delivered. */
-  public static IncomingMessage of(DecodedMessage decoded, Duration sinceDelivery) {
+  public static IncomingMessage of(DecodedMessage decoded, Supplier<Duration> sinceDelivery) {
     return new IncomingMessage(
         decoded,
         sinceDelivery,
@@ -47,7 +49,7 @@ public record IncomingMessage(
   public static IncomingMessage held(DecodedMessage decoded, HeldRow row) {
     return new IncomingMessage(
         decoded,
-        Duration.ZERO,
+        () -> Duration.ZERO,
         OptionalLong.of(row.position()),
         Optional.of(row.receivedAt()),
         true,

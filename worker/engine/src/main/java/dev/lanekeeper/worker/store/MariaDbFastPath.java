@@ -95,7 +95,7 @@ final class MariaDbFastPath implements FastPath {
             incoming.origin().map(origin -> Long.toString(origin.millis())).orElse("null")),
         Map.entry("attempts", Integer.toString(attempt)),
         Map.entry("attempt_id", Long.toString(incoming.attemptId())),
-        Map.entry("micros_here", Long.toString(incoming.sinceDelivery().toNanos() / 1000)),
+        Map.entry("micros_here", Long.toString(incoming.sinceDelivery().get().toNanos() / 1000)),
         Map.entry("message_keys", text(incoming.searchableKeys().orElse(null))),
         Map.entry("message_id", text(raw.messageId())),
         Map.entry("delivery_attempt", Integer.toString(raw.deliveryAttempt())),
