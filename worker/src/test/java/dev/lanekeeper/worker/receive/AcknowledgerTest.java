@@ -42,7 +42,7 @@ class AcknowledgerTest {
   private final Delivery delivery =
       new Delivery(view, MessageViews.raw(view), Optional.of(lease), DeliveryTrace.NONE);
   private final Acknowledger acknowledger =
-      new Acknowledger(calls, this::sleep, Listeners.of(metrics));
+      new Acknowledger(calls, this::sleep, () -> false, Listeners.of(metrics));
 
   @AfterEach
   void close() {

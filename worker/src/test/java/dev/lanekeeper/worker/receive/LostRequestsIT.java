@@ -100,4 +100,38 @@ class LostRequestsIT {
       fixture.close(receiver);
     }
   }
+
+  /**
+   * The proxy renews a push consumer's leases for hours, so only the acknowledgement frees the
+   * queue.
+   */
+  @Execution(ExecutionMode.CONCURRENT)
+  @Test
+  void acknowledgementIsRetriedUntilTheProxyAnswersInPushMode(TestBroker broker) throws Exception {
+    try (ReceiverFixture fixture = new ReceiverFixture(broker, "lost-acknowledgement");
+        Sender sender = new Sender(broker.endpoints(), "lost-acknowledgement")) {
+      fixture
+          .processing()
+          .handlerDoes(
+              (message, handle) -> {
+                fixture.proxy().set(Fault.CUTTING);
+                return Optional.empty();
+              });
+      Receiver receiver = fixture.push();
+      receiver.start();
+      sender.send("A", 1, "test.v1", "{}");
+      await()
+          .atMost(TIMEOUT)
+          .during(Duration.ofSeconds(6))
+          .until(() -> fixture.processing().effects("A").size() == 1);
+
+      fixture.processing().handlerSucceeds();
+      fixture.proxy().set(Fault.NONE);
+      sender.send("A", 2, "test.v1", "{}");
+
+      await().atMost(TIMEOUT).until(() -> fixture.processing().effects("A").size() == 2);
+      assertThat(fixture.count("lanekeeper.acknowledgements", "refused")).isZero();
+      fixture.close(receiver);
+    }
+  }
 }

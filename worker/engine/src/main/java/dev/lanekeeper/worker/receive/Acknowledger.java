@@ -1,6 +1,9 @@
 package dev.lanekeeper.worker.receive;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.lanekeeper.program.Listeners;
+import dev.lanekeeper.program.broker.ClientFailure;
 import dev.lanekeeper.program.broker.Lease;
 import dev.lanekeeper.worker.trace.DeliveryTrace;
 import io.github.resilience4j.core.IntervalFunction;
@@ -12,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,15 +30,26 @@ final class Acknowledger {
   private static final String HANDED_BACK = "handed_back";
   private static final int MAX_ATTEMPTS = 4;
   private static final IntervalFunction BACKOFF =
-      IntervalFunction.ofExponentialRandomBackoff(Duration.ofMillis(200), 3);
+      IntervalFunction.ofExponentialRandomBackoff(Duration.ofMillis(200), 3, Duration.ofSeconds(3));
 
   private final BrokerCalls calls;
   private final Sleeper sleeper;
+  private final BooleanSupplier isDisconnecting;
   private final Listeners<ReceiveListener> listeners;
 
-  Acknowledger(BrokerCalls calls, Sleeper sleeper, Listeners<ReceiveListener> listeners) {
+  /**
+   * Creates an acknowledger.
+   *
+   * @param isDisconnecting whether the worker is pausing or stopping, which closes a push consumer
+   */
+  Acknowledger(
+      BrokerCalls calls,
+      Sleeper sleeper,
+      BooleanSupplier isDisconnecting,
+      Listeners<ReceiveListener> listeners) {
     this.calls = calls;
     this.sleeper = sleeper;
+    this.isDisconnecting = isDisconnecting;
     this.listeners = listeners;
   }
 
@@ -46,17 +61,38 @@ final class Acknowledger {
     try {
       awaitAll(deliveries.stream().map(Delivery::release).toList());
       List<Delivery> pending = deliveries;
-      for (int attempt = 1; attempt <= MAX_ATTEMPTS && !pending.isEmpty(); attempt++) {
+      for (int attempt = 1; !pending.isEmpty(); attempt++) {
         if (attempt > 1) {
           sleeper.sleep(Duration.ofMillis(BACKOFF.apply(attempt - 1)));
         }
         pending = send(pending.stream().filter(Delivery::isOurs).toList(), answers);
+        if (attempt >= MAX_ATTEMPTS) {
+          pending =
+              pending.stream()
+                  .filter(
+                      delivery -> isRenewedByProxy(delivery, requireNonNull(answers.get(delivery))))
+                  .toList();
+        }
       }
     } finally {
       for (int i = 0; i < deliveries.size(); i++) {
         reportAcknowledgement(deliveries.get(i), answers.get(deliveries.get(i)), spans.get(i));
       }
     }
+  }
+
+  /**
+   * Returns whether the proxy may still renew the lease after a failed acknowledgement. It does so
+   * for a connected push consumer, whose queue would then stay blocked if the worker gave up.
+   */
+  private boolean isRenewedByProxy(Delivery delivery, CompletableFuture<Void> answer) {
+    boolean isRefused =
+        answer
+            .handle(
+                (done, failure) ->
+                    failure != null && ClientFailure.of(failure) == ClientFailure.REFUSED)
+            .getNow(false);
+    return delivery.lease().isEmpty() && !isRefused && !isDisconnecting.getAsBoolean();
   }
 
   /** Makes one attempt, and returns the messages for which it failed. */

@@ -63,7 +63,10 @@ final class Dispatcher {
     this.parts = parts;
     this.acknowledger =
         new Acknowledger(
-            calls, time -> TimeUnit.NANOSECONDS.sleep(time.toNanos()), parts.listeners());
+            calls,
+            time -> TimeUnit.NANOSECONDS.sleep(time.toNanos()),
+            parts.lanes()::isHalted,
+            parts.listeners());
   }
 
   /**
