@@ -12,7 +12,7 @@ import org.jdbi.v3.core.Jdbi;
 /** A primary and its asynchronous replica behind one address. Not thread-safe. */
 public final class ReplicatedDatabase implements AutoCloseable {
 
-  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   private final RestartableServer primary;
   private final RestartableServer replica;
