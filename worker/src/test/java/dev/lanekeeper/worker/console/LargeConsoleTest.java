@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
@@ -53,8 +54,10 @@ class LargeConsoleTest {
 
   @Test
   void everyPageIsQuick() throws Exception {
-    try (Database database = TestDatabases.create(DatabaseProduct.POSTGRESQL)) {
-      database.withoutTimeLimits().useHandle(LargeConsoleTest::fill);
+    String url = TestDatabases.newUrl(DatabaseProduct.POSTGRESQL);
+    try (Database database = TestDatabases.open(url)) {
+      // A plain connection, because vacuum cannot run in a transaction.
+      Jdbi.create(url).useHandle(LargeConsoleTest::fill);
       try (Console console =
           new Console(
               new ConsoleSettings(
@@ -92,7 +95,7 @@ class LargeConsoleTest {
 
   /** 5 million settled messages, 100,000 parked groups, 1 million held messages. */
   private static void fill(Handle handle) {
-    handle.execute("set statement_timeout = 0");
+
     handle.execute(
         """
         insert into inbox
