@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** What is received and how; a picocli mixin. Not modified after parsing. */
+/** A picocli mixin with the receive options. Not modified after parsing. */
 @SuppressWarnings("UnusedVariable") // OptionValues reads the options by reflection.
 @InSection(Section.CONSUMER_GROUP)
 public final class ReceiveOptions {
