@@ -8,7 +8,7 @@ public class ConflictingMessageException extends RejectedMessageException {
   private static final long serialVersionUID = 1L;
 
   /**
-   * @param reason what contradicts what; an operator reads it
+   * @param reason a description of the conflict, shown to operators
    */
   public ConflictingMessageException(String reason) {
     super(reason);

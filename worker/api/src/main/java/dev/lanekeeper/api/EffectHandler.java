@@ -26,8 +26,8 @@ public interface EffectHandler extends MessageHandler {
   /**
    * Makes the call. Calls for messages of one group happen one at a time and in order.
    *
-   * <p>The type of the exception tells the worker whether the effect happened. Throw one of the
-   * first three only if you are sure.
+   * <p>The type of the exception tells the worker whether the effect happened. Throw {@link
+   * RejectedMessageException} or {@link TryAgainException} only if you are sure that it did not.
    *
    * @param key the same on every attempt. Send it along, so that the called service can recognize
    *     repeats
@@ -37,7 +37,7 @@ public interface EffectHandler extends MessageHandler {
    * @throws TryAgainException if there was no effect, and a later attempt may succeed. If its cause
    *     is an {@link UnknownOutcomeException}, the outcome is unknown
    * @throws UnknownOutcomeException if it is unknown whether the effect happened
-   * @throws Exception the same as {@link UnknownOutcomeException}
+   * @throws Exception for any other failure, which is treated like {@link UnknownOutcomeException}
    */
   Optional<String> call(Message message, IdempotencyKey key) throws Exception;
 
@@ -45,7 +45,8 @@ public interface EffectHandler extends MessageHandler {
    * Finds out whether an earlier call had its effect, for example by asking the called service.
    * Called outside a transaction, possibly in another process than {@link #call}.
    *
-   * @throws Exception if this is impossible now; the worker asks again in the next attempt
+   * @throws Exception if the outcome cannot be determined now; the worker asks again in the next
+   *     attempt
    */
   default Reconciliation reconcile(Message message, IdempotencyKey key) throws Exception {
     return Reconciliation.unknown();

@@ -9,8 +9,9 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 
 /**
- * The fingerprint of a message body. If a message comes again under the same dedup key, it shows
- * whether the content is the same (a duplicate) or different (a conflict). Immutable.
+ * The fingerprint of a message body. If a message comes again under the same dedup key, the
+ * fingerprint shows whether the content is the same (a duplicate) or different (a conflict).
+ * Immutable.
  *
  * <p>It is a SHA-256 hash. For JSON, the order of members, white space and the spelling of numbers
  * do not matter. Any other body is compared byte for byte, and so is invalid JSON.
@@ -24,7 +25,7 @@ public record Fingerprint(String hex) {
    *
    * @param contentType the media type, with or without parameters. JSON is {@code
    *     application/json}, {@code text/json} and everything that ends with {@code +json}. Null
-   *     means that it is not JSON
+   *     means that the body is not JSON
    * @param body the body, as it was sent
    */
   public static Fingerprint of(@Nullable String contentType, byte[] body) {
@@ -33,7 +34,7 @@ public record Fingerprint(String hex) {
         String canonical = CanonicalJson.fingerprintForm(CanonicalJson.read(body));
         return ofBytes(canonical.getBytes(StandardCharsets.US_ASCII));
       } catch (JacksonException | ArithmeticException | NumberFormatException unreadable) {
-        return ofBytes(body); // Invalid JSON is fingerprinted as bytes. The handler will reject it.
+        return ofBytes(body); // Invalid JSON is fingerprinted as bytes.
       }
     }
     return ofBytes(body);

@@ -32,7 +32,10 @@ public interface HandlerProvider {
    */
   Set<String> types();
 
-  /** Always {@code return API_VERSION;}. */
+  /**
+   * Returns the API version that the provider was compiled against. Implement this method as {@code
+   * return API_VERSION;}.
+   */
   int apiVersion();
 
   /**

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Use {@link MessageBuilder} to create messages in tests. Later versions may add components to
  * this record.
  *
- * @param consumerGroup the consumer group that processes it. Keep its data separate from that of
- *     other consumer groups
+ * @param consumerGroup the consumer group that processes it. If several consumer groups share your
+ *     tables, use this name to keep their rows apart
  * @param topic the topic that it came from
  * @param messageGroup the ordering key. Messages of one group are handled one after the other
  * @param dedupKey identifies the event, also when it is sent or delivered again

@@ -17,7 +17,7 @@ public final class MessageAttributes {
   public static final String TIME = "CE_time";
   public static final String CONTENT_TYPE = "CE_contenttype";
 
-  /** Extension: the message group again, for the partitioning extension of CloudEvents. */
+  /** Extension: the CloudEvents partition key, which is set to the message group. */
   public static final String PARTITION_KEY = "partitionkey";
 
   /** Extension: the position in the message group, a decimal integer from 1. */

@@ -4,7 +4,8 @@ import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Your business code. Implement {@link #handle}; everything else is optional.
+ * Applies messages to the database with the application's business logic. Implement {@link
+ * #handle}; everything else is optional.
  *
  * <p>Everything that you write through the {@link Handle} commits together with the worker's record
  * of the message, at most once. If you throw an exception, it all rolls back. Calls to other
@@ -50,7 +51,8 @@ public interface MessageHandler {
 
   /**
    * Returns the message group that the body belongs to. If the message was sent in another group,
-   * its order is lost. The worker then rejects it as misrouted, without calling {@link #handle}.
+   * it is not ordered with the other messages of its own group. The worker then rejects it as
+   * misrouted, without calling {@link #handle}.
    *
    * <p>Called before {@link #handle}, in the same transaction. For a message with an effect, it is
    * called before {@link EffectHandler#call}, without a transaction.
@@ -86,8 +88,8 @@ public interface MessageHandler {
   }
 
   /**
-   * Called when an already applied message is delivered again. Use it, for example, to send the
-   * stored answer again. It is not called if {@link #handle} returned no result.
+   * Called when an already applied message is delivered again. Use it, for example, to resend a
+   * reply that was stored as the result. It is not called if {@link #handle} returned no result.
    *
    * <p>The call happens outside a transaction, before the message is acknowledged, and possibly in
    * another process than {@link #handle}. It happens on every repeat, as long as the result is

@@ -11,14 +11,14 @@ import org.jdbi.v3.core.Handle;
  * outbox table with the next sequence number of its group, and a relay passes it to RocketMQ.
  *
  * <p>Sending locks the message group until the transaction ends. Transactions that send to several
- * groups must use the same order, or they can deadlock.
+ * groups must all send to them in the same order, or they can deadlock.
  *
  * <p>Thread-safe. Later versions may add methods, so applications should not implement it.
  */
 public interface Outbox {
   /**
    * Writes a message in the transaction of a JDBC connection. JDBC does not report commits, so call
-   * {@link #wakeRelay} after yours. Otherwise the message waits for the relay's next poll.
+   * {@link #wakeRelay} after you commit. Otherwise the message waits for the relay's next poll.
    *
    * @return the sequence number of the message in its group, from 1
    * @throws IllegalArgumentException if RocketMQ would refuse the message; nothing was written
@@ -57,7 +57,8 @@ public interface Outbox {
   }
 
   /**
-   * Makes the topic's relay read the outbox now, if it is active in this process. Does not wait.
+   * Makes the topic's relay read the outbox now, if that relay is active in this process. Does not
+   * wait.
    */
   void wakeRelay(String topic);
 }

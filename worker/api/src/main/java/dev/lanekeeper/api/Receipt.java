@@ -16,8 +16,8 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param sequence the position in the message group, from 1; 0 if the message has none
  * @param fingerprint the {@link Fingerprint} of the body
- * @param stored where the broker stored the message; empty if the writer of the receipt did not
- *     send it
+ * @param stored where the broker stored the message; empty if the receipt was written without
+ *     sending the message
  */
 public record Receipt(
     DedupKey dedupKey,

@@ -9,13 +9,13 @@ import java.util.Optional;
  */
 public record Reconciliation(Finding finding, Optional<String> result) {
 
-  /** What was found. */
+  /** Whether the effect happened. */
   public enum Finding {
     /** The effect happened. The worker does not repeat it. */
     HAPPENED,
     /** The effect did not happen. The worker makes the call now. */
     DID_NOT_HAPPEN,
-    /** Still unknown. An operator must decide. */
+    /** The outcome is still unknown. An operator must decide. */
     UNKNOWN
   }
 

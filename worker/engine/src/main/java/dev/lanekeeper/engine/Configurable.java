@@ -20,7 +20,7 @@ public interface Configurable<B> {
   /**
    * Sets a setting that comes from a file, a variable or an annotation.
    *
-   * @param origin the user's own name for the setting, which is used in error messages
+   * @param origin the name under which the user configured the setting, for error messages
    */
   B set(String name, Object value, String origin);
 

@@ -2,7 +2,7 @@ package dev.lanekeeper.engine;
 
 /**
  * A snapshot of a consumer's health. The counts cover the whole consumer group, lag by a few
- * seconds, and are 0 before the start. Immutable.
+ * seconds, and are 0 until the consumer has started. Immutable.
  */
 public interface ConsumerHealth {
   /** What a consumer is doing. */

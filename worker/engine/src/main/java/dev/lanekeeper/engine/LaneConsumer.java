@@ -7,10 +7,13 @@ public interface LaneConsumer {
   /** Returns the topic from which this consumer receives. */
   String topic();
 
-  /** Returns its RocketMQ consumer group. */
+  /** Returns this consumer's RocketMQ consumer group. */
   String consumerGroup();
 
-  /** Returns its current health from memory, without waiting for the database or the broker. */
+  /**
+   * Returns this consumer's current health from memory, without waiting for the database or the
+   * broker.
+   */
   ConsumerHealth health();
 
   /**

@@ -57,7 +57,7 @@ public interface Lanekeeper extends AutoCloseable {
 
   /**
    * Checks the database and the broker, and returns when all consumers receive in the background.
-   * Running consumers are left alone.
+   * Consumers that are already running are not affected.
    *
    * @throws LanekeeperException if a consumer cannot start; all consumers are then stopped
    */
@@ -108,8 +108,8 @@ public interface Lanekeeper extends AutoCloseable {
     Builder consumer(String topic, String consumerGroup, Consumer<ConsumerBuilder> configuration);
 
     /**
-     * Sends the messages of the outbox between start and stop. If several processes relay a topic,
-     * one of them is active.
+     * Enables the relay, which sends the messages of the outbox to RocketMQ while the engine runs.
+     * If several processes relay a topic, only one of them is active at a time.
      *
      * @param topics the topics to send; none for all topics in the outbox
      */

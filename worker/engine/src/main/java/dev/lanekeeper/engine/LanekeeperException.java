@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 public final class LanekeeperException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** What has to change before the call can succeed. */
+  /** The kind of failure. */
   public enum Category {
     /** A setting, the schema, the broker's configuration or the class path is wrong. */
     CONFIGURATION,

@@ -5,8 +5,8 @@ import java.sql.Connection;
 /**
  * Connects a framework's transaction manager, so that the application's own data access commits
  * together with the inbox. The engine decides when to begin, commit and roll back; the provider
- * does it. The provider is used only for transactions in which a handler may run. Implementations
- * must be thread-safe.
+ * performs these operations. The provider is used only for transactions in which a handler may run.
+ * Implementations must be thread-safe.
  */
 @FunctionalInterface
 public interface TransactionProvider {
@@ -15,7 +15,7 @@ public interface TransactionProvider {
    * calls either {@link Transaction#commit} or {@link Transaction#rollback}, once and in the same
    * thread.
    *
-   * @throws Exception if it cannot begin; this uses none of the message's attempts
+   * @throws Exception if the transaction cannot begin; this does not count as an attempt
    */
   Transaction begin(Callbacks callbacks) throws Exception;
 
@@ -43,7 +43,7 @@ public interface TransactionProvider {
     void rollback() throws Exception;
   }
 
-  /** The engine's part of {@link Transaction#commit}. */
+  /** The engine's callbacks, which {@link Transaction#commit} must call. */
   interface Callbacks {
     /**
      * Verifies the transaction after the application's last statement. If this throws, roll back.

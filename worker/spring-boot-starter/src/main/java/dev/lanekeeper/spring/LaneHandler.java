@@ -21,6 +21,9 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 @Documented
 public @interface LaneHandler {
-  /** The {@linkplain Message#type types} to handle; empty for all types without another method. */
+  /**
+   * The {@linkplain Message#type types} to handle; if empty, all types that no other method
+   * handles.
+   */
   String[] value() default {};
 }

@@ -27,17 +27,21 @@ public @interface LaneListener {
   /** An ordered RocketMQ consumer group that no other listener uses. */
   String consumerGroup();
 
-  /** The source of the ordering key, such as {@code json:/customer}. */
+  /** The message field that contains the message group, such as {@code json:/customer}. */
   String groupKey() default "";
 
-  /** The source of the event's id, such as {@code json:/eventId}. The default needs CloudEvents. */
+  /**
+   * The message field that contains the event's id, such as {@code json:/eventId}. By default,
+   * messages must be CloudEvents, and their source and id are used.
+   */
   String dedupKey() default "";
 
-  /** The source of the event's position in its group, such as {@code json:/version}. */
+  /** The message field that contains the sequence number, such as {@code json:/version}. */
   String sequenceKey() default "";
 
   /**
-   * The source of the type that selects a method. The default is the CloudEvents type or the tag.
+   * The message field that contains the type, which selects the handler method. The default is the
+   * CloudEvents type or the tag.
    */
   String typeKey() default "";
 

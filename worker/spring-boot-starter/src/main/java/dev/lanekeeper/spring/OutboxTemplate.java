@@ -29,8 +29,8 @@ public class OutboxTemplate {
   /**
    * Creates a template for the transactions on a data source.
    *
-   * @param outbox is called on first use, so that the engine's own listeners can depend on this
-   *     bean
+   * @param outbox supplies the outbox on first use. The engine depends on the listener beans, so
+   *     this lazy lookup lets them use the template without a circular dependency
    */
   public OutboxTemplate(
       Supplier<Outbox> outbox, DataSource dataSource, PayloadConverter converter) {
@@ -55,7 +55,8 @@ public class OutboxTemplate {
    * @throws DataAccessException if a statement fails
    */
   public long send(OutboxMessage message) {
-    // In an after-commit action, Spring still reports the finished transaction as active.
+    // Also require active synchronization, because Spring still reports a finished transaction as
+    // active in its after-commit actions.
     if (!TransactionSynchronizationManager.isActualTransactionActive()
         || !TransactionSynchronizationManager.isSynchronizationActive()
         || !TransactionSynchronizationManager.hasResource(dataSource)) {

@@ -18,7 +18,8 @@ import org.springframework.context.annotation.Bean;
 
 /**
  * A Spring Boot application that sends ordered messages without message groups. Its arguments are
- * pairs of a topic and a source. The source is {@code orders}, or a file with a recorded stream.
+ * pairs of a topic and a source. The source is {@code orders}, for generated order events, or a
+ * file with recorded messages.
  */
 @SpringBootApplication(proxyBeanMethods = false)
 public class SpringProducer {

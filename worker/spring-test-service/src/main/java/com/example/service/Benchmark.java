@@ -17,9 +17,9 @@ import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 
 /**
- * Measures the throughput on a backlog, and then the latency of healthy customers in a steady
- * stream with slow ones. Each event is a {@link Step}, whose number is its index in the whole run.
- * Thread-safe.
+ * Measures the throughput on a backlog, and then the latency in a steady stream of events. In that
+ * stream, the handler is slow for a few customers; latency is measured for the other, healthy
+ * customers. Each event is a {@link Step}, whose number is its index in the whole run. Thread-safe.
  */
 @Component
 @Profile({"lanekeeper", "orderly"})
@@ -48,7 +48,10 @@ class Benchmark {
     this.customers = new Random(1).ints(backlog + stream, 0, CUSTOMERS).toArray();
   }
 
-  /** Runs before the listener starts, because the listener depends on this bean. */
+  /**
+   * Sends the backlog. This happens before the listener starts, because the listener depends on
+   * this bean.
+   */
   @PostConstruct
   void sendBacklog() {
     IntStream.range(0, SENDERS)
@@ -72,7 +75,8 @@ class Benchmark {
   }
 
   /**
-   * Returns the rate from 40% to 90% of the backlog, without the warm-up and the last busy queues.
+   * Returns the messages per second between 40% and 90% of the backlog. This excludes the warm-up,
+   * and the end, when only a few queues still have messages.
    */
   private double throughput() throws InterruptedException {
     commits.acquire(backlog);

@@ -18,7 +18,7 @@ public class TestService {
     if (benchmark != null) {
       System.out.println(benchmark.measure());
     } else {
-      // The indicator's interface is in another package in each version of Spring Boot.
+      // Use reflection, because HealthIndicator is in different packages in Spring Boot 3 and 4.
       Object indicator = context.getBean("lanekeeperHealthIndicator");
       System.out.println(
           "health: "

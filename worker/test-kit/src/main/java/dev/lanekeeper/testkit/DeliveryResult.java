@@ -1,12 +1,12 @@
 package dev.lanekeeper.testkit;
 
-/** What became of a delivered message. */
+/** The result of delivering a message to a {@link TestConsumer}. */
 public enum DeliveryResult {
   /** The handler's changes are committed. */
   APPLIED,
   /** The message was known, so the handler did not run. */
   DUPLICATE,
-  /** The message is stored, because it is early or its group is blocked. */
+  /** The message is stored, because it came before its predecessor or its group is blocked. */
   HELD,
   /** The message has failed or conflicts with another one, and its group waits for an operator. */
   PARKED,

@@ -93,7 +93,7 @@ public final class TestConsumer {
   }
 
   /**
-   * Processes a message with all its attempts, and then the held messages that can follow.
+   * Processes a message with all its attempts, and then the held messages that it has unblocked.
    *
    * @throws IllegalStateException if a worker would keep waiting for the database or a service
    */
@@ -109,7 +109,7 @@ public final class TestConsumer {
    * {@code max-attempts}. Call {@link #deliver} afterwards to check that the handler has left
    * nothing behind.
    *
-   * @throws IllegalStateException if the handler did not run to its end
+   * @throws IllegalStateException if the handler was not called or did not return normally
    */
   public void failBeforeCommit(TestMessage message) {
     ProcessingState state = takeState(message);
@@ -163,7 +163,10 @@ public final class TestConsumer {
     return consumer.parkedGroups();
   }
 
-  /** Returns the exception of each failed attempt, oldest first. */
+  /**
+   * Returns the exception of each failed attempt, oldest first. Failures of an unavailable database
+   * or service are not included.
+   */
   public List<Throwable> failures() {
     return List.copyOf(failures);
   }

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * A message as a producer sends it. Delivering one instance twice is a redelivery by the broker.
- * Immutable.
+ * A message as a producer sends it. Delivering one instance twice simulates a redelivery by the
+ * broker. Immutable.
  */
 public final class TestMessage {
   private final String messageId = UUID.randomUUID().toString();

@@ -133,7 +133,10 @@ public final class CanonicalJson {
     }
   }
 
-  /** Returns whether a text needs no escapes. Most do not, and skipping the writer is faster. */
+  /**
+   * Returns whether a text needs no escapes. Most texts need none, and can be copied without
+   * calling Jackson, which is faster.
+   */
   private static boolean isPlain(String text) {
     for (int i = 0; i < text.length(); i++) {
       char character = text.charAt(i);
@@ -172,7 +175,7 @@ public final class CanonicalJson {
     String of(BigDecimal number);
   }
 
-  /** The input is empty. */
+  /** Thrown if the input is empty. */
   private static final class EmptyJsonException extends JacksonException {
     EmptyJsonException() {
       super("no JSON value: the text is empty");

@@ -16,7 +16,7 @@ public final class OrderSource {
    * 3986). Different ids therefore always have different sources.
    */
   public static String of(String orderId) {
-    // URLEncoder encodes for HTML forms, which differ from RFC 3986 in these three characters.
+    // URLEncoder encodes for HTML forms, which differ from RFC 3986 for space, '*' and '~'.
     return PREFIX
         + URLEncoder.encode(orderId, StandardCharsets.UTF_8)
             .replace("+", "%20")

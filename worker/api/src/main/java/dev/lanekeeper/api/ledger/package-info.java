@@ -1,4 +1,6 @@
-/** Names of the sample domain, orders in a ledger, that producer and worker share. */
+/**
+ * The event types and sources of the sample ledger, which the producer tool and the worker share.
+ */
 @NullMarked
 package dev.lanekeeper.api.ledger;
 

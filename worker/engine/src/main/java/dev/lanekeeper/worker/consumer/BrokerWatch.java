@@ -16,7 +16,7 @@ import org.jdbi.v3.core.Jdbi;
  * thread.
  */
 public final class BrokerWatch {
-  /** The interval between two readings of the route. A proxy caches it for 20 s. */
+  /** The interval between two readings of the route. The RocketMQ proxy caches a route for 20 s. */
   public static final Duration ROUTE_INTERVAL = Duration.ofSeconds(10);
 
   /** Notified once when a broker goes missing, returns, or is removed from the known brokers. */
@@ -39,7 +39,7 @@ public final class BrokerWatch {
   private volatile List<KnownBroker> known = List.of();
 
   /**
-   * Creates a watch that knows no broker yet.
+   * Creates an instance, which reports no missing brokers before its first update.
    *
    * @param route returns the names of the topic's brokers; empty if the route cannot be read
    */

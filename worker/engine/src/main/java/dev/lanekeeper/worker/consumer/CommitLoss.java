@@ -4,8 +4,8 @@ import java.time.Instant;
 
 /**
  * A record that the database has lost committed transactions, for example in a restore or a
- * failover. It exists until the consumer group is rewound, so that the broker redelivers the
- * messages, or an operator accepts the loss. Immutable.
+ * failover. The record is kept until the consumer group's offsets are reset to redeliver the
+ * messages, or until an operator accepts the loss. Immutable.
  *
  * @param evidence what a worker found missing; more may be lost
  * @param resetTo a time before the broker stored the first lost message
@@ -17,7 +17,7 @@ public record CommitLoss(String topic, String evidence, Instant detectedAt, Inst
     return "the database has lost commits of topic " + topic + ": " + evidence;
   }
 
-  /** Returns the loss as {@code status} and the console show it. */
+  /** Returns the loss in the form that the {@code status} command and the console show. */
   public Condition condition() {
     return new Condition(
         Condition.Kind.LOST_COMMITS,

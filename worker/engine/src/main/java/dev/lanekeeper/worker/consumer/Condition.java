@@ -7,7 +7,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Something about a consumer group that an operator should know. Immutable.
+ * A status of a consumer group that is shown to operators, such as an outage or a pause. Immutable.
  *
  * @param summary a short sentence without a final period
  * @param detail the cause and the next step; may be empty
@@ -22,7 +22,7 @@ public record Condition(Kind kind, String summary, String detail) {
     MISSING_BROKER,
     HANGING_HANDLER,
     BLOCKED_QUEUES,
-    /** A kind that a newer worker has reported. */
+    /** A kind that a newer worker has reported and that this version does not know. */
     OTHER,
     UNKNOWN,
     NO_WORKER,
@@ -48,7 +48,7 @@ public record Condition(Kind kind, String summary, String detail) {
     return kind != Kind.OK && kind != Kind.PAUSED;
   }
 
-  /** Returns the form that heartbeats store and commands print. */
+  /** Returns the JSON form that heartbeats store and commands print. */
   public ObjectNode toJson() {
     return JsonNodeFactory.instance
         .objectNode()

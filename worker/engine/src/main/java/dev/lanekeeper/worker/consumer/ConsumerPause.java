@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * An operator's pause of all workers of a consumer group. Immutable.
+ * A pause of all workers of a consumer group. Immutable.
  *
  * @param until when the pause ends automatically; empty if an operator must end it
  */

@@ -82,7 +82,10 @@ public final class KnownBrokers {
     return list(handle, consumerGroup).stream().filter(KnownBroker::isMissing).toList();
   }
 
-  /** Returns the names of the known brokers that a route lacks. This needs no running worker. */
+  /**
+   * Returns the names of the known brokers that are not in the given route. Works even if no worker
+   * is running to report them as missing.
+   */
   public List<String> absentFrom(
       Handle handle, String consumerGroup, String topic, Set<String> route) {
     return list(handle, consumerGroup, topic).stream()

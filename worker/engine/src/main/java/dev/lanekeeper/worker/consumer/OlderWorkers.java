@@ -4,7 +4,8 @@ import org.jdbi.v3.core.Handle;
 
 /**
  * Finds workers of versions that do not support deferred messages, and would apply later messages
- * before them. These versions also report no health. Stateless and thread-safe.
+ * before them. Such workers are recognized by the empty {@code health} column of their row.
+ * Stateless and thread-safe.
  */
 public final class OlderWorkers {
 

@@ -16,7 +16,10 @@ import org.jdbi.v3.core.Handle;
  */
 public final class ReceivingPeriods {
 
-  /** A worker confirms every two seconds that it receives; a longer pause begins a new period. */
+  /**
+   * Extends the current period. A receiving worker does so every two seconds; after 15 seconds
+   * without an extension, a new period begins.
+   */
   private static final String EXTEND =
       """
       update receiving_period

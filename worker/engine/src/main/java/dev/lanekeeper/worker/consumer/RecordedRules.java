@@ -61,10 +61,11 @@ public final class RecordedRules {
       """;
 
   /**
-   * Returns the recorded rules. Earlier versions recorded none. If only they have used the consumer
-   * group, returns rules that reproduce their behavior: RocketMQ keys are not sorted, and, if the
-   * database shows messages that were sent without a group, each such message forms its own group.
-   * For a new consumer group, no rule is set.
+   * Returns the recorded rules. For a new consumer group, no rule is set.
+   *
+   * <p>Earlier versions recorded no rules. If only such versions have used the consumer group, the
+   * result reproduces their behavior: RocketMQ keys are not sorted. If the database shows that
+   * messages were sent without a group, the result also puts each such message in its own group.
    */
   public ConsumerRules read(Handle handle, String consumerGroup) {
     // Check for earlier use before reading the rules. A worker that starts concurrently records

@@ -6,8 +6,8 @@ import java.time.Instant;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Finds workers that disappeared without a clean stop, since a message may have crashed them.
- * Stateless and thread-safe.
+ * Finds workers that disappeared without a clean stop. A message may have caused such a crash, and
+ * will be redelivered to another worker. Stateless and thread-safe.
  */
 public final class WorkerCrashes {
 
@@ -33,8 +33,8 @@ public final class WorkerCrashes {
       """;
 
   /**
-   * Counts suspected crashes. A worker is not suspected if its last heartbeat is recent, and later
-   * than the calling worker's start.
+   * Counts suspected crashes. Another worker is suspected if it is registered as running, but has
+   * sent no heartbeat recently or none since the calling worker started.
    */
   private static final String COUNT_SUSPECTED =
       """
@@ -60,7 +60,10 @@ public final class WorkerCrashes {
 
   private record WorkerTimes(Instant startedAt, Instant now) {}
 
-  /** Returns whether unregistered workers may have run. Call this before registering a worker. */
+  /**
+   * Returns whether the consumer group was used only by old workers that did not register, whose
+   * crashes cannot be detected. Call this before registering a worker.
+   */
   public boolean hasUnknownPast(Handle handle, String consumerGroup) {
     return handle
             .createQuery(HAS_UNKNOWN_PAST)
@@ -71,8 +74,9 @@ public final class WorkerCrashes {
   }
 
   /**
-   * Returns whether a worker may have crashed recently. A crash stops counting once another worker
-   * has run for the whole window, because its messages have been redelivered by then.
+   * Returns whether a worker may have crashed recently. A crash is ignored once it is older than
+   * {@code window} and the calling worker has run for that long, because the crashed worker's
+   * messages have been redelivered by then.
    *
    * @param id the ID of the calling worker, which has just written a heartbeat
    * @param window the maximum time until a crashed worker's messages are redelivered

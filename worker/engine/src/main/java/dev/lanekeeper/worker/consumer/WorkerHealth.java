@@ -11,11 +11,11 @@ import tools.jackson.databind.node.ObjectNode;
  * The state that a worker reports with its heartbeat. It is stored as JSON, so that a new version
  * can report more without a migration. Immutable.
  *
- * @param conditions the current incidents
+ * @param conditions the current problems, such as outages
  * @param backlog the number of unacknowledged messages in the broker; empty if it is unknown
  */
 public record WorkerHealth(List<Condition> conditions, OptionalLong backlog) {
-  /** The state of a worker that has no incident, and does not read the backlog. */
+  /** The state of a worker that has no problems and whose backlog is unknown. */
   public static final WorkerHealth GOOD = new WorkerHealth(List.of(), OptionalLong.empty());
 
   public WorkerHealth {

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A worker as it last reported. Immutable.
+ * The state of a worker at its last heartbeat. Immutable.
  *
  * @param running how many messages it was processing
  * @param isAlive whether it has reported recently, by the database's clock

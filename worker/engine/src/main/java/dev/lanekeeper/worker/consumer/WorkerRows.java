@@ -8,8 +8,8 @@ import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The workers of a consumer group: those that run, and those that disappeared without a clean stop.
- * Stateless and thread-safe.
+ * Reads and writes the table {@code worker}, in which the workers of a consumer group register and
+ * record their heartbeats. Stateless and thread-safe.
  */
 public final class WorkerRows {
 
@@ -93,8 +93,8 @@ public final class WorkerRows {
       """;
 
   /**
-   * Registers a starting worker. Deletes week-old rows, and any row with the same ID from an
-   * earlier attempt whose commit was in doubt.
+   * Registers a starting worker. Deletes week-old rows, and any row with the same ID left by an
+   * earlier registration that seemed to fail but committed.
    */
   public void insert(Handle handle, String id, WorkerRow.Identity worker, WorkerState state) {
     handle.createUpdate(DELETE_EXPIRED).bind("consumer_group", worker.consumerGroup()).execute();

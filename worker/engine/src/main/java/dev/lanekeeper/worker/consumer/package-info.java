@@ -1,6 +1,6 @@
 /**
- * The consumer group as a whole: its workers, its pause, and how far it has received. Every
- * statement belongs to the transaction of its caller.
+ * The stored state of a consumer group as a whole, such as its workers, brokers, rules and pause.
+ * Methods that take a handle run their SQL in the caller's transaction.
  */
 @NullMarked
 package dev.lanekeeper.worker.consumer;

@@ -9,7 +9,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 
-/** One file of the folder {@code sql}. Names and checksums follow Flyway's rules. Immutable. */
+/**
+ * A migration file from the folder {@code sql}. Names and checksums follow Flyway's rules.
+ * Immutable.
+ */
 record Migration(SchemaVersion version, String description, String file, String sql) {
   private static final Pattern FILE_NAME = Pattern.compile("V(\\d+(?:_\\d+)*)__(\\w+)\\.sql");
 

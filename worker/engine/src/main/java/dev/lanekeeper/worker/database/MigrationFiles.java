@@ -62,7 +62,8 @@ final class MigrationFiles {
   private static List<String> list(URL folder) throws IOException, URISyntaxException {
     if (folder.openConnection() instanceof JarURLConnection jar) {
       String prefix = jar.getEntryName();
-      jar.setUseCaches(false); // A cached jar file is shared, and must not be closed.
+      // Bypass the cache, because the jar file is closed below and a cached one is shared.
+      jar.setUseCaches(false);
       try (JarFile file = jar.getJarFile()) {
         return file.stream()
             .map(JarEntry::getName)

@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Executes a {@link MigrationScript}. Each migration has its own transaction, under a lock that
- * excludes other processes. The session is left as it was. Not thread-safe.
+ * excludes other processes. The connection's settings are restored afterwards. Not thread-safe.
  */
 final class MigrationRunner {
   private static final Logger log = LoggerFactory.getLogger(MigrationRunner.class);
@@ -70,9 +70,9 @@ final class MigrationRunner {
   }
 
   /**
-   * Executes a statement, and tolerates the error of MariaDB and MySQL that its change already
-   * exists. These databases commit each DDL statement implicitly, so an interrupted migration may
-   * be partly applied.
+   * Executes a statement. On MariaDB and MySQL, ignores errors which say that the change was
+   * already made. These databases commit each DDL statement implicitly, so an interrupted migration
+   * may be partly applied.
    */
   private void executeUnlessDone(Migration migration, String statement) throws SQLException {
     try {
@@ -94,7 +94,8 @@ final class MigrationRunner {
     switch (script.product()) {
       case H2 ->
           restoreSchemaOnClose(
-              changes, connection.getSchema()); // Only one process can open an H2 file.
+              // No lock is needed, because only one process can open an H2 file.
+              changes, connection.getSchema());
       case POSTGRESQL -> {
         execute(connection, "set local lock_timeout = " + MAX_LOCK_WAIT.toMillis());
         execute(connection, "select pg_advisory_xact_lock(" + key + ")");

@@ -74,7 +74,10 @@ record MigrationScript(
         + product.quote(name);
   }
 
-  /** Returns the statements of a migration. Its history row is last, so a failure leaves none. */
+  /**
+   * Returns the statements of a migration. The last one inserts the history row, so a failed
+   * migration is not recorded.
+   */
   List<String> apply(Migration migration, int rank) {
     List<String> statements = new ArrayList<>(migration.statements(placeholders));
     statements.add(

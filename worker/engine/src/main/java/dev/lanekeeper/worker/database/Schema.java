@@ -16,8 +16,9 @@ import org.jdbi.v3.core.HandleCallback;
 import org.jdbi.v3.core.JdbiException;
 
 /**
- * Migrates and checks Lanekeeper's tables, which can share a schema with an application. A program
- * accepts a newer schema unless the schema requires a later version. Thread-safe.
+ * Migrates and checks Lanekeeper's tables, which can share a schema with an application. A schema
+ * that a later version of Lanekeeper has migrated is accepted, unless it is marked as incompatible
+ * with this version. Thread-safe.
  */
 public final class Schema {
   static final String HISTORY = "lanekeeper_schema_history";
@@ -54,8 +55,8 @@ public final class Schema {
     MigrationScript script = read(this::script);
     try (Handle handle = database.withoutTimeLimits().open()) {
       return new MigrationRunner(handle.getConnection(), script).run(history, pending);
-    } catch (SQLException | JdbiException refusal) {
-      throw failure.explain("the schema cannot be migrated", refusal);
+    } catch (SQLException | JdbiException cause) {
+      throw failure.explain("the schema cannot be migrated", cause);
     }
   }
 
@@ -95,7 +96,8 @@ public final class Schema {
   /**
    * Checks that this program may use the schema.
    *
-   * @throws ProgramException if it is older, requires a later version, or was changed by hand
+   * @throws ProgramException if migrations are pending, the schema requires a later version of
+   *     Lanekeeper, or an applied migration differs from the packaged one
    */
   public void requireCurrent() {
     SchemaHistory history = history();
@@ -207,8 +209,8 @@ public final class Schema {
   private <T> T read(HandleCallback<T, SQLException> query) {
     try {
       return database.reading().withHandle(query);
-    } catch (SQLException | JdbiException refusal) {
-      throw failure.explain("the schema cannot be read", refusal);
+    } catch (SQLException | JdbiException cause) {
+      throw failure.explain("the schema cannot be read", cause);
     }
   }
 

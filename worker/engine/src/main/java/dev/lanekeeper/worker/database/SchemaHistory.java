@@ -14,13 +14,13 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
- * The contents of the table that records migrations. It has Flyway's format, because released
- * versions read and write it with Flyway. Immutable.
+ * The contents of the table that records migrations. It has Flyway's format, because earlier
+ * releases of Lanekeeper read and write it with Flyway. Immutable.
  *
  * @param exists whether the table exists
  * @param applied the successful migrations, oldest first
  * @param hasFailures whether an earlier version has left the row of a failed migration
- * @param lastRank the highest key in the table
+ * @param lastRank the highest value of the primary key, {@code installed_rank}
  */
 record SchemaHistory(boolean exists, List<Applied> applied, boolean hasFailures, int lastRank) {
   static final SchemaHistory NONE = new SchemaHistory(false, List.of(), false, 0);
@@ -61,12 +61,12 @@ record SchemaHistory(boolean exists, List<Applied> applied, boolean hasFailures,
                   rows.getInt("checksum")));
         }
       }
-    } catch (SQLException refusal) {
-      if (UNKNOWN_TABLE_STATES.contains(String.valueOf(refusal.getSQLState()))
-          || refusal.getErrorCode() == MYSQL_UNKNOWN_DATABASE) {
+    } catch (SQLException failure) {
+      if (UNKNOWN_TABLE_STATES.contains(String.valueOf(failure.getSQLState()))
+          || failure.getErrorCode() == MYSQL_UNKNOWN_DATABASE) {
         return NONE;
       }
-      throw refusal;
+      throw failure;
     }
     applied.sort(Comparator.comparing(Applied::version));
     return new SchemaHistory(true, List.copyOf(applied), hasFailures, lastRank);

@@ -27,7 +27,8 @@ import java.util.TreeSet;
  * The expected contents of a schema. They are listed in one resource per database product, which a
  * test compares with the migrations. Immutable.
  *
- * @param names the table names, and on PostgreSQL all other names in the same namespace
+ * @param names the table names, and on PostgreSQL the names of other objects that share a namespace
+ *     with tables, such as indexes
  * @param migrations the version and checksum of each migration
  */
 record SchemaParts(Set<SchemaPart> parts, Set<String> names, Set<String> migrations) {

@@ -19,7 +19,10 @@ import org.slf4j.LoggerFactory;
  * a real crash, other threads run until the signal arrives. Thread-safe.
  */
 public final class FaultPoints {
-  /** The system property that names the step and, after a colon, the occurrence that kills. */
+  /**
+   * The system property. Its value {@code STEP:N} kills the process the Nth time that the step is
+   * reached; N defaults to 1.
+   */
   public static final String PROPERTY = "lanekeeper.fault";
 
   /** The instance that never kills the process. */

@@ -18,11 +18,14 @@ public enum Step {
   GROUP_LOCKED,
   /** The record that an attempt is starting is committed, but the handler has not run. */
   ATTEMPT_RECORDED,
-  /** The exclusive right to call an external service is committed, but the call has not started. */
+  /**
+   * The record that reserves an external call for this worker is committed, but the call has not
+   * started.
+   */
   EFFECT_CLAIMED,
   /** The external call has returned, but its result is not stored. */
   EFFECT_CALLED,
-  /** The inbox row is written and the group advanced, and neither is committed. */
+  /** The inbox row is written and the group's row is updated, but neither is committed. */
   INBOX_WRITTEN,
   /** The handler has made its database changes, which are not committed. */
   HANDLER_RAN,
@@ -34,11 +37,14 @@ public enum Step {
   DEFERRED,
   /** A worker has reserved a group for itself and read the group's deferred messages. */
   DEFERRED_LOADED,
-  /** The broker has received the acknowledgement; in push mode, it is about to. */
+  /**
+   * The broker has received the acknowledgement. With the push consumer, the acknowledgement is
+   * about to be sent.
+   */
   ACKNOWLEDGED,
   /**
    * The broker has extended the time for which the message is reserved for this worker. Occurs only
-   * with the simple consumer; the proxy extends it for push consumers.
+   * with RocketMQ's simple consumer; for the push consumer, the proxy extends that time.
    */
   LEASE_EXTENDED,
   /** The transaction that stores the message as held has committed. */

@@ -1,4 +1,4 @@
-/** Points at which tests kill a worker; inert in production. */
+/** Points at which tests can kill a worker. They have no effect in production. */
 @NullMarked
 package dev.lanekeeper.worker.fault;
 

@@ -27,10 +27,9 @@ import org.jdbi.v3.core.Handle;
  * no locks. Not thread-safe.
  *
  * <p>The audit scans recent inbox rows for their queue offsets, and extends the scan to older rows
- * if an expected offset is missing. Timestamps only select the rows to scan; the offsets decide
- * whether commits are lost. Offsets are also recorded in the table {@code settled_offset}. A
- * queue's <em>checkpoint</em> is the offset below which the database has the results of all
- * messages.
+ * if an expected offset is missing. It also reads the offsets in the table {@code settled_offset},
+ * and each queue's <em>checkpoint</em>: the offset below which the database has the results of all
+ * messages. Timestamps only select the rows to scan; the offsets decide whether commits are lost.
  */
 final class Audit {
 
@@ -40,7 +39,7 @@ final class Audit {
    */
   private static final Duration SCAN_OVERLAP = Duration.ofMillis(500);
 
-  private static final Duration FIRST_LOOK_BACK = Duration.ofSeconds(3);
+  private static final Duration FIRST_SCAN_PERIOD = Duration.ofSeconds(3);
 
   /**
    * The longest period that one query for older inbox rows covers, so that it finishes within the
@@ -72,7 +71,7 @@ final class Audit {
   /** The first offset without a record, for each queue with a checkpoint. */
   private final Map<String, Long> reached = new HashMap<>();
 
-  /** Recorded offsets beyond {@link #reached}. */
+  /** The recorded offsets that are higher than their queue's first offset without a record. */
   private final Set<QueueOffset> ahead = new HashSet<>();
 
   private boolean foundOlderWorker;
@@ -83,9 +82,9 @@ final class Audit {
     this.settings = settings;
     this.expected = expected;
     this.now = Dialect.of(handle).now(handle);
-    // Read the time of the last scan, then settled_offset, then the checkpoints. A concurrent
-    // CheckpointWriter moves offsets in the same direction: from the inbox rows still to be
-    // scanned to settled_offset, and from there into a checkpoint. Another order could miss some.
+    // The order of these reads matters: the time of the last scan, settled_offset, checkpoints. A
+    // concurrent CheckpointWriter copies offsets from the inbox to settled_offset, and later
+    // replaces them with a checkpoint. Reading in the same order ensures that none is missed.
     this.state =
         settings
             .checkpoints()
@@ -192,7 +191,7 @@ final class Audit {
    */
   private void lookBack(String queue, long offset, Instant earliest) {
     Instant until = scanStart();
-    Duration period = FIRST_LOOK_BACK;
+    Duration period = FIRST_SCAN_PERIOD;
     while (isExact(queue) && reached(queue) < offset && until.isAfter(earliest)) {
       settings
           .settledOffsets()
@@ -246,14 +245,15 @@ final class Audit {
   }
 
   /**
-   * Returns whether this worker knows a cause of gaps that it must publish to the other workers:
-   * its own tag filter, or inbox rows that an older version wrote without offsets.
+   * Returns whether this worker uses a tag filter, or has found inbox rows that an older version
+   * wrote without offsets. Both cause gaps in the recorded offsets, which the worker must report to
+   * the other workers.
    */
   boolean hasUnreportedGaps() {
     return settings.filtersTags() || foundOlderWorker;
   }
 
-  /** Returns the first offset of a queue without a record, or -1 if it has no checkpoint. */
+  /** Returns a queue's first offset that has no record, or -1 if the queue has no checkpoint. */
   long reached(String queue) {
     return reached.getOrDefault(queue, -1L);
   }

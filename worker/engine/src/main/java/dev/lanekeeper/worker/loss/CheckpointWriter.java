@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
 final class CheckpointWriter {
 
   /**
-   * The number of updates by which a checkpoint lags behind the broker's offset while the recorded
-   * offsets have gaps, and so cannot be verified. After a database failover, the delay gives other
-   * workers time to detect that their own commits are missing.
+   * While the recorded offsets have gaps, a checkpoint cannot be verified and follows the broker's
+   * offset instead, delayed by this number of updates. After a database failover, the delay gives
+   * other workers time to detect that their own commits are missing.
    */
   static final int DELAYED_UPDATES = 10;
 

@@ -29,11 +29,12 @@ import org.jdbi.v3.core.statement.SqlStatement;
 public record Checkpoints(String consumerGroup, String topic) {
 
   /**
-   * Selects the {@link TopicState}. Each cause of gaps in the recorded offsets refreshes a
-   * timestamp every few seconds: {@code gaps_at} for a tag filter or inbox rows without offsets,
-   * {@code heartbeat_at} for an older worker, and {@code unordered_at} for unordered deliveries.
-   * Gaps are assumed if one of these is no earlier than 30 seconds before the last inbox scan. A
-   * worker that stopped cleanly before that scan is ignored.
+   * Selects the {@link TopicState}. While a cause of gaps in the recorded offsets exists, workers
+   * refresh a timestamp every few seconds: {@code gaps_at} for a tag filter or inbox rows without
+   * offsets, {@code heartbeat_at} for an older worker, and {@code unordered_at} for unordered
+   * deliveries. Gaps are assumed if one of these timestamps is at least {@code scanned_at}, the
+   * time of the last inbox scan, minus 30 seconds. A worker that stopped cleanly before that scan
+   * is ignored.
    */
   private static final String SELECT_TOPIC =
       """
@@ -191,8 +192,8 @@ public record Checkpoints(String consumerGroup, String topic) {
   /**
    * Marks the topic's loss of commits as resolved, and deletes its record. Call this after the
    * broker's offsets were reset. Workers see the new resolution time and discard their {@link
-   * Expectations}, which still include the lost commits. They report a new loss if a queue resumes
-   * beyond its checkpoint, because the reset then did not go back far enough.
+   * Expectations}, which still include the lost commits. If the reset did not go back to a queue's
+   * checkpoint, the workers report a new loss.
    */
   public void resolveLoss(Handle handle) {
     create(handle, Optional.of(Retention.DEFAULT_INBOX));

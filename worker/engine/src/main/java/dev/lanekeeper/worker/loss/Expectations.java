@@ -40,8 +40,9 @@ final class Expectations {
   /**
    * The expectations at one moment. The snapshot must be taken before the database is read.
    *
-   * @param positions the latest position of each queue; all lower offsets are acknowledged
-   * @param startingPoints the first position of each queue since the last update of the checkpoints
+   * @param positions the first unacknowledged offset of each queue, as last reported by the broker
+   * @param startingPoints the first such offset reported for each queue since the checkpoints were
+   *     last updated
    * @param checkpoints the offsets of the checkpoints after that update
    * @param settled offsets beyond the checkpoints that this worker has stored or skipped
    * @param applied the messages that this worker applied last
@@ -61,7 +62,7 @@ final class Expectations {
   }
 
   synchronized void position(String queue, BrokerPosition position) {
-    // Positions arrive on several threads, so a late one must not replace a higher offset.
+    // Several threads report positions, possibly out of order, so keep the highest offset.
     positions.merge(
         queue, position, (known, next) -> next.offset() >= known.offset() ? next : known);
     startingPoints.putIfAbsent(queue, position);

@@ -29,17 +29,18 @@ import org.jdbi.v3.core.Handle;
  * <p>A restored database or a promoted replica is always reached through a new connection. The
  * first transaction on each connection therefore runs an {@link Audit}, which checks that the
  * commits known to this worker (its {@link Expectations}) still exist. This protects the messages
- * that the worker has already received. Another audit runs when each queue delivers its next batch,
- * because the batch's offset shows what other workers have acknowledged. All other transactions
- * execute no additional SQL. Once an audit has found a loss, this guard fails every transaction
- * that it checks, until {@link LossWatch} releases it.
+ * that the worker has already received. After a new connection, the first batch from each queue
+ * triggers another audit, because the batch's offset shows which messages other workers have
+ * acknowledged. All other transactions execute no additional SQL. Once an audit has found a loss,
+ * this guard fails every transaction that it checks, until {@link LossWatch} releases it.
  */
 public final class LossGuard implements CommitGuard {
 
   private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
   /**
-   * An audit can hang on a dead connection, so other transactions wait only briefly for its result.
+   * How long a transaction waits for another transaction's audit before it runs its own. The wait
+   * is short, because an audit can hang on a dead connection.
    */
   private static final Duration AUDIT_WAIT = Duration.ofMillis(500);
 
@@ -91,7 +92,10 @@ public final class LossGuard implements CommitGuard {
         next.queue(), new BrokerPosition(next.offset(), sentAt.truncatedTo(ChronoUnit.MILLIS)));
   }
 
-  /** Returns whether the worker must pause, and give up the messages that it has in memory. */
+  /**
+   * Returns whether a loss blocks the worker, which must then pause and drop the received messages
+   * from its memory.
+   */
   public boolean isBlocked() {
     return blocked;
   }
@@ -128,7 +132,7 @@ public final class LossGuard implements CommitGuard {
     return passedAudits.get() < requestedAudits.get() && !blocked;
   }
 
-  /** Lets concurrent transactions share one audit. */
+  /** Runs the requested audit, unless a concurrent transaction completes it first. */
   private void auditOnce(Handle handle) {
     boolean locked = false;
     try {
@@ -136,9 +140,9 @@ public final class LossGuard implements CommitGuard {
       if (isAuditDue()) {
         audit(handle);
       }
-    } catch (InterruptedException stopped) {
+    } catch (InterruptedException interruption) {
       Thread.currentThread().interrupt();
-      throw new EnvironmentException("the worker stops", RETRY_DELAY, stopped);
+      throw new EnvironmentException("the worker stops", RETRY_DELAY, interruption);
     } finally {
       if (locked) {
         auditLock.unlock();
@@ -177,8 +181,8 @@ public final class LossGuard implements CommitGuard {
         () -> {
           expectation.run();
           if (newConnections.get() != before) {
-            // A new connection appeared during this transaction. Its audit could not yet check
-            // this commit, so request another audit.
+            // A new connection was audited during this transaction, when this commit was not yet
+            // expected. Request another audit to check it.
             requestedAudits.incrementAndGet();
           }
         });

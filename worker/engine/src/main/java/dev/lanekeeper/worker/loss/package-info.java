@@ -1,6 +1,6 @@
 /**
- * Detects that the database has lost commits, and keeps the checkpoints to which a rewind returns
- * (ops/adr/0014-checkpoints-from-recorded-offsets.md).
+ * Detects that the database has lost commits, and keeps the queue offsets (checkpoints) from which
+ * the lost messages must be redelivered (ops/adr/0014-checkpoints-from-recorded-offsets.md).
  */
 @NullMarked
 package dev.lanekeeper.worker.loss;

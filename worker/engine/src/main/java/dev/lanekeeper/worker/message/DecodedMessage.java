@@ -10,9 +10,9 @@ import java.util.Optional;
  * @param fingerprint the hash by which payloads are compared, 64 hexadecimal digits
  * @param sequenceRule how the sequence number is to be compared
  * @param isIgnored whether the message bypasses the handler because of its type
- * @param hasUnsortedKeys whether the id consists of several RocketMQ keys in the producer's order.
- *     The inbox may then contain the same event under an id that lists these keys in a different
- *     order
+ * @param hasUnsortedKeys whether the dedup key's id consists of several RocketMQ keys in the
+ *     producer's order. The inbox may then contain the same event under an id that lists these keys
+ *     in a different order
  * @param problem why the message cannot be decoded
  */
 public record DecodedMessage(
@@ -37,7 +37,7 @@ public record DecodedMessage(
     return this;
   }
 
-  /** Returns the type as the database stores it. */
+  /** Returns the event type as the database stores it. */
   public String recordedType() {
     return StoredKeys.storableType(message.type());
   }
@@ -49,8 +49,8 @@ public record DecodedMessage(
   }
 
   /**
-   * Returns the fingerprint of the canonical form if the body is JSON but has no content type. The
-   * regular fingerprint of such a body covers its bytes, and so depends on the order of members.
+   * Returns a fingerprint that ignores white space and the order of members, if the body is JSON
+   * but has no content type. The regular fingerprint of such a body is a hash of its bytes.
    */
   public Optional<String> jsonFingerprint() {
     return message.contentType().isPresent() ? Optional.empty() : raw.content().jsonFingerprint();

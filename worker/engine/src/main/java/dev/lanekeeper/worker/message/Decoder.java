@@ -10,8 +10,8 @@ import java.util.function.Supplier;
 /**
  * Decodes raw messages according to a consumer group's {@link KeyRules}, which specify the fields
  * that contain the group, dedup key, sequence number and type. The decoder repairs nothing: a
- * message that does not match the rules is undecodable, and the result has the reason. Immutable
- * and thread-safe.
+ * message that does not match the rules is undecodable, and the result contains the reason.
+ * Immutable and thread-safe.
  */
 public final class Decoder {
   private final String consumerGroup;
@@ -134,8 +134,8 @@ public final class Decoder {
     if (rules.sequenceRule() == SequenceRule.NONE || raw.isUngrouped()) {
       return false;
     }
-    // A group that stands for a whole queue mixes the sequence numbers of many entities. They are
-    // read only if the rules group by queue and explicitly set a sequence key.
+    // A queue's group contains messages of many entities, whose sequence numbers are unrelated.
+    // Read the numbers only if --group-key is "queue" and --sequence-key is set.
     return !raw.isGroupedByQueue()
         || (rules.groupKey() instanceof GroupKeyRule.ByQueue && rules.sequenceKey().isPresent());
   }

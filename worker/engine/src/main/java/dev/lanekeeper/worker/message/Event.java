@@ -173,7 +173,10 @@ record Event(
                     + ProducerHints.describe(raw, "--dedup-key")));
   }
 
-  /** Returns the name of an attribute as the producer writes it. */
+  /**
+   * Returns the name of an attribute for error messages: with its prefix in binary mode, and
+   * without it in structured mode.
+   */
   private String label(String name) {
     return format == MessageFormat.STRUCTURED
         ? name.substring(MessageAttributes.PREFIX.length())

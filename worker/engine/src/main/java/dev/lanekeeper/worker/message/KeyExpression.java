@@ -98,7 +98,7 @@ public final class KeyExpression {
 
   /**
    * Returns the key. Several values are escaped and joined by slashes, so different values never
-   * give the same key. Databases contain the result, so this form must not change.
+   * give the same key. Keys are stored in the database, so this format must not change.
    *
    * @throws UndecodableMessageException if a value is missing
    */

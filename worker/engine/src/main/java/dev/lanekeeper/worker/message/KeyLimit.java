@@ -21,7 +21,7 @@ enum KeyLimit {
   }
 
   /**
-   * Returns the value.
+   * Checks a key against this limit, and returns the key.
    *
    * @throws UndecodableMessageException if the database cannot store it unchanged
    */

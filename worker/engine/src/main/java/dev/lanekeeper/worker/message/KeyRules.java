@@ -77,8 +77,8 @@ public record KeyRules(
 
   /**
    * Returns rules that leave a message's RocketMQ keys unsorted, in the producer's order, as
-   * earlier versions did. The stored groups, ids and idempotency keys of their consumer groups
-   * depend on that order.
+   * earlier versions did. In consumer groups that those versions have used, the stored message
+   * groups, dedup keys and idempotency keys depend on that order.
    */
   public KeyRules withKeysAsSent() {
     GroupKeyRule group =

@@ -21,8 +21,8 @@ public final class MessageBody {
   private final byte[] bytes;
 
   /**
-   * Held softly, because a tree is several times as large as its text, and many messages can wait
-   * in memory.
+   * The parsed body. The reference is soft, because a tree is several times as large as its text,
+   * and many messages can wait in memory.
    */
   private volatile @Nullable SoftReference<JsonNode> tree;
 

@@ -24,8 +24,8 @@ record MessageField(String name, Function<RawMessage, @Nullable String> reader) 
   private static final String JSON = "json:";
 
   /**
-   * A number with a larger exponent is not expanded to plain digits, because it could fill the
-   * memory.
+   * The largest exponent for which a JSON number is expanded to plain digits. Without this limit,
+   * the digits could exhaust the heap.
    */
   private static final int MAX_SCALE = 250;
 

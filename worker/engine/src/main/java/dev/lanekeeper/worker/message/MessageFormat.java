@@ -3,15 +3,15 @@ package dev.lanekeeper.worker.message;
 import java.util.Locale;
 
 /**
- * How the decoder read a message. It is stored with a held message, so that the message is read the
- * same way after the settings change.
+ * How the decoder read a message. The format is stored with a held message, so that the message is
+ * read the same way after the settings change.
  */
 public enum MessageFormat {
   /** The body is the payload: a plain message, or a CloudEvent in binary mode. */
   PLAIN,
   /** The body is a CloudEvent in structured mode, whose data is the payload. */
   STRUCTURED,
-  /** The message could not be read, so it has no keys. */
+  /** The message could not be read, so its dedup key and sequence number are unknown. */
   UNDECODABLE;
 
   /** Returns the name in the database. */

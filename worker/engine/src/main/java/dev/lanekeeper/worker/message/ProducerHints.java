@@ -85,7 +85,8 @@ public final class ProducerHints {
     Optional<Hint> hint = changeStream(raw);
     if (hint.isEmpty() && option.equals(DEDUP_KEY) && !isCloudEvent(raw)) {
       if (!raw.keys().isBlank()) {
-        // A single message cannot show whether keys repeat.
+        // Do not suggest the RocketMQ key as the dedup key, because a single message cannot show
+        // whether it is unique.
         return ". The command \"groups explain\" checks whether the keys are unique, and suggests settings";
       }
       hint = suggest(raw, false);

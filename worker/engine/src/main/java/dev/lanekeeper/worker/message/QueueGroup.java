@@ -2,11 +2,15 @@ package dev.lanekeeper.worker.message;
 
 /** Names the message group of all messages in one queue that were sent without a group. */
 public final class QueueGroup {
-  /** The prefix of every such group's name. Databases contain it, so it must not change. */
+  /**
+   * The prefix of every such group's name. The names are stored in the database, so the prefix must
+   * not change.
+   */
   public static final String PREFIX = "lanekeeper:queue:";
 
   /**
-   * The group of messages whose queue is unknown. A single group keeps the order of every queue.
+   * The group of messages whose queue is unknown. Putting them all in one group preserves their
+   * order, whichever queue they came from.
    */
   public static final String UNKNOWN = PREFIX + "unknown";
 

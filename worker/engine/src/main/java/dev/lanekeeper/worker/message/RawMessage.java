@@ -15,11 +15,12 @@ import org.jspecify.annotations.Nullable;
  * @param tag the RocketMQ tag
  * @param keys the RocketMQ keys joined by spaces, as the broker stores them
  * @param properties the user properties
- * @param messageId RocketMQ's id of this copy
+ * @param messageId the RocketMQ message id; a resend of the same event can have another one
  * @param deliveryAttempt the broker's count of deliveries, from 1; it can be too high or too low
  * @param bornAt when the producer's client built the message
- * @param queueOffset the position of an ordered delivery; empty for a message from the database
- * @param queue the name of the queue that delivered it; also known for a message from the database
+ * @param queueOffset the message's position in its queue; present only if the broker delivered the
+ *     message in order. A deferred message keeps its position, but a held message does not
+ * @param queue the name of the queue that delivered it; also known for a held message
  */
 public record RawMessage(
     String topic,
@@ -137,7 +138,10 @@ public record RawMessage(
         queue);
   }
 
-  /** Returns whether the message is a group by itself, and therefore has no order. */
+  /**
+   * Returns whether the message is alone in a group named after its message id, and so is not
+   * ordered relative to other messages.
+   */
   public boolean isUngrouped() {
     return messageGroup.equals(messageId);
   }
@@ -148,7 +152,8 @@ public record RawMessage(
   }
 
   /**
-   * Returns the dedup key that identifies this copy only. Undecodable messages are stored under it.
+   * Returns a dedup key made of the topic and the RocketMQ message id. Undecodable messages are
+   * stored under it.
    */
   public DedupKey copyKey() {
     return new DedupKey(topic, messageId);

@@ -47,7 +47,7 @@ final class StackTraceText {
       boolean isRelevant =
           seen.add(frame) && !INFRASTRUCTURE.matcher(frame.getClassName()).lookingAt();
       if (isRelevant || lines.size() == 1) {
-        // Leaves out the names of the class loader and the module.
+        // Copy the frame to omit the names of its class loader and module.
         lines.add(
             "  at "
                 + new StackTraceElement(
@@ -63,8 +63,8 @@ final class StackTraceText {
   }
 
   /**
-   * Drops frames from the middle. The outermost ones belong to the handler, even below a deep
-   * framework.
+   * Drops frames from the middle of a trace that is too long. The last frames are kept because they
+   * belong to the handler, however many framework frames precede them.
    */
   private static String shorten(List<String> lines, int maxLength) {
     String text = String.join("\n", lines);

@@ -21,7 +21,8 @@ import org.jdbi.v3.core.Handle;
  * translation that Lanekeeper applies to its own statements, and sets the context class loader, so
  * that libraries find the application's classes. Thread-safe.
  */
-@SuppressWarnings("try") // close() propagates whatever the handler throws.
+// close() propagates any exception of the handler, even InterruptedException.
+@SuppressWarnings("try")
 public final class ApplicationHandler implements EffectHandler, AutoCloseable {
   private final MessageHandler handler;
   private final ClassLoader classLoader;
@@ -34,7 +35,7 @@ public final class ApplicationHandler implements EffectHandler, AutoCloseable {
     this.classLoader = classLoader;
   }
 
-  /** Creates the handler of a provider from a jar. */
+  /** Creates and wraps the handler of a provider that was loaded from a handler jar. */
   public static ApplicationHandler create(HandlerProvider provider, ClassLoader classLoader)
       throws Exception {
     MessageHandler handler = withClassLoader(classLoader, provider::create);

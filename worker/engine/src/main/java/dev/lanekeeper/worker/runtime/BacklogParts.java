@@ -25,8 +25,8 @@ final class BacklogParts {
    * detect lost commits.
    *
    * @param isOutage whether receiving or processing has an outage, or the consumer group is paused.
-   *     Queues are not expected to advance then, so that time does not count toward reporting them
-   *     as blocked, and no offsets are passed to the guard
+   *     While this is true, a queue that does not advance is not reported as blocked, and no
+   *     offsets are passed to the guard
    */
   static BacklogWatch create(
       NameServers nameServers,

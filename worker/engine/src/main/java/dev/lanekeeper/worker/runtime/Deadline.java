@@ -16,8 +16,8 @@ public record Deadline(long at, LongSupplier nanoTime) {
   }
 
   /** Returns the remaining time minus a reserve for later steps, but at least zero. */
-  public Duration remainingMinus(Duration kept) {
-    Duration left = Duration.ofNanos(at - nanoTime.getAsLong()).minus(kept);
+  public Duration remainingMinus(Duration reserve) {
+    Duration left = Duration.ofNanos(at - nanoTime.getAsLong()).minus(reserve);
     return left.isNegative() ? Duration.ZERO : left;
   }
 }

@@ -28,8 +28,8 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * One consumer of an engine. Each start checks its environment and creates a new worker.
- * Thread-safe.
+ * One consumer of an engine. Each start checks the database and the broker, and creates a new
+ * worker. Thread-safe.
  */
 public final class EngineConsumer implements LaneConsumer {
   private final EngineContext context;
@@ -111,7 +111,8 @@ public final class EngineConsumer implements LaneConsumer {
     ConsumerSettings settings =
         definition.settings().withDefault(EngineSetting.DB_POOL_SIZE, database.poolSize());
     if (context.transactions().isPresent()) {
-      // Messages that share a transaction would also share the framework's persistence context.
+      // Default to one message per transaction. Messages that share a transaction would also share
+      // the framework's persistence context.
       settings = settings.withDefault(EngineSetting.MESSAGES_PER_TRANSACTION, 1);
     }
     // By default, handlers use half of the connection pool. The other half is for the application,
@@ -146,7 +147,7 @@ public final class EngineConsumer implements LaneConsumer {
     return ApiFailures.call(definition.spelling(), () -> new Schema(database()).migrate());
   }
 
-  /** Returns access to this consumer's tables. */
+  /** Returns the database that contains this consumer's tables. */
   public SqlDatabase database() {
     return context.host().database(definition.settings());
   }

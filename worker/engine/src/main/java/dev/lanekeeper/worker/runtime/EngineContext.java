@@ -9,7 +9,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** What the consumers of one engine share. Immutable. */
+/** The dependencies that the consumers of one engine share. Immutable. */
 record EngineContext(
     Host host,
     Optional<BrokerConnection> broker,

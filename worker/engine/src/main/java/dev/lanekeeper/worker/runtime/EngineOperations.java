@@ -19,7 +19,10 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jdbi.v3.core.Jdbi;
 
-/** Runs the operator actions of the public API with the same code as the commands. Thread-safe. */
+/**
+ * Runs the operator actions of the public API with the same code as the commands of {@code
+ * worker.jar}. Thread-safe.
+ */
 record EngineOperations(EngineConsumer consumer, Operator operator, UnaryOperator<String> spelling)
     implements Operations {
   @Override

@@ -8,24 +8,24 @@ import dev.lanekeeper.worker.settings.ConsumerSettings;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** Starts and stops the consumers and the relay of one engine together. Thread-safe. */
+/** Starts and stops the consumers and the outbox relay of one engine together. Thread-safe. */
 public final class EngineRuntime implements Lanekeeper {
   private final Host host;
   private final ConsumerSettings sharedSettings;
   private final UnaryOperator<String> spelling;
-  private final OutboxRuntime sending;
+  private final OutboxRuntime outboxRuntime;
   private final List<EngineConsumer> consumers;
 
   EngineRuntime(
       Host host,
       ConsumerSettings sharedSettings,
       UnaryOperator<String> spelling,
-      OutboxRuntime sending,
+      OutboxRuntime outboxRuntime,
       List<EngineConsumer> consumers) {
     this.host = host;
     this.sharedSettings = sharedSettings;
     this.spelling = spelling;
-    this.sending = sending;
+    this.outboxRuntime = outboxRuntime;
     this.consumers = consumers;
   }
 
@@ -41,7 +41,7 @@ public final class EngineRuntime implements Lanekeeper {
     try {
       consumers.forEach(
           EngineConsumer::prepare); // No consumer receives unless all pass their checks.
-      ApiFailures.run(spelling, sending::start);
+      ApiFailures.run(spelling, outboxRuntime::start);
       consumers.forEach(EngineConsumer::start);
     } catch (RuntimeException | Error failure) {
       stop();
@@ -53,18 +53,19 @@ public final class EngineRuntime implements Lanekeeper {
   public synchronized boolean stop() {
     List<WorkerRuntime> workers =
         consumers.stream().flatMap(consumer -> consumer.worker().stream()).toList();
-    workers.forEach(WorkerRuntime::beginStop); // The consumers drain at the same time.
+    // Signal all workers before waiting for any, so that they stop in parallel.
+    workers.forEach(WorkerRuntime::beginStop);
     boolean drained = true;
     for (WorkerRuntime worker : workers) {
       drained &= worker.stop();
     }
-    sending.stop();
+    outboxRuntime.stop();
     return drained;
   }
 
   @Override
   public Outbox outbox() {
-    return ApiFailures.call(spelling, sending::outbox);
+    return ApiFailures.call(spelling, outboxRuntime::outbox);
   }
 
   @Override

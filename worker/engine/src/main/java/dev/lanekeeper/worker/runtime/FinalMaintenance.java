@@ -37,15 +37,15 @@ final class FinalMaintenance {
    * @param limit the time after which the work is interrupted and rolls back
    */
   void run(Duration limit) throws InterruptedException {
-    Future<?> settled = maintenance.submit(this::finish);
+    Future<?> completion = maintenance.submit(this::finish);
     maintenance.shutdown();
     String reason = "a message group is busy";
     try {
-      settled.get(limit.toNanos(), TimeUnit.NANOSECONDS);
-    } catch (TimeoutException late) {
+      completion.get(limit.toNanos(), TimeUnit.NANOSECONDS);
+    } catch (TimeoutException timeout) {
       reason = "no answer in time";
-    } catch (ExecutionException away) {
-      reason = String.valueOf(away.getCause()).lines().findFirst().orElse("");
+    } catch (ExecutionException failure) {
+      reason = String.valueOf(failure.getCause()).lines().findFirst().orElse("");
     }
     maintenance.shutdownNow();
     if (pendingWrites.size() > 0) {

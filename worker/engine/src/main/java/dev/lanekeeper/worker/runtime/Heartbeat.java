@@ -43,10 +43,10 @@ final class Heartbeat implements Runnable {
   private int reportedRunning;
   private List<Condition> reportedConditions = List.of();
 
-  private long lastAt;
+  private long lastReportNanos;
 
   /**
-   * @param running how many messages are processed at the moment
+   * @param running returns the number of messages that are being processed
    * @param nanoTime a monotonic clock, in nanoseconds
    * @param cautiousStart how long after a worker's crash the messages that it was processing may be
    *     redelivered; zero to ignore crashes
@@ -85,35 +85,35 @@ final class Heartbeat implements Runnable {
   @Override
   public void run() {
     WorkerState state = isPaused.getAsBoolean() ? WorkerState.PAUSED : WorkerState.RECEIVING;
-    int runs = running.getAsInt();
+    int runningCount = running.getAsInt();
     WorkerHealth current = health.get();
     boolean hasChanged =
         !current.conditions().equals(reportedConditions)
             || state != reportedState
-            || (state == WorkerState.PAUSED && runs != reportedRunning);
-    if (hasRow && !hasChanged && nanoTime.getAsLong() - lastAt < INTERVAL.toNanos()) {
+            || (state == WorkerState.PAUSED && runningCount != reportedRunning);
+    if (hasRow && !hasChanged && nanoTime.getAsLong() - lastReportNanos < INTERVAL.toNanos()) {
       return;
     }
     try {
-      report(state, runs, current);
+      report(state, runningCount, current);
       checkForCrashes();
       reportedState = state;
-      reportedRunning = runs;
+      reportedRunning = runningCount;
       reportedConditions = current.conditions();
-      lastAt = nanoTime.getAsLong();
+      lastReportNanos = nanoTime.getAsLong();
     } catch (RuntimeException unavailable) {
       log.debug("cannot report to the database that this worker runs", unavailable);
     }
   }
 
-  private void report(WorkerState state, int runs, WorkerHealth current) {
+  private void report(WorkerState state, int runningCount, WorkerHealth current) {
     String group = worker.consumerGroup();
     if (hasRow) {
       boolean isKnown =
           jdbi.inTransaction(
               handle -> {
                 rows.reportHealth(handle, group, id, current);
-                return rows.heartbeat(handle, group, id, state, runs);
+                return rows.heartbeat(handle, group, id, state, runningCount);
               });
       if (isKnown) {
 

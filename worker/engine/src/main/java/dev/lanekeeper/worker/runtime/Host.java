@@ -9,8 +9,8 @@ import dev.lanekeeper.worker.settings.ConsumerSettings;
  */
 public interface Host {
   /**
-   * Returns the database for one consumer, which installs its own check for lost commits in the
-   * returned instance.
+   * Returns a database object for one consumer. Consumers must not share one, because each installs
+   * its own check for lost commits in it.
    */
   SqlDatabase database(ConsumerSettings settings);
 
@@ -27,6 +27,9 @@ public interface Host {
    */
   boolean isDedicated();
 
-  /** Returns whether the host calls {@link WorkerRuntime#isIdleFor}. */
+  /**
+   * Returns whether the host stops the worker when no messages are left, which it detects with
+   * {@link WorkerRuntime#isIdleFor}.
+   */
   boolean stopsWhenIdle();
 }

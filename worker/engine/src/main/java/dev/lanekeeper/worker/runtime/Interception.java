@@ -22,7 +22,7 @@ final class Interception<T> implements MessageInterceptor.Invocation {
     this.next = next;
   }
 
-  /** Runs code of a handler inside the interceptors, of which the first is the outermost. */
+  /** Runs a handler method inside the interceptors. The first interceptor is the outermost. */
   static <T> T call(List<MessageInterceptor> interceptors, Message message, Callable<T> code)
       throws Exception {
     if (interceptors.isEmpty()) {

@@ -88,9 +88,9 @@ final class LossTask {
   }
 
   /**
-   * Schedules a task with a fixed delay. Unlike a {@link MaintenanceTask}, it also runs during an
-   * outage, because the circuit breaker that signals the outage can remain open for as long as the
-   * consumer group is paused.
+   * Schedules a task with a fixed delay. Unlike a {@link MaintenanceTask}, the task also runs while
+   * the database's circuit breaker is open. Lost commits pause the consumer group, and the breaker
+   * can stay open until that pause ends.
    */
   // The future need not be checked, because the scheduled task reports its own failures.
   @SuppressWarnings("FutureReturnValueIgnored")

@@ -17,31 +17,34 @@ import org.slf4j.LoggerFactory;
 final class MaintenanceTask implements Runnable {
   private static final Logger log = LoggerFactory.getLogger(MaintenanceTask.class);
 
-  private final String what;
+  private final String subject;
   private final List<Runnable> tasks;
-  private final CircuitBreaker outage;
+  private final CircuitBreaker circuitBreaker;
   private final CircuitBreaker.TaskReporter taskReporter;
   private final Consumer<Throwable> onFatal;
   private final FailureClassifier classifier = new FailureClassifier();
   private boolean failing;
 
   /**
-   * @param what the subject of the tasks, for log lines
-   * @param outage the circuit breaker to which database failures are reported; tasks are skipped
-   *     while it is open
+   * @param subject the subject of the tasks, for log lines
+   * @param circuitBreaker the circuit breaker to which database failures are reported; tasks are
+   *     skipped while it is open
    */
   MaintenanceTask(
-      String what, List<Runnable> tasks, CircuitBreaker outage, Consumer<Throwable> onFatal) {
-    this.what = what;
+      String subject,
+      List<Runnable> tasks,
+      CircuitBreaker circuitBreaker,
+      Consumer<Throwable> onFatal) {
+    this.subject = subject;
     this.tasks = tasks;
-    this.outage = outage;
-    this.taskReporter = outage.taskReporter();
+    this.circuitBreaker = circuitBreaker;
+    this.taskReporter = circuitBreaker.taskReporter();
     this.onFatal = onFatal;
   }
 
   @Override
   public void run() {
-    if (outage.isOpen()) {
+    if (circuitBreaker.isOpen()) {
       return;
     }
     boolean failed = false;
@@ -57,7 +60,9 @@ final class MaintenanceTask implements Runnable {
         failed = true;
         if (!failing) {
           log.warn(
-              "{} cannot be processed at the moment; retrying: {}", what, ErrorText.brief(cause));
+              "{} cannot be processed at the moment; retrying: {}",
+              subject,
+              ErrorText.brief(cause));
           failing = true;
         }
       } catch (Error failure) {
@@ -67,7 +72,7 @@ final class MaintenanceTask implements Runnable {
     }
     taskReporter.succeeded();
     if (failing && !failed) {
-      log.info("{} are processed again", what);
+      log.info("{} are processed again", subject);
       failing = false;
     }
   }

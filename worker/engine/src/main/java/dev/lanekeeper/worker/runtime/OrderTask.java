@@ -20,8 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Creates the components that store messages that the broker delivered without ordering, and
- * periodically applies those messages in offset order from a dedicated thread.
+ * Restores the order of messages that the broker delivered without its ordering guarantee. Creates
+ * the components that store these messages in the database, and periodically applies the stored
+ * messages in offset order on a dedicated thread.
  */
 final class OrderTask {
   private static final Logger log = LoggerFactory.getLogger(OrderTask.class);
@@ -51,9 +52,9 @@ final class OrderTask {
 
   // The future need not be checked, because MaintenanceTask reports its own failures.
   @SuppressWarnings("FutureReturnValueIgnored")
-  void start(CircuitBreaker settling, Consumer<Throwable> onFatal) {
+  void start(CircuitBreaker circuitBreaker, Consumer<Throwable> onFatal) {
     thread.scheduleWithFixedDelay(
-        new MaintenanceTask("queue positions", List.of(replay), settling, onFatal),
+        new MaintenanceTask("queue positions", List.of(replay), circuitBreaker, onFatal),
         0,
         UnorderedReplay.INTERVAL.toMillis(),
         TimeUnit.MILLISECONDS);

@@ -13,7 +13,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** An engine's outbox, and its relay while the engine runs. Thread-safe. */
+/**
+ * Holds an engine's outbox, and starts and stops the relay that sends its messages to RocketMQ.
+ * Thread-safe.
+ */
 final class OutboxRuntime {
   private final EngineContext context;
   private final ConsumerSettings settings;

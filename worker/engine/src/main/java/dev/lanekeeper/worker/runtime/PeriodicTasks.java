@@ -29,7 +29,7 @@ import java.util.function.Consumer;
  */
 final class PeriodicTasks {
 
-  private static final Duration PAUSE = Duration.ofSeconds(2);
+  private static final Duration MAINTENANCE_INTERVAL = Duration.ofSeconds(2);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
   private static final Duration SECOND = Duration.ofSeconds(1);
 
@@ -54,8 +54,8 @@ final class PeriodicTasks {
 
   /**
    * @param isOutage whether nothing can be received or processed at present
-   * @param settling the circuit breaker to which database failures are reported; tasks are skipped
-   *     while it is open
+   * @param circuitBreaker the circuit breaker to which database failures are reported; tasks are
+   *     skipped while it is open
    */
   PeriodicTasks(
       Threads threads,
@@ -69,7 +69,7 @@ final class PeriodicTasks {
       GroupMetrics groupMetrics,
       BrokerWatch brokers,
       RequestTasks requests,
-      CircuitBreaker settling,
+      CircuitBreaker circuitBreaker,
       Consumer<Throwable> onFatal) {
     this.laneTimer = threads.scheduler("lanes", 2);
     this.maintenance = threads.scheduler("upkeep", 1);
@@ -87,7 +87,7 @@ final class PeriodicTasks {
     this.requests = requests;
     this.deferred =
         new MaintenanceTask(
-            "deferred messages", List.of(lanes::continueDeferred), settling, onFatal);
+            "deferred messages", List.of(lanes::continueDeferred), circuitBreaker, onFatal);
     this.tasks =
         new MaintenanceTask(
             "held messages and gaps",
@@ -98,7 +98,7 @@ final class PeriodicTasks {
                 this::parkOverdueGaps,
                 processing.pendingWrites()::flush,
                 this::countGroups),
-            settling,
+            circuitBreaker,
             onFatal);
   }
 
@@ -113,7 +113,7 @@ final class PeriodicTasks {
     requests.start();
     every(laneTimer, unlessPaused(deferred), Duration.ZERO, SECOND);
     every(laneTimer, () -> processing.watchdog().check(handlerLimits), SECOND, SECOND);
-    every(maintenance, unlessPaused(tasks), PAUSE, PAUSE);
+    every(maintenance, unlessPaused(tasks), MAINTENANCE_INTERVAL, MAINTENANCE_INTERVAL);
     every(recoveryTimer, recovery, POLL_INTERVAL, POLL_INTERVAL);
     purge.ifPresent(
         task -> every(maintenance, unlessPaused(task), PurgeTask.PAUSE, PurgeTask.PAUSE));
@@ -144,12 +144,15 @@ final class PeriodicTasks {
     };
   }
 
-  /** Returns the groups whose held messages have waited longest, as last seen. */
+  /** Returns the groups whose held messages have waited longest, as last read from the database. */
   List<SlowestHeld> slowestHeld() {
     return slowestHeld;
   }
 
-  /** Returns the numbers of blocked groups and messages, as last seen. */
+  /**
+   * Returns the counts of blocked groups, held messages and dead letters, as last read from the
+   * database.
+   */
   GroupCounts counts() {
     return counts;
   }
@@ -177,8 +180,9 @@ final class PeriodicTasks {
   }
 
   private static void every(
-      ScheduledExecutorService timer, Runnable task, Duration first, Duration pause) {
-    timer.scheduleWithFixedDelay(task, first.toMillis(), pause.toMillis(), TimeUnit.MILLISECONDS);
+      ScheduledExecutorService timer, Runnable task, Duration initialDelay, Duration pause) {
+    timer.scheduleWithFixedDelay(
+        task, initialDelay.toMillis(), pause.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   /**

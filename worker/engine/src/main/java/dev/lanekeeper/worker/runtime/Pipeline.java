@@ -30,8 +30,8 @@ public record Pipeline(
     Jdbi handlerJdbi) {
 
   /**
-   * Records the consumer's rules for identifying and ordering messages in the database, and creates
-   * the components.
+   * Creates the components. Also stores in the database the rules by which the consumer identifies
+   * and orders messages.
    */
   static Pipeline create(
       EngineContext context,

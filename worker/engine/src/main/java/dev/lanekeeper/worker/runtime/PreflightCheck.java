@@ -32,12 +32,12 @@ final class PreflightCheck {
    *
    * @throws ProgramException if the checks are enforced and one fails
    */
-  void pass(Supplier<Diagnosis> examination) {
+  void pass(Supplier<Diagnosis> checks) {
     switch (mode) {
       case OFF -> {}
-      case WARN -> warn(examination.get());
+      case WARN -> warn(checks.get());
       case ENFORCE -> {
-        Diagnosis diagnosis = examination.get();
+        Diagnosis diagnosis = checks.get();
         List<Finding> obstacles = diagnosis.obstacles();
         if (!obstacles.isEmpty()) {
           throw refusal(diagnosis, obstacles.size() - 1);

@@ -4,7 +4,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Optional;
 
-/** The host and version that a worker reports. */
+/** The host name and program version that a worker reports. */
 public final class ProcessInfo {
   private ProcessInfo() {}
 
@@ -16,7 +16,7 @@ public final class ProcessInfo {
   static String host() {
     try {
       return InetAddress.getLocalHost().getHostName();
-    } catch (UnknownHostException nameless) {
+    } catch (UnknownHostException unresolved) {
       return "unknown";
     }
   }

@@ -19,10 +19,12 @@ import org.slf4j.LoggerFactory;
 final class PurgeTask implements Runnable {
   private static final Logger log = LoggerFactory.getLogger(PurgeTask.class);
 
-  /** The pause between two batches, which leaves the database time for messages. */
+  /**
+   * The pause between two batches, so that the database has capacity left for processing messages.
+   */
   static final Duration PAUSE = Duration.ofMillis(100);
 
-  private static final Duration REST = Duration.ofMinutes(1);
+  private static final Duration IDLE_INTERVAL = Duration.ofMinutes(1);
 
   private final Purge purge;
   private final PurgeMetrics metrics;
@@ -35,18 +37,20 @@ final class PurgeTask implements Runnable {
 
   /**
    * @param nanoTime a monotonic clock, in nanoseconds
-   * @param outage the circuit breaker for database failures; nothing is deleted while it is open
+   * @param circuitBreaker the circuit breaker for database failures; nothing is deleted while it is
+   *     open
    */
   PurgeTask(
       Purge purge,
       PurgeMetrics metrics,
       LongSupplier nanoTime,
-      CircuitBreaker outage,
+      CircuitBreaker circuitBreaker,
       Consumer<Throwable> onFatal) {
     this.purge = purge;
     this.metrics = metrics;
     this.nanoTime = nanoTime;
-    this.batch = new MaintenanceTask("old rows", List.of(this::removeBatch), outage, onFatal);
+    this.batch =
+        new MaintenanceTask("old rows", List.of(this::removeBatch), circuitBreaker, onFatal);
     this.nextAt = nanoTime.getAsLong();
   }
 
@@ -55,7 +59,7 @@ final class PurgeTask implements Runnable {
     if (nanoTime.getAsLong() - nextAt < 0) {
       return;
     }
-    nextAt = nanoTime.getAsLong() + REST.toNanos();
+    nextAt = nanoTime.getAsLong() + IDLE_INTERVAL.toNanos();
     batch.run();
   }
 

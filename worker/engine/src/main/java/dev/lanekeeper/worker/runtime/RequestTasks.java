@@ -15,7 +15,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** Executes operators' requests and automatic redrives in a worker. Thread-safe. */
+/**
+ * Runs a worker's automatic redrives, and the requests that operators have stored in the database,
+ * such as redrives and replays. Thread-safe.
+ */
 final class RequestTasks {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
   private static final Duration REDRIVE_INTERVAL = Duration.ofSeconds(5);
@@ -27,7 +30,7 @@ final class RequestTasks {
   private final AtomicInteger runningTasks = new AtomicInteger();
 
   /**
-   * @param settling the tasks are skipped while this circuit breaker is open
+   * @param circuitBreaker the tasks are skipped while this circuit breaker is open
    */
   RequestTasks(
       Threads threads,
@@ -37,13 +40,13 @@ final class RequestTasks {
       List<Duration> redriveAfter,
       BooleanSupplier isPaused,
       GroupMetrics metrics,
-      CircuitBreaker settling,
+      CircuitBreaker circuitBreaker,
       Consumer<Throwable> onFatal) {
     this.timer = threads.scheduler("request-timer", 2);
     this.runner = new RequestRunner(database, consumerGroup, isPaused);
     this.polling =
         new MaintenanceTask(
-            "requests", List.of(() -> runner.poll(actions, onFatal)), settling, onFatal);
+            "requests", List.of(() -> runner.poll(actions, onFatal)), circuitBreaker, onFatal);
     AutomaticRedrives redrives =
         new AutomaticRedrives(database.jdbi(), consumerGroup, runner, actions, redriveAfter);
     List<Runnable> steps =
@@ -51,7 +54,7 @@ final class RequestTasks {
     this.redriving =
         redriveAfter.isEmpty()
             ? Optional.empty()
-            : Optional.of(new MaintenanceTask("parked groups", steps, settling, onFatal));
+            : Optional.of(new MaintenanceTask("parked groups", steps, circuitBreaker, onFatal));
   }
 
   void start() {
@@ -93,14 +96,15 @@ final class RequestTasks {
   }
 
   /**
-   * Stops each running request after its current message. Other workers continue the open requests.
+   * Stops each running request after its current message. Other workers continue the unfinished
+   * requests.
    */
   void stop() {
     runner.shutdown();
     timer.shutdown();
   }
 
-  /** Stops, and waits for the current messages. */
+  /** Stops the requests, and waits until their current messages are finished. */
   void close(Duration timeout) throws InterruptedException {
     long start = System.nanoTime();
     stop();

@@ -12,7 +12,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Creates and ends the executors of one worker. Their threads are daemons. Thread-safe. */
+/** Creates and shuts down the executors of one worker. Their threads are daemons. Thread-safe. */
 final class Threads {
   private final String prefix;
   private final List<ExecutorService> executors = new CopyOnWriteArrayList<>();

@@ -60,8 +60,8 @@ import java.util.function.Consumer;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
 
 /**
- * The composition root: puts the parts of a worker together by hand. Nothing runs before {@link
- * WorkerRuntime} starts it.
+ * Creates and wires the components of a worker. None of them runs until {@link WorkerRuntime}
+ * starts it.
  */
 final class WorkerParts {
 
@@ -336,7 +336,7 @@ final class WorkerParts {
    * Returns whether a circuit breaker is open while the consumer group is not paused. During a
    * pause, the database or the broker may be down on purpose.
    */
-  private boolean isOutage(CircuitBreaker side) {
-    return side.isOpen() && !pause.isPaused();
+  private boolean isOutage(CircuitBreaker breaker) {
+    return breaker.isOpen() && !pause.isPaused();
   }
 }

@@ -24,8 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts one worker once, and stops its parts in a safe order: readiness, receiving, lanes, client,
- * maintenance, threads. Thread-safe.
+ * Starts and stops one worker, which cannot be restarted. A stopping worker reports that it is not
+ * ready, stops receiving, finishes its running messages, disconnects from the broker, completes its
+ * maintenance, and ends its threads. Thread-safe.
  */
 public final class WorkerRuntime {
   private static final Logger log = LoggerFactory.getLogger(WorkerRuntime.class);
@@ -101,12 +102,16 @@ public final class WorkerRuntime {
   }
 
   private void checkLiveness() {
-    parts.lanes.lanes(); // Blocks if the lanes are deadlocked, so that the probe fails.
+    // This call blocks if the lane scheduler is deadlocked, which fails the liveness probe.
+    parts.lanes.lanes();
     parts.health.beat();
     parts.health.setNeedsRestart(parts.processing.watchdog().hasLostTooManyThreads());
   }
 
-  /** Stops in a new thread, because the stop waits for the thread that has failed. */
+  /**
+   * Reports a fatal error and stops the worker. Stopping needs a new thread, because it waits for
+   * the calling thread.
+   */
   private void fail(Throwable error) {
     if (failed.compareAndSet(false, true)) {
       try {
@@ -117,7 +122,10 @@ public final class WorkerRuntime {
     }
   }
 
-  /** Stops taking messages without waiting, and returns the deadline for the whole stop. */
+  /**
+   * Stops accepting messages, and returns the deadline for the whole shutdown. Does not wait for
+   * running messages.
+   */
   public synchronized Deadline beginStop() {
     if (stopDeadline == null) {
       stopDeadline = Deadline.after(drainTime.total(), System::nanoTime);
@@ -140,7 +148,7 @@ public final class WorkerRuntime {
     boolean interrupted = Thread.interrupted();
     try {
       drained = !started || drain(deadline);
-    } catch (InterruptedException hurried) {
+    } catch (InterruptedException interruption) {
       interrupted = true;
     } finally {
       parts.timer.shutdownNow();
@@ -162,7 +170,7 @@ public final class WorkerRuntime {
     return drained;
   }
 
-  /** Gives each step the remaining time, minus a reserve for the later steps. */
+  /** Runs the shutdown steps. Each gets the remaining time, minus a reserve for the later steps. */
   private boolean drain(Deadline deadline) throws InterruptedException {
     Duration half = drainTime.disconnectTimeout().dividedBy(2);
     Duration quarter = half.dividedBy(2);
@@ -180,7 +188,10 @@ public final class WorkerRuntime {
     return finished;
   }
 
-  /** Ends the threads, and removes the gauges, which would hide those of the next worker. */
+  /**
+   * Ends the threads, and removes the gauges, which would otherwise prevent a restarted consumer
+   * from registering its own.
+   */
   private void release(Deadline deadline) {
     if (!context.host().isDedicated()) {
       threads.close(deadline);
@@ -215,7 +226,7 @@ public final class WorkerRuntime {
     return parts.pause.isPaused() ? State.PAUSED : State.RECEIVING;
   }
 
-  /** Returns whether the worker has no work left, and has received nothing for this time. */
+  /** Returns whether the worker has no work left, and has received nothing for the given time. */
   public boolean isIdleFor(Duration time) {
     return parts.lanes.lanes() == 0
         && parts.receiver.isReceiving()
@@ -226,7 +237,7 @@ public final class WorkerRuntime {
         && parts.metrics.sinceDelivery() > time.toNanos();
   }
 
-  /** Returns the groups that have waited longest, in lanes or with held messages. */
+  /** Returns the groups whose messages have waited longest, in memory or in the database. */
   public HeadOfLine slowest() {
     return HeadOfLine.of(
         parts.lanes.slowest(HeadOfLine.MAX_GROUPS),

@@ -38,7 +38,7 @@ public final class DeliveryTrace {
   }
 
   /** Runs work with this trace as the thread's current context. */
-  @SuppressWarnings("try") // The scope is used through Context.current().
+  @SuppressWarnings("try") // The scope is never referenced; it only sets Context.current().
   public <T> T within(Supplier<T> work) {
     if (!spans.isEnabled()) {
       return work.get();
@@ -61,10 +61,10 @@ public final class DeliveryTrace {
   /**
    * Ends the settle span, whether or not the broker was reached.
    *
-   * @param settling the span from {@link #startSettleSpan}
-   * @param answer the result of the call to the broker
+   * @param span the span from {@link #startSettleSpan}
+   * @param result the result of the call to the broker
    */
-  public static void settled(Span settling, String answer) {
-    settling.setAttribute(ANSWER, answer).end();
+  public static void settled(Span span, String result) {
+    span.setAttribute(ANSWER, result).end();
   }
 }

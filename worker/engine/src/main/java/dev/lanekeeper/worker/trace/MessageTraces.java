@@ -38,7 +38,7 @@ public final class MessageTraces {
 
   /**
    * Records the receive span of a message. The span starts no earlier than the message was created,
-   * because a long poll may have waited for it.
+   * because a long-polling receive call may have begun before that.
    *
    * @param receiveStart the value of {@link #now} when the receive call began
    */
@@ -60,8 +60,8 @@ public final class MessageTraces {
   }
 
   /**
-   * Starts a processing span. Its parent is the current delivery, or, as for a held message, the
-   * context in the message's properties.
+   * Starts a processing span. Its parent is the thread's current span. If there is none, as for a
+   * held message, the parent is the trace context in the message's properties.
    */
   public Span process(RawMessage raw) {
     Context current = Context.current();

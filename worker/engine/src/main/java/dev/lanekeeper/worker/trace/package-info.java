@@ -1,4 +1,7 @@
-/** The trace of each delivered message: where it was received, processed and settled. */
+/**
+ * OpenTelemetry spans for receiving a message, processing it, and reporting its outcome to the
+ * broker.
+ */
 @NullMarked
 package dev.lanekeeper.worker.trace;
 

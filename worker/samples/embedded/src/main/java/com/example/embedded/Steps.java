@@ -9,7 +9,10 @@ import org.apache.rocketmq.client.apis.ClientConfiguration;
 import org.jdbi.v3.core.Handle;
 import org.postgresql.ds.PGSimpleDataSource;
 
-/** Stores each message of the topic "steps". The arguments are a JDBC URL and the proxy. */
+/**
+ * Stores each message of the topic "steps". The arguments are a JDBC URL and the address of the
+ * RocketMQ proxy.
+ */
 public final class Steps {
   public static void main(String[] arguments) {
     var database = new PGSimpleDataSource();

@@ -9,7 +9,7 @@ public final class MirrorProvider implements HandlerProvider {
 
   @Override
   public String name() {
-    return "mirror"; // --handler mirror
+    return "mirror"; // Selected with --handler mirror.
   }
 
   @Override
@@ -19,7 +19,7 @@ public final class MirrorProvider implements HandlerProvider {
 
   @Override
   public int apiVersion() {
-    return API_VERSION; // Always return this constant.
+    return API_VERSION; // Always return API_VERSION.
   }
 
   @Override

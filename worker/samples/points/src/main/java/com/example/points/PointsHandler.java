@@ -42,13 +42,19 @@ public final class PointsHandler implements MessageHandler, AutoCloseable {
 
   private final AtomicLong handled = new AtomicLong();
 
-  /** The worker rejects a purchase that was sent in the group of another customer. */
+  /**
+   * Returns the purchase's customer, so that the worker can reject a purchase that was sent in
+   * another customer's group.
+   */
   @Override
   public Optional<String> messageGroupOf(Message message) {
     return Optional.of(Purchase.read(message.body()).customer());
   }
 
-  /** The changes commit together with the worker's record of the message, or not at all. */
+  /**
+   * Updates the balance. The change commits together with the worker's record of the message, or
+   * not at all.
+   */
   @Override
   public Optional<String> handle(Message message, Handle handle) {
     Purchase purchase = Purchase.read(message.body());
@@ -78,7 +84,8 @@ public final class PointsHandler implements MessageHandler, AutoCloseable {
         .bind("points", points)
         .execute();
     handled.incrementAndGet();
-    return Optional.of(Long.toString(points)); // The worker stores the result for repeated().
+    // The worker stores this result, and passes it to repeated() if the message comes again.
+    return Optional.of(Long.toString(points));
   }
 
   /** Called when the worker stops, after its last message. */

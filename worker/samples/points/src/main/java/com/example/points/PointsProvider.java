@@ -9,7 +9,7 @@ public final class PointsProvider implements HandlerProvider {
 
   @Override
   public String name() {
-    return "points"; // --handler points
+    return "points"; // Selected with --handler points.
   }
 
   @Override
@@ -19,7 +19,7 @@ public final class PointsProvider implements HandlerProvider {
 
   @Override
   public int apiVersion() {
-    return API_VERSION; // Always return this constant.
+    return API_VERSION; // Always return API_VERSION.
   }
 
   @Override

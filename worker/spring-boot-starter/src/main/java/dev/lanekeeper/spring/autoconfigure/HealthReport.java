@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The engine's health, independent of the version of Spring Boot. Parked groups are only a detail,
- * because other groups continue. Immutable.
+ * The engine's health, independent of the version of Spring Boot. Parked groups appear in the
+ * details but do not affect the status, because other groups continue. Immutable.
  */
 record HealthReport(String status, Map<String, Object> details) {
   static HealthReport of(Lanekeeper engine) {

@@ -11,8 +11,8 @@ import org.springframework.util.ClassUtils;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Finds the application's mapper. Spring Boot 4 configures Jackson 3, and Spring Boot 3 configures
- * Jackson 2. Stateless.
+ * Creates a payload converter from the application's Jackson mapper. Spring Boot 4 configures
+ * Jackson 3, and Spring Boot 3 configures Jackson 2. Stateless.
  */
 final class JacksonConverters {
   private JacksonConverters() {}

@@ -53,8 +53,8 @@ public final class LanekeeperAutoConfiguration {
   }
 
   /**
-   * Creates the engine. Runs after the application's own migrations, because Flyway refuses to
-   * begin in a schema with tables.
+   * Creates the engine. Runs after the application's own migrations, because Flyway refuses to run
+   * its first migration in a schema that already has tables.
    */
   @Bean
   @ConditionalOnMissingBean
@@ -85,7 +85,8 @@ public final class LanekeeperAutoConfiguration {
     customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
 
     Lanekeeper engine = builder.build();
-    // Runners and web requests may use the outbox before the engine starts.
+    // Migrate now, because application runners and web requests may use the outbox before the
+    // engine starts.
     if (properties
         .find("migrate", Boolean.class)
         .orElseGet(() -> EmbeddedDatabaseConnection.isEmbedded(dataSource))) {

@@ -43,7 +43,10 @@ final class LanekeeperProperties {
           "relay-enabled",
           "relay-topics");
 
-  /** The settings with the value {@code off}, which YAML reads as {@code false}. */
+  /**
+   * The settings that accept the value {@code off}. YAML reads it as {@code false}, so it must be
+   * converted back.
+   */
   private static final Set<String> NAMES_WITH_OFF = Set.of("defer-after", "preflight");
 
   private static final ConfigurationPropertyName ROOT = ConfigurationPropertyName.of("lanekeeper");

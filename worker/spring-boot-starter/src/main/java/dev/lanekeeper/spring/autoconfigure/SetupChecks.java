@@ -80,7 +80,10 @@ final class SetupChecks {
             });
   }
 
-  /** Verifies that rocketmq-proto does not hide the client's own, shaded protocol classes. */
+  /**
+   * Verifies that the rocketmq-proto jar does not precede the RocketMQ client on the class path.
+   * The client needs its own shaded versions of the same classes.
+   */
   static void checkClassPath() {
     if (Resource.class.getSuperclass().getName().startsWith("com.google.protobuf.")) {
       throw new SetupException(
@@ -89,7 +92,7 @@ final class SetupChecks {
     }
   }
 
-  /** Loaded only if JPA is on the class path. */
+  /** The checks that use JPA types. This class is loaded only if JPA is on the class path. */
   private static final class Jpa {
     static boolean isOutsideTransaction(ApplicationContext context, DataSource dataSource) {
       return context.getBeanProvider(EntityManagerFactory.class).stream()

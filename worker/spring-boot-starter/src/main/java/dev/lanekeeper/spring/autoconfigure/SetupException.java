@@ -2,7 +2,9 @@ package dev.lanekeeper.spring.autoconfigure;
 
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
-/** A mistake in the application's beans or class path, which stops its start. */
+/**
+ * A mistake in the application's beans or class path, which prevents the application from starting.
+ */
 final class SetupException extends IllegalStateException {
   private static final long serialVersionUID = 1L;
 

@@ -61,7 +61,8 @@ final class SpringTransaction
     DefaultTransactionDefinition definition =
         new DefaultTransactionDefinition(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
     definition.setName("lanekeeper");
-    // With REPEATABLE READ, MySQL's gap locks make new message groups deadlock.
+    // With REPEATABLE READ, MySQL's gap locks cause deadlocks between transactions that insert new
+    // message groups.
     definition.setIsolationLevel(TransactionDefinition.ISOLATION_READ_COMMITTED);
     return definition;
   }
@@ -104,7 +105,8 @@ final class SpringTransaction
       manager.commit(status);
     } catch (RuntimeException | LinkageError | AssertionError failure) {
       if (!committed) {
-        // Throw the original failure. If the rollback fails too, Spring reports only that failure.
+        // Throw the original failure. If the rollback fails too, Spring reports only the rollback's
+        // failure.
         ReflectionUtils.rethrowException(Objects.requireNonNullElse(firstFailure, failure));
       }
       log.warn("an after-commit action failed; its transaction is committed", failure);
@@ -130,9 +132,10 @@ final class SpringTransaction
   }
 
   /**
-   * Records and wraps a failure of {@code beforeCommit}. Spring would take a {@link
-   * TransactionException} for a failed commit and skip the rollback. JPA then leaks the connection,
-   * and JDBC commits when it restores auto-commit.
+   * Returns a proxy that records an exception from {@code beforeCommit}, and wraps it in an {@link
+   * IllegalStateException}. Spring treats an unwrapped {@link TransactionException} as a failed
+   * commit and skips the rollback. JPA would then leak the connection, and JDBC would commit when
+   * auto-commit is restored.
    */
   private TransactionSynchronization guard(TransactionSynchronization target) {
     InvocationHandler handler =
