@@ -100,14 +100,17 @@ final class ConsoleCommand implements Callable<Integer> {
       throw new ProgramException(
           ExitCode.CONFIGURATION, "--public-url has to be http://HOST... or https://HOST...");
     }
-    Optional<Login> operators = login.login(publicUrl != null);
-    if (operators.isEmpty()) {
-      return run(database -> serve(database, operators, Optional.empty()));
+    Optional<Login> authentication = login.login(publicUrl != null);
+    if (authentication.isEmpty()) {
+      return run(database -> serve(database, authentication, Optional.empty()));
     }
     try (LocalHandler handler = new LocalHandler(spec, local, builtIn)) {
       return run(
           database ->
-              serve(database, operators, Optional.of(name -> newClient(handler, database, name))));
+              serve(
+                  database,
+                  authentication,
+                  Optional.of(name -> newClient(handler, database, name))));
     }
   }
 
@@ -118,8 +121,9 @@ final class ConsoleCommand implements Callable<Integer> {
   }
 
   /**
-   * Creates the client that submits a consumer group's redrives and replays. The handler options
-   * describe one consumer group, so they never apply to another.
+   * Creates the client that submits a consumer group's redrives and replays. The console runs its
+   * own handler only for the consumer group of {@code --group}, because the handler options may be
+   * wrong for the others.
    */
   private RequestClient newClient(LocalHandler handler, Database database, String consumerGroup) {
     if (consumerGroup.equals(session.consumerGroup())) {
@@ -140,7 +144,7 @@ final class ConsoleCommand implements Callable<Integer> {
 
   private Integer serve(
       Database database,
-      Optional<Login> operators,
+      Optional<Login> authentication,
       Optional<Function<String, RequestClient>> clients)
       throws InterruptedException {
     StopSignal stop = new StopSignal();
@@ -153,28 +157,31 @@ final class ConsoleCommand implements Callable<Integer> {
             port,
             Optional.ofNullable(publicUrl),
             hidesBodies,
-            operators);
+            authentication);
     try (Console console = new Console(settings, database, session.hints(spec), clients)) {
       spec.commandLine().getOut().println("console: " + console.url());
-      console.signInUrl().ifPresent(url -> printSignIn(url, operators));
+      console.signInUrl().ifPresent(url -> printSignIn(url, authentication));
       spec.commandLine().getOut().flush();
       while (!stop.await(1, TimeUnit.HOURS)) {
-        // Nothing to do: the server has threads of its own.
+        // Only wait for a stop signal. The web server runs in its own threads.
       }
-    } catch (IllegalStateException refused) {
+    } catch (IllegalStateException bindFailure) {
       throw new ProgramException(
           ExitCode.UNAVAILABLE,
           "cannot listen on " + host + ":" + port + "; choose another port with --http-port",
-          refused);
+          bindFailure);
     }
     return ExitCode.OK.code();
   }
 
-  /** Prints the sign-in link. Its token is in the fragment, which never reaches a proxy's log. */
-  private void printSignIn(String url, Optional<Login> operators) {
+  /**
+   * Prints the sign-in link. A generated token goes into the URL fragment, which browsers do not
+   * send, so that it stays out of proxy logs.
+   */
+  private void printSignIn(String url, Optional<Login> authentication) {
     String token =
         login.isTokenNew()
-            ? operators.flatMap(Login::token).map(secret -> "#" + secret).orElse("")
+            ? authentication.flatMap(Login::token).map(secret -> "#" + secret).orElse("")
             : "";
     spec.commandLine().getOut().println("sign in to make changes: " + url + token);
   }

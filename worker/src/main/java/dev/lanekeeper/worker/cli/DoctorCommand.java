@@ -95,8 +95,8 @@ final class DoctorCommand implements Callable<Integer> {
       case TABLE -> {
         brief(diagnosis).print(out, OutputFormat.TABLE);
         diagnosis.findings().stream()
-            .filter(found -> found.severity() != Severity.OK && !found.isConsequence())
-            .forEach(found -> explain(out, found));
+            .filter(finding -> finding.severity() != Severity.OK && !finding.isConsequence())
+            .forEach(finding -> explain(out, finding));
       }
     }
     return diagnosis.exitCode().code();
@@ -118,11 +118,11 @@ final class DoctorCommand implements Callable<Integer> {
     try (Handlers handlers =
         new Handlers(handling.builtIn(builtIn), handling.paths(), handling.names())) {
       return new Finding(HANDLERS, Severity.OK, handlers.description(), "", "");
-    } catch (ProgramException wrong) {
+    } catch (ProgramException failure) {
       return new Finding(
           HANDLERS,
           Severity.ERROR,
-          wrong.getMessage(),
+          failure.getMessage(),
           "a worker does not start without its handlers",
           "--handler, --handlers-path");
     }
@@ -132,7 +132,7 @@ final class DoctorCommand implements Callable<Integer> {
     Table table = new Table("result", "check", "found");
     diagnosis
         .findings()
-        .forEach(found -> table.row(found.severity().label(), found.check(), found.what()));
+        .forEach(finding -> table.row(finding.severity().label(), finding.check(), finding.what()));
     return table;
   }
 
@@ -141,20 +141,20 @@ final class DoctorCommand implements Callable<Integer> {
     diagnosis
         .findings()
         .forEach(
-            found ->
+            finding ->
                 table.row(
-                    found.severity().label(),
-                    found.check(),
-                    found.what(),
-                    found.why(),
-                    found.remedy()));
+                    finding.severity().label(),
+                    finding.check(),
+                    finding.what(),
+                    finding.why(),
+                    finding.remedy()));
     return table;
   }
 
-  private static void explain(PrintWriter out, Finding found) {
+  private static void explain(PrintWriter out, Finding finding) {
     out.println();
-    out.println(found.severity().label() + ": " + found.what());
-    out.println("  why:  " + found.why());
-    out.println("  fix:  " + found.remedy());
+    out.println(finding.severity().label() + ": " + finding.what());
+    out.println("  why:  " + finding.why());
+    out.println("  fix:  " + finding.remedy());
   }
 }

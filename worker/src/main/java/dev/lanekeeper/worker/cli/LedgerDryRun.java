@@ -17,9 +17,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The receipts of a ledger file, which identify each of its messages. They come from a dry run of
- * the producer-tool, which ensures that the ledger is read exactly as it was sent. Closing deletes
- * their temporary file.
+ * A dry run of the producer-tool, which lists the messages of a ledger file for {@code verify}.
+ * Using the producer-tool ensures that the ledger is parsed exactly as when it was sent. The list
+ * is a temporary file with one line (a receipt) per message, which {@link #close} deletes.
  */
 final class LedgerDryRun implements AutoCloseable {
   private static final String JAR = "producer-tool.jar";
@@ -49,7 +49,7 @@ final class LedgerDryRun implements AutoCloseable {
           "TYPE_FIELD");
 
   private final Path receipts;
-  private SkippedOrders leftOut = SkippedOrders.NONE;
+  private SkippedOrders skipped = SkippedOrders.NONE;
 
   private LedgerDryRun(Path receipts) {
     this.receipts = receipts;
@@ -58,9 +58,9 @@ final class LedgerDryRun implements AutoCloseable {
   /**
    * Runs the producer-tool and waits for it.
    *
-   * @param producerTool its jar; null to look beside this program's own
+   * @param producerTool the path of its jar, or null to look for it next to {@code worker.jar}
    * @param err receives the producer-tool's errors
-   * @throws ProgramException when it cannot be run, or refuses the ledger
+   * @throws ProgramException if the producer-tool cannot be run, or rejects the ledger
    */
   static LedgerDryRun of(List<Path> ledger, @Nullable Path producerTool, PrintWriter err)
       throws InterruptedException {
@@ -89,10 +89,10 @@ final class LedgerDryRun implements AutoCloseable {
     Path summary = Files.createTempFile("lanekeeper-dry-run", ".json");
     try {
       int code = exitCode(command, summary, err);
-      leftOut = SkippedOrders.of(Files.readAllBytes(summary));
+      skipped = SkippedOrders.of(Files.readAllBytes(summary));
       // With --on-error skip-order, the tool can exit with the code for invalid data and still
       // write the receipts of the remaining orders.
-      if (code != ExitCode.OK.code() && (code != ExitCode.DATA.code() || leftOut.isEmpty())) {
+      if (code != ExitCode.OK.code() && (code != ExitCode.DATA.code() || skipped.isEmpty())) {
         throw refused(code);
       }
     } finally {
@@ -115,8 +115,8 @@ final class LedgerDryRun implements AutoCloseable {
   }
 
   /**
-   * Returns whether a variable is only for the worker. The producer-tool would refuse the worker's
-   * {@code --config} file, and does not need its secrets.
+   * Returns whether an environment variable must be hidden from the producer-tool, which would
+   * reject the worker's {@code --config} file and does not need the worker's secrets.
    */
   static boolean isWorkerOnly(String variable) {
     return variable.startsWith(PREFIX)
@@ -134,12 +134,12 @@ final class LedgerDryRun implements AutoCloseable {
   }
 
   private static Path findProducerTool() {
-    Path own =
+    Path workerJar =
         Path.of(LedgerDryRun.class.getProtectionDomain().getCodeSource().getLocation().getPath())
             .toAbsolutePath();
     Optional<Path> jar =
         Stream.of(JAR, "../../producer-tool/target/" + JAR)
-            .map(place -> own.resolveSibling(place).normalize())
+            .map(path -> workerJar.resolveSibling(path).normalize())
             .filter(Files::exists)
             .findFirst();
     return jar.orElseThrow(
@@ -147,7 +147,10 @@ final class LedgerDryRun implements AutoCloseable {
             new ProgramException(
                 ExitCode.CONFIGURATION,
                 String.format(
-                    Locale.ROOT, "no %s next to %s; name it with --producer-tool JAR", JAR, own)));
+                    Locale.ROOT,
+                    "no %s next to %s; name it with --producer-tool JAR",
+                    JAR,
+                    workerJar)));
   }
 
   Path receipts() {
@@ -156,7 +159,7 @@ final class LedgerDryRun implements AutoCloseable {
 
   /** Returns the orders that the dry run skipped. */
   SkippedOrders leftOut() {
-    return leftOut;
+    return skipped;
   }
 
   @Override

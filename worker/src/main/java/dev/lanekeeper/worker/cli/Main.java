@@ -10,6 +10,8 @@ public final class Main {
   public static void main(String[] arguments) {
     System.exit(
         Program.ofThisProcess()
-            .run(asked -> WorkerCommand.line(new LedgerHandler(), asked), arguments));
+            .run(
+                commandArguments -> WorkerCommand.line(new LedgerHandler(), commandArguments),
+                arguments));
   }
 }

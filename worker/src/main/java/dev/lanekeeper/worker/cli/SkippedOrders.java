@@ -11,8 +11,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 
 /**
- * The orders that a replay with {@code --on-error skip-order} skips, and that {@code verify}
- * therefore does not compare. Immutable.
+ * The orders that the producer-tool skips with {@code --on-error skip-order}, and that {@code
+ * verify} therefore does not compare. Immutable.
  *
  * @param records the number of skipped records
  */
@@ -20,7 +20,7 @@ record SkippedOrders(long records, List<Order> orders) {
   static final SkippedOrders NONE = new SkippedOrders(0, List.of());
 
   /** The maximum number of orders in the text output. */
-  private static final int SHOWN = 20;
+  private static final int MAX_PRINTED_ORDERS = 20;
 
   SkippedOrders {
     orders = List.copyOf(orders);
@@ -29,12 +29,12 @@ record SkippedOrders(long records, List<Order> orders) {
   /** An order whose records are skipped, starting at a sequence number. Immutable. */
   record Order(String orderId, long from) {}
 
-  /** Reads the skipped orders from the JSON summary of a dry run. */
+  /** Reads the skipped orders from the JSON summary of the producer-tool's dry run. */
   static SkippedOrders of(byte[] summary) {
     JsonNode json;
     try {
       json = CanonicalJson.read(summary);
-    } catch (JacksonException none) { // The dry run ended without a summary.
+    } catch (JacksonException noSummary) { // The dry run ended without a summary.
       return NONE;
     }
     List<Order> orders = new ArrayList<>();
@@ -62,12 +62,13 @@ record SkippedOrders(long records, List<Order> orders) {
         CountText.of(records, "record"),
         CountText.of(orders.size(), "order"));
     orders.stream()
-        .limit(SHOWN)
+        .limit(MAX_PRINTED_ORDERS)
         .forEach(
             order ->
                 out.printf(Locale.ROOT, "  %s: from seq %d on%n", order.orderId(), order.from()));
-    if (orders.size() > SHOWN) {
-      out.printf(Locale.ROOT, "  … and %d more: --output json%n", orders.size() - SHOWN);
+    if (orders.size() > MAX_PRINTED_ORDERS) {
+      out.printf(
+          Locale.ROOT, "  … and %d more: --output json%n", orders.size() - MAX_PRINTED_ORDERS);
     }
   }
 

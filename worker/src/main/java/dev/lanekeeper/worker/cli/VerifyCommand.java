@@ -104,11 +104,11 @@ final class VerifyCommand implements Callable<Integer> {
     }
   }
 
-  private int verify(Path sent, SkippedOrders leftOut) throws Exception {
+  private int verify(Path sent, SkippedOrders skipped) throws Exception {
     try (ReceiptsFile file = ReceiptsFile.open(sent);
         VerifyReport report = VerifyReport.open(details)) {
       VerificationTotals totals = session.read(spec, database -> compare(database, file, report));
-      report.print(totals, leftOut, spec.commandLine().getOut(), output.format());
+      report.print(totals, skipped, spec.commandLine().getOut(), output.format());
       return (totals.isSuccessful() ? ExitCode.OK : ExitCode.DATA).code();
     }
   }

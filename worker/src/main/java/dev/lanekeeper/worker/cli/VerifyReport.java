@@ -21,17 +21,17 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The output of {@code verify}: a summary with the first findings, and a file with all. Not
- * thread-safe.
+ * The output of {@code verify}: a summary with the first discrepancies, and an optional file with
+ * all of them. Not thread-safe.
  */
 final class VerifyReport implements AutoCloseable {
-  /** The maximum number of findings in the summary. */
-  private static final int SHOWN = 20;
+  /** The maximum number of discrepancies in the summary. */
+  private static final int MAX_PRINTED_FINDINGS = 20;
 
   private final @Nullable Path path;
   private final Optional<BufferedWriter> details;
-  private final List<Finding> first = new ArrayList<>();
-  private long number;
+  private final List<Finding> firstFindings = new ArrayList<>();
+  private long findingCount;
 
   private VerifyReport(@Nullable Path path, Optional<BufferedWriter> details) {
     this.path = path;
@@ -41,7 +41,7 @@ final class VerifyReport implements AutoCloseable {
   /**
    * Opens a report.
    *
-   * @param details the file for all findings, or null
+   * @param details the file for all discrepancies, or null
    */
   static VerifyReport open(@Nullable Path details) {
     try {
@@ -54,9 +54,9 @@ final class VerifyReport implements AutoCloseable {
   }
 
   void take(Finding finding) {
-    number++;
-    if (first.size() < SHOWN) {
-      first.add(finding);
+    findingCount++;
+    if (firstFindings.size() < MAX_PRINTED_FINDINGS) {
+      firstFindings.add(finding);
     }
     if (details.isPresent()) {
       try {
@@ -70,19 +70,19 @@ final class VerifyReport implements AutoCloseable {
   /**
    * Prints the summary.
    *
-   * @param leftOut the orders that were neither sent nor compared
+   * @param skipped the orders that the producer-tool skipped, and that were therefore not compared
    */
   void print(
-      VerificationTotals totals, SkippedOrders leftOut, PrintWriter out, OutputFormat format) {
+      VerificationTotals totals, SkippedOrders skipped, PrintWriter out, OutputFormat format) {
     switch (format) {
       case TABLE -> {
         text(totals, out);
-        leftOut.print(out);
+        skipped.print(out);
       }
       case JSON -> {
         ObjectNode json = json(totals);
-        json.put("left_out", leftOut.records());
-        leftOut.addTo(json.putArray("left_out_orders"));
+        json.put("left_out", skipped.records());
+        skipped.addTo(json.putArray("left_out_orders"));
         out.println(json);
       }
     }
@@ -111,9 +111,10 @@ final class VerifyReport implements AutoCloseable {
         out.printf(Locale.ROOT, "%-13s %d%n", kind.words(), totals.of(kind));
       }
     }
-    first.forEach(finding -> out.println("  " + finding));
-    if (number > first.size()) {
-      out.printf(Locale.ROOT, "  … and %d more: --details FILE%n", number - first.size());
+    firstFindings.forEach(finding -> out.println("  " + finding));
+    if (findingCount > firstFindings.size()) {
+      out.printf(
+          Locale.ROOT, "  … and %d more: --details FILE%n", findingCount - firstFindings.size());
     }
   }
 
@@ -126,7 +127,7 @@ final class VerifyReport implements AutoCloseable {
       json.put(kind.label(), totals.of(kind));
     }
     ArrayNode list = json.putArray("first_findings");
-    first.forEach(finding -> list.add(finding.json()));
+    firstFindings.forEach(finding -> list.add(finding.json()));
     return json;
   }
 

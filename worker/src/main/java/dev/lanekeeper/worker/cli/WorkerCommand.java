@@ -38,8 +38,8 @@ public final class WorkerCommand implements Callable<Integer> {
   private WorkerCommand() {}
 
   /**
-   * Builds the worker's command line with the given handler as the built-in ledger handler; see
-   * {@link Subcommands#of}.
+   * Builds the worker's command line, with {@code ledger} as the built-in ledger handler. If the
+   * first argument names a subcommand, only that subcommand is built.
    */
   public static CommandLine line(MessageHandler ledger, String... arguments) {
     List<HandlerProvider> builtIn = List.of(new LedgerProvider(ledger));

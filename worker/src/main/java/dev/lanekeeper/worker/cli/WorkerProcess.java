@@ -29,8 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Hosts the engine in {@code worker.jar}, which creates the connection pool, handles termination
- * signals and serves the HTTP endpoints. Not reusable.
+ * Runs the engine in {@code worker.jar}: provides its database, handles termination signals and
+ * serves the monitoring endpoints. An instance can be run only once.
  */
 final class WorkerProcess implements Host {
   private static final Logger log = LoggerFactory.getLogger(WorkerProcess.class);
@@ -42,7 +42,7 @@ final class WorkerProcess implements Host {
   private final LifecycleOptions lifecycle;
   private final PrometheusMeterRegistry registry;
 
-  /** How a worker has ended. */
+  /** The exit code and statistics of a worker that has stopped. */
   record Result(ExitCode exitCode, Summary summary) {}
 
   WorkerProcess(Database database, String databaseFlags, LifecycleOptions lifecycle, Mode mode) {
@@ -72,13 +72,15 @@ final class WorkerProcess implements Host {
         server.ifPresent(EmbeddedServer::close);
       }
     } catch (LanekeeperException failure) {
-      throw failure.getCause() instanceof RuntimeException cause
-          ? cause
-          : failure; // Throw the cause, because the exit code is derived from it.
+      // Throw the cause, because the exit code is derived from it.
+      throw failure.getCause() instanceof RuntimeException cause ? cause : failure;
     }
   }
 
-  /** Keeps the port open until the database is closed, so that probes are answered to the end. */
+  /**
+   * Runs the engine and the monitoring endpoints. The endpoints close after the database, so that
+   * health probes are answered throughout the shutdown.
+   */
   private ExitCode serve(EngineRuntime engine, WorkerRuntime worker) throws InterruptedException {
     stopSignal.install();
     try (HttpEndpoints http =

@@ -1,4 +1,4 @@
-/** The commands, and the composition root. */
+/** The commands of {@code worker.jar}, which create and connect the worker's components. */
 @NullMarked
 package dev.lanekeeper.worker.cli;
 

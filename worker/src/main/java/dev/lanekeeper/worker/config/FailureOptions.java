@@ -9,7 +9,7 @@ import java.time.Duration;
 import picocli.CommandLine.Option;
 
 /**
- * Retries, and what happens to a message that cannot be processed; a picocli mixin. Not modified
+ * The options for retries and for messages that cannot be processed; a picocli mixin. Not modified
  * after parsing.
  */
 @SuppressWarnings("UnusedVariable") // OptionValues reads the options by reflection.

@@ -42,7 +42,7 @@ public final class HandlerOptions {
   /**
    * Validates the options of the HTTP handler, if it is selected.
    *
-   * @throws dev.lanekeeper.program.ProgramException when something is missing or wrong
+   * @throws dev.lanekeeper.program.ProgramException if an option is missing or invalid
    */
   public void check() {
     if (names.contains(HttpProvider.NAME)) {
@@ -50,7 +50,7 @@ public final class HandlerOptions {
     }
   }
 
-  /** Returns the handlers to be used, at least one. */
+  /** Returns the names of the selected handlers, at least one. */
   public List<String> names() {
     return List.copyOf(names);
   }

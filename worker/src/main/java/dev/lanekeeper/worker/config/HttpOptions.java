@@ -89,7 +89,7 @@ public final class HttpOptions {
   /**
    * Returns the validated settings.
    *
-   * @throws ProgramException when one is missing or wrong
+   * @throws ProgramException if an option is missing or invalid
    */
   HttpSettings settings() {
     require(

@@ -6,7 +6,10 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** How groups are kept from delaying each other; a picocli mixin. Not modified after parsing. */
+/**
+ * The options that keep message groups from delaying each other; a picocli mixin. Not modified
+ * after parsing.
+ */
 @SuppressWarnings("UnusedVariable") // OptionValues reads the options by reflection.
 @InSection(Section.PROCESSING)
 public final class LaneOptions {

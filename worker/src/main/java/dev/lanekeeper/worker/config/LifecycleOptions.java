@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** How the process starts and ends; a picocli mixin. Filled by picocli, then read. */
+/** The options for startup and shutdown; a picocli mixin. Not modified after parsing. */
 @SuppressWarnings("UnusedVariable") // OptionValues reads the options by reflection.
 @InSection(Section.PROCESS)
 public final class LifecycleOptions {

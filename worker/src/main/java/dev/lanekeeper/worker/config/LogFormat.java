@@ -1,9 +1,9 @@
 package dev.lanekeeper.worker.config;
 
-/** How the log is written. */
+/** The format of the log. */
 public enum LogFormat {
-  /** For a terminal. */
+  /** Plain text, for people. */
   PLAIN,
-  /** One JSON object a line, for machines. */
+  /** One JSON object per line, for log collectors. */
   JSON
 }

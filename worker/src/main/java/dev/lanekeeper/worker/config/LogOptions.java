@@ -4,7 +4,7 @@ import dev.lanekeeper.program.help.InSection;
 import dev.lanekeeper.program.help.Section;
 import picocli.CommandLine.Option;
 
-/** How the log is written; a picocli mixin. Not modified after parsing. */
+/** The logging options; a picocli mixin. Not modified after parsing. */
 @InSection(Section.MONITORING)
 public final class LogOptions {
   @Option(

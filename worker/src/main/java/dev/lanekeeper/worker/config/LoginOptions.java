@@ -48,9 +48,9 @@ public final class LoginOptions {
   }
 
   /**
-   * Returns how operators sign in; empty if the console only reads.
+   * Returns how operators sign in; empty if the console is read-only.
    *
-   * @throws ProgramException when the options do not fit together
+   * @throws ProgramException if the options are invalid or contradict each other
    */
   public Optional<Login> login(boolean hasPublicUrl) {
     if (!allowsChanges) {
@@ -83,8 +83,8 @@ public final class LoginOptions {
     return token;
   }
 
-  private static void require(boolean holds, String explanation) {
-    if (!holds) {
+  private static void require(boolean condition, String explanation) {
+    if (!condition) {
       throw new ProgramException(ExitCode.CONFIGURATION, explanation);
     }
   }

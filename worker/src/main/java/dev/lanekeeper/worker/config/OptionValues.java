@@ -13,8 +13,8 @@ public final class OptionValues {
   private OptionValues() {}
 
   /**
-   * Returns the settings of a command or a mixin. Omits defaults, so that the key and sequence
-   * settings that workers have recorded in the database can take their place.
+   * Returns the settings of a command or a mixin. Omits options that were not set, so that their
+   * defaults do not override the settings that workers have recorded in the database.
    */
   public static ConsumerSettings of(CommandSpec spec) {
     Map<EngineSetting, String> values = new EnumMap<>(EngineSetting.class);

@@ -15,10 +15,10 @@ import picocli.CommandLine.TypeConversionException;
  * 2026-05-02T14:30Z}. Without an offset it is in the machine's time zone. Immutable.
  */
 public final class PointInTime {
-  private final Temporal written;
+  private final Temporal parsed;
 
-  private PointInTime(Temporal written) {
-    this.written = written;
+  private PointInTime(Temporal parsed) {
+    this.parsed = parsed;
   }
 
   /** Parses the value of an option. */
@@ -42,23 +42,23 @@ public final class PointInTime {
   /** Returns the instant. A time without a date means its next occurrence. */
   public Instant after(ZonedDateTime now) {
     ZonedDateTime time = on(now);
-    return (written instanceof LocalTime && time.isBefore(now) ? time.plusDays(1) : time)
+    return (parsed instanceof LocalTime && time.isBefore(now) ? time.plusDays(1) : time)
         .toInstant();
   }
 
   /** Returns the instant. A time without a date means its previous occurrence. */
   public Instant before(ZonedDateTime now) {
     ZonedDateTime time = on(now);
-    return (written instanceof LocalTime && time.isAfter(now) ? time.minusDays(1) : time)
+    return (parsed instanceof LocalTime && time.isAfter(now) ? time.minusDays(1) : time)
         .toInstant();
   }
 
   private ZonedDateTime on(ZonedDateTime now) {
-    if (written instanceof LocalTime time) {
+    if (parsed instanceof LocalTime time) {
       return now.toLocalDate().atTime(time).atZone(now.getZone());
     }
-    return written instanceof LocalDateTime local
+    return parsed instanceof LocalDateTime local
         ? local.atZone(now.getZone())
-        : ((OffsetDateTime) written).toZonedDateTime();
+        : ((OffsetDateTime) parsed).toZonedDateTime();
   }
 }

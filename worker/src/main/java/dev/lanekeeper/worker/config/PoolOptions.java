@@ -5,7 +5,7 @@ import dev.lanekeeper.program.help.Section;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** How many database connections a worker has; a picocli mixin. Filled by picocli, then read. */
+/** The options of the database connection pool; a picocli mixin. Not modified after parsing. */
 @SuppressWarnings("UnusedVariable") // OptionValues reads the options by reflection.
 @InSection(Section.DATABASE)
 public final class PoolOptions {

@@ -12,7 +12,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** How messages are processed; a picocli mixin. Not modified after parsing. */
+/** The options for processing messages; a picocli mixin. Not modified after parsing. */
 @SuppressWarnings("UnusedVariable") // OptionValues reads the options by reflection.
 @InSection(Section.PROCESSING)
 public final class ProcessOptions {
@@ -49,7 +49,7 @@ public final class ProcessOptions {
   /**
    * Returns the validated settings of these options.
    *
-   * @throws ProgramException if one is invalid
+   * @throws ProgramException if an option is invalid
    */
   public ConsumerSettings settings() {
     ConsumerSettings settings = OptionValues.of(spec);

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;
 
-/** When parked groups are redriven without an operator; a picocli mixin. */
+/** The options for redriving parked groups automatically; a picocli mixin. */
 @SuppressWarnings("UnusedVariable") // OptionValues reads the options by reflection.
 @InSection(Section.FAILURES)
 final class RedriveOptions {

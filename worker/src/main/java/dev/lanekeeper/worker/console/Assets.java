@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.zip.CRC32;
 
 /**
- * The style sheet and the scripts. Browsers keep them until their content changes. Immutable and
- * thread-safe.
+ * The console's style sheet and scripts. Each URL contains a checksum of the content, so browsers
+ * can cache the files indefinitely. Immutable and thread-safe.
  */
 final class Assets {
   private static final String HTMX = "/META-INF/resources/webjars/htmx.org/2.0.8/dist/htmx.min.js";

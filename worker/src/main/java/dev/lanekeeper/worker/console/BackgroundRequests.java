@@ -46,14 +46,15 @@ final class BackgroundRequests implements AutoCloseable {
   Future<Optional<ItemResult>> submit(Request request, List<RequestItem> items) {
     try {
       RequestClient.Submission submission = client.submit(request, items);
-      return executor.submit(() -> follow(request, submission));
+      return executor.submit(() -> awaitLastResult(request, submission));
     } catch (ProgramException refusal) {
       throw new NotPossibleException(String.valueOf(refusal.getMessage()));
     }
   }
 
   /**
-   * Submits a request for one item. Returns its result, or empty if it continues after the timeout.
+   * Submits a request for one item and waits for its result. Returns empty if the request is still
+   * running after the timeout.
    *
    * @throws NotPossibleException if the request could not be executed
    */
@@ -75,8 +76,8 @@ final class BackgroundRequests implements AutoCloseable {
     }
   }
 
-  private static Optional<ItemResult> follow(Request request, RequestClient.Submission submission)
-      throws InterruptedException {
+  private static Optional<ItemResult> awaitLastResult(
+      Request request, RequestClient.Submission submission) throws InterruptedException {
     AtomicReference<@Nullable ItemResult> last = new AtomicReference<>();
     try {
       submission.await(last::set);

@@ -30,7 +30,7 @@ final class Changes {
     String make(Form form);
   }
 
-  /** An action that leads to a new page. */
+  /** A form action after which the browser is redirected to a different page. */
   interface PageAction {
     /**
      * Executes the action.
@@ -44,14 +44,14 @@ final class Changes {
   Handler handler(Change change) {
     return request -> {
       Form form = form(request);
-      answer(
+      runAndRedirect(
           request,
           form,
           () -> {
             visitors.answer(
                 request, new FormResult(Links.here(request), true, change.make(form), Map.of()));
-            // Redirect to the page in the field "next" if the form has one, because the change may
-            // have removed the item that the form's own page shows.
+            // A form's "next" field overrides the redirect back to the form's page. That page may
+            // no longer exist, for example after its dead letter was replayed.
             return Links.page(form.text(form.text("next").isEmpty() ? "page" : "next"));
           });
     };
@@ -60,7 +60,7 @@ final class Changes {
   Handler pageAction(PageAction pageAction) {
     return request -> {
       Form form = form(request);
-      answer(request, form, () -> pageAction.open(form));
+      runAndRedirect(request, form, () -> pageAction.open(form));
     };
   }
 
@@ -71,9 +71,9 @@ final class Changes {
   /**
    * Redirects to the page that the action returns, or back to the form if the action is refused.
    */
-  private void answer(Context request, Form form, Supplier<String> work) {
+  private void runAndRedirect(Context request, Form form, Supplier<String> action) {
     try {
-      request.redirect(work.get(), HttpStatus.SEE_OTHER);
+      request.redirect(action.get(), HttpStatus.SEE_OTHER);
     } catch (NotPossibleException refusal) {
       visitors.answer(
           request,

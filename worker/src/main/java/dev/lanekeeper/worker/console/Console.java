@@ -21,7 +21,7 @@ import org.jdbi.v3.core.JdbiException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The web server with all pages. Thread-safe. */
+/** The web server of the console. Thread-safe. */
 public final class Console implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(Console.class);
 
@@ -44,7 +44,7 @@ public final class Console implements AutoCloseable {
   /**
    * Starts the server.
    *
-   * @param commands builds the commands that pages suggest
+   * @param commands builds the shell commands that pages suggest to operators
    * @param clients creates the client that submits the redrives and replays of a consumer group;
    *     empty if the console is read-only. The console closes the clients
    * @throws IllegalStateException if the address cannot be bound
@@ -78,9 +78,9 @@ public final class Console implements AutoCloseable {
     this.server = Javalin.create(this::configure);
     try {
       server.start(settings.host(), settings.port());
-    } catch (JavalinBindException refused) {
+    } catch (JavalinBindException bindFailure) {
       queries.shutdownNow();
-      throw new IllegalStateException(refused.getMessage(), refused);
+      throw new IllegalStateException(bindFailure.getMessage(), bindFailure);
     }
   }
 
@@ -106,7 +106,7 @@ public final class Console implements AutoCloseable {
     config.jetty.modifyHttpConfiguration(http -> http.setSendServerVersion(false));
     config.jetty.modifyServletContextHandler(context -> Visitors.protect(context, settings));
     config.routes.before(guard::check);
-    // A proxy may forward the path with or without its prefix.
+    // A reverse proxy may keep or strip the path prefix of the public URL, so serve both forms.
     Set<String> prefixes = new LinkedHashSet<>();
 
     settings.publicUrl().ifPresent(url -> prefixes.add(url.getPath().replaceFirst("/+$", "")));

@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param host the address to listen on
  * @param port the port, or 0 for any free one
  * @param publicUrl the URL at which a proxy serves the console
- * @param hidesBodies whether pages omit payloads, results and responses
+ * @param hidesBodies whether message payloads, handler results and HTTP response bodies are hidden
  * @param login how operators authenticate; empty if the console is read-only
  */
 public record ConsoleSettings(

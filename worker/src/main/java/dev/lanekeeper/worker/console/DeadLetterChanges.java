@@ -20,7 +20,7 @@ final class DeadLetterChanges {
   private final Optional<BackgroundRequests> background;
 
   /**
-   * @param background submits the replays; empty if the console cannot do that
+   * @param background submits the replays; empty if replays are unavailable
    */
   DeadLetterChanges(Jdbi jdbi, Optional<BackgroundRequests> background) {
     this.letters = new DeadLetters(jdbi);

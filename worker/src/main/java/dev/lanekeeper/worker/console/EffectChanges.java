@@ -9,8 +9,8 @@ import java.util.Optional;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * Handles the form in which an operator states whether a handler's call to another service, whose
- * outcome was unknown, took effect. Thread-safe.
+ * Handles the form in which an operator records whether a handler's call to another service took
+ * effect, if its outcome is unknown. Thread-safe.
  */
 final class EffectChanges {
   private final String consumerGroup;

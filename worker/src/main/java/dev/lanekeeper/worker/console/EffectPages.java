@@ -22,14 +22,14 @@ final class EffectPages {
 
   private final Pages pages;
   private final EffectReport effects;
-  private final EffectOperations messages;
+  private final EffectOperations operations;
   private final CommandHints commands;
   private final boolean hidesBodies;
 
   EffectPages(Pages pages, Jdbi jdbi, CommandHints commands, boolean hidesBodies) {
     this.pages = pages;
     this.effects = new EffectReport(jdbi);
-    this.messages = new EffectOperations(jdbi);
+    this.operations = new EffectOperations(jdbi);
     this.commands = commands;
     this.hidesBodies = hidesBodies;
   }
@@ -51,7 +51,7 @@ final class EffectPages {
   void show(Context request) {
     EffectReport.Effect effect =
         effects.find(pages.consumerGroup(), GroupPage.parameter(request, "key"));
-    Optional<HeldMessage> message = messages.messageOf(effect);
+    Optional<HeldMessage> message = operations.messageOf(effect);
     boolean mayCallAgain = effects.mayCallAgain(effect);
     pages.show(
         request,

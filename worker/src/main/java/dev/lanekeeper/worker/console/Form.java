@@ -61,13 +61,13 @@ final class Form {
     return new GroupKey(consumerGroup, required("topic"), required("name"));
   }
 
-  /** Returns the operator of an action whose reason is optional. */
+  /** Returns the operator's name and reason, for an action whose reason is optional. */
   Operator operator() {
     return Operator.of(author, text("reason"));
   }
 
   /**
-   * Returns the operator of an action that requires a reason.
+   * Returns the operator's name and reason, for an action that requires a reason.
    *
    * @throws NotPossibleException if the reason is missing
    */

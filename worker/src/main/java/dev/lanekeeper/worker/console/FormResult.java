@@ -8,11 +8,14 @@ import java.util.Map;
  * @param route the route that received the form
  * @param isDone whether the change was made
  * @param text a description of the change, or the reason for refusing it
- * @param typed the values of a refused form, which is filled with them again
+ * @param typed the user's input if the change was refused, used to refill the form
  */
 public record FormResult(String route, boolean isDone, String text, Map<String, String> typed) {
 
-  /** Returns the error of the form with this route, or an empty string. */
+  /**
+   * Returns the error message if the form with the given route was refused, or else an empty
+   * string.
+   */
   String problemOf(String form) {
     return !isDone && route.equals(form) ? text : "";
   }

@@ -8,11 +8,11 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The data of the layout that all pages share. Immutable.
+ * The data for the page layout that all console pages share. Immutable.
  *
- * @param now the database's time
+ * @param now the current time according to the database
  * @param scope the page's consumer group; empty for a page about all consumer groups
- * @param hidesBodies whether payloads, results and responses are omitted
+ * @param hidesBodies whether message payloads, handler results and HTTP response bodies are hidden
  */
 public record Frame(
     String title,
@@ -25,7 +25,7 @@ public record Frame(
   /**
    * The consumer group of a page. Immutable.
    *
-   * @param section the current entry of the navigation
+   * @param section the selected entry of the navigation menu
    * @param redrive the unfinished redrive of several groups, if any
    */
   public record Scope(
@@ -34,7 +34,7 @@ public record Frame(
       Optional<ConsumerPause> pause,
       Optional<RequestProgress> redrive) {}
 
-  /** The entries of the navigation. */
+  /** The entries of the navigation menu. */
   public enum Section {
     OVERVIEW("Overview", "./"),
     GROUPS("Groups", "groups"),
@@ -74,8 +74,8 @@ public record Frame(
   }
 
   /**
-   * Formats a text that may contain an error message. Ids in the text are made readable. If the
-   * console hides bodies, a quoted response of an HTTP endpoint is removed.
+   * Formats a text that may contain an error message. Decodes percent-encoded non-ASCII characters,
+   * as in event ids. If bodies are hidden, removes any HTTP response body that the text quotes.
    */
   public String error(String text) {
     return IdText.readable(hidesBodies ? ErrorText.withoutResponse(text) : text);
@@ -91,7 +91,7 @@ public record Frame(
     return hidesBodies ? Optional.empty() : Optional.of(PayloadText.of(body));
   }
 
-  /** Formats the stored result of a handler or a call. */
+  /** Formats the stored result of a handler, or of its call to another service. */
   public String result(String result) {
     return hidesBodies ? "Results are hidden here." : result;
   }

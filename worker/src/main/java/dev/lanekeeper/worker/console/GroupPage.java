@@ -59,7 +59,10 @@ final class GroupPage {
     pages.show(request, "group", pages.frame(request, key.name(), Frame.Section.GROUPS), values);
   }
 
-  /** Returns the available commands that the advice does not include. */
+  /**
+   * Returns the shell commands that apply to the group, except those that the advice already
+   * suggests.
+   */
   private List<ShellCommand> otherCommands(GroupReport.Group group, Advice advice) {
     Stream<String> names =
         switch (group.state()) {

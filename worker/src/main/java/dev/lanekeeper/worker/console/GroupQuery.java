@@ -16,11 +16,11 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The unparsed fields of the group search. Each may be empty. Immutable.
+ * The unparsed fields of the search form for message groups. Each may be empty. Immutable.
  *
  * @param after the paging cursor of a search by error: only groups that became blocked (waiting,
  *     parked or paused) after this time are searched
- * @param isLong whether the page uses the higher row limit
+ * @param isLong whether the user has asked for more rows than the default
  */
 public record GroupQuery(
     String name,
@@ -47,7 +47,7 @@ public record GroupQuery(
         text.apply("show").equals("more"));
   }
 
-  /** Returns the address of the same search with more rows. */
+  /** Returns the URL of the same search with more rows. */
   public String more() {
     return address() + "&after=" + Links.encoded(after) + "&show=more";
   }
@@ -77,10 +77,10 @@ public record GroupQuery(
   BlockedSearch.Filter filter() {
     return new BlockedSearch.Filter(
         states(),
-        given(reason),
-        given(error),
-        given(age).map(GroupQuery::duration),
-        given(name),
+        nonEmpty(reason),
+        nonEmpty(error),
+        nonEmpty(age).map(GroupQuery::duration),
+        nonEmpty(name),
         Optional.empty());
   }
 
@@ -120,7 +120,7 @@ public record GroupQuery(
     }
   }
 
-  private static Optional<String> given(String text) {
+  private static Optional<String> nonEmpty(String text) {
     return text.isEmpty() ? Optional.empty() : Optional.of(text);
   }
 }

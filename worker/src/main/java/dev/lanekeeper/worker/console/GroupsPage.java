@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jdbi.v3.core.Jdbi;
 
-/** Renders the group search. All filters are part of the URL. Thread-safe. */
+/** Renders the search page for message groups. All filters are part of the URL. Thread-safe. */
 final class GroupsPage {
   private static final int DEFAULT_ROWS = 50;
   private static final int MAX_ROWS = 1000;

@@ -18,10 +18,10 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds the URLs of pages. They are relative, so they work under any path prefix of a proxy, and
- * stay within their consumer group. Immutable.
+ * Builds the URLs of pages. The URLs are relative, so they work under any path prefix of a reverse
+ * proxy, and lead to pages of the current consumer group. Immutable.
  *
- * @param root the relative URL of the top level
+ * @param root the URL of the console's root, relative to the current page
  * @param showsAll whether the console shows all consumer groups
  */
 public record Links(String css, String script, String htmx, String root, boolean showsAll) {
@@ -39,8 +39,7 @@ public record Links(String css, String script, String htmx, String root, boolean
   }
 
   /**
-   * Returns the URL of the overview of a consumer group, to which the URL of another page can be
-   * appended.
+   * Returns the URL of a consumer group's overview, which is also the base URL of its other pages.
    */
   public String consumer(String consumerGroup) {
     return showsAll ? root + consumerPath(consumerGroup) : OVERVIEW;
@@ -51,8 +50,8 @@ public record Links(String css, String script, String htmx, String root, boolean
   }
 
   /**
-   * Returns the URL of the banner that shows whether the workers are paused. Its form leads back to
-   * the current page.
+   * Returns the URL of the banner that shows whether the workers are paused. The URL names the
+   * current page, to which the banner's form redirects.
    */
   public static String banner(Visitor visitor) {
     return "banner?page=" + encoded(visitor.page());
@@ -73,7 +72,7 @@ public record Links(String css, String script, String htmx, String root, boolean
     return "group?topic=" + encoded(key.topic()) + "&name=" + encoded(key.name());
   }
 
-  /** Returns the URL of the sign-in page, which leads back to the current page. */
+  /** Returns the URL of the sign-in page, which redirects to the current page afterwards. */
   public static String signIn(Visitor visitor) {
     return SignInPage.ROUTE + "?page=" + encoded(visitor.page());
   }
@@ -103,12 +102,12 @@ public record Links(String css, String script, String htmx, String root, boolean
         + encoded(key.name() + "/" + position);
   }
 
-  /** Returns the URL of the page for one effect outside the database. */
+  /** Returns the URL of the page for one effect: a handler's call to another service. */
   public static String effect(EffectReport.Effect effect) {
     return "effect?key=" + encoded(effect.idempotencyKey());
   }
 
-  /** Returns the URL of the page for the effect that a held message has outside the database. */
+  /** Returns the URL of the page for the effect of a held message. */
   public static String effect(GroupKey group, HeldMessage message) {
     return "effect?key="
         + new EffectKey(group.consumerGroup(), message.dedupKey()).idempotencyKey();
@@ -134,8 +133,8 @@ public record Links(String css, String script, String htmx, String root, boolean
   /**
    * Validates a redirect target. Returns the overview if the target is not a page of this console.
    */
-  static String page(@Nullable String named) {
-    return named != null && PAGE.matcher(named).matches() ? named : OVERVIEW;
+  static String page(@Nullable String target) {
+    return target != null && PAGE.matcher(target).matches() ? target : OVERVIEW;
   }
 
   static String encoded(String text) {

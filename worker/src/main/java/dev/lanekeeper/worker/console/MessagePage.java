@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.jdbi.v3.core.Jdbi;
 
-/** Renders all stored copies of one event. Thread-safe. */
+/** Renders all stored messages that have a given dedup key. Thread-safe. */
 final class MessagePage {
   private final Pages pages;
   private final MessageSearch search;

@@ -6,7 +6,9 @@ import java.util.List;
 
 /** A message with its content, as pages show it. Immutable. */
 public record MessageView(FoundMessage message, FoundMessage.Content content) {
-  /** Reads the content of messages, and leaves out those that were removed after the search. */
+  /**
+   * Loads the content of the given search results, and omits messages that have since been deleted.
+   */
   static List<MessageView> read(MessageSearch search, List<FoundMessage> messages) {
     return messages.stream()
         .flatMap(

@@ -46,9 +46,9 @@ final class OverviewPage {
   void show(Context request) {
     Frame frame = pages.frame(request, "Overview", Frame.Section.OVERVIEW);
     ConsumerStatus status = consumers.status(pages.consumerGroup());
-    GroupCounts counted = counts.get();
+    GroupCounts groupCounts = counts.get();
     RecentActivity recent = activity.get();
-    List<BlockedGroups.Cause> stuck = causes.get();
+    List<BlockedGroups.Cause> blockingCauses = causes.get();
     pages.show(
         request,
         "overview",
@@ -57,7 +57,7 @@ final class OverviewPage {
             "status",
             status,
             "counts",
-            counted,
+            groupCounts,
             "others",
             othersWithProblems(),
             "applied",
@@ -65,9 +65,9 @@ final class OverviewPage {
             "failed",
             BarChart.of(recent.until(), recent.failed()),
             "causes",
-            stuck.stream().limit(MAX_CAUSES).toList(),
+            blockingCauses.stream().limit(MAX_CAUSES).toList(),
             "moreCauses",
-            Math.max(0, stuck.size() - MAX_CAUSES)));
+            Math.max(0, blockingCauses.size() - MAX_CAUSES)));
   }
 
   private List<ConsumerStatus> othersWithProblems() {

@@ -56,7 +56,7 @@ final class Pages {
         .findFirst();
   }
 
-  /** Reads the current data of the layout. */
+  /** Reads the data for the shared page layout, such as whether the workers are paused. */
   Frame frame(Context request, String title, Frame.Section section) {
     Optional<RequestProgress> redrive = bulkRedrive();
     return jdbi.withHandle(
@@ -76,8 +76,8 @@ final class Pages {
   }
 
   /**
-   * Renders only the banner that shows whether the workers are paused, for pages whose content does
-   * not refresh.
+   * Renders only the banner that shows whether the workers are paused, so that a page can update
+   * the banner without reloading its content.
    */
   void showBanner(Context request) {
     show(request, "banner", frame(request, "", Frame.Section.OVERVIEW), Map.of());

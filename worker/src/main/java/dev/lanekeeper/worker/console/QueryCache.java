@@ -12,20 +12,23 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches the result of a slow query. A caller triggers a refresh, but only one runs at a time, and
- * refreshes take at most a tenth of the time. Callers wait briefly for a refresh and then get the
- * previous result. After an idle period that result is too old, and callers wait for the new one.
- * Thread-safe.
+ * Caches the result of a slow query. Reading the cache starts a background refresh, unless one is
+ * running or the query would then run more than 10% of the time. A caller waits briefly for the
+ * refresh, and otherwise gets the previous result. If the cache has been unused for a while, that
+ * result is outdated, and the caller waits until the refresh ends. Thread-safe.
  */
 final class QueryCache<T> {
-  /** The wait is short, because a page reads several caches in sequence. */
+  /**
+   * How long a caller waits for a refresh. It is short, because a page reads several caches in
+   * sequence.
+   */
   private static final long REFRESH_WAIT_MILLIS = 30;
 
   private static final int IDLE_TO_QUERY_RATIO = 9;
 
   /**
-   * The idle period after which a result is too old. It is longer than the five seconds between the
-   * refreshes of an open page.
+   * How long the cache may be unused before its result is outdated. This exceeds the five-second
+   * interval at which an open page polls the console.
    */
   private static final Duration MAX_IDLE_TIME = Duration.ofSeconds(15);
 
@@ -100,7 +103,8 @@ final class QueryCache<T> {
     } finally {
       synchronized (this) {
         long end = nanoTime.getAsLong();
-        // The first query also loads classes and connects, so its duration is ignored.
+        // The first query is slowed by class loading and connecting, so its duration does not delay
+        // the next refresh.
         nextRefreshAt = isFirst ? end : end + IDLE_TO_QUERY_RATIO * (end - start);
         running = null;
       }

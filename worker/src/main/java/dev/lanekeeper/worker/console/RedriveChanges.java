@@ -29,10 +29,7 @@ final class RedriveChanges {
     this.background = background;
   }
 
-  /**
-   * Starts the redrive of a plan (a stored selection of parked groups), and returns the page that
-   * shows its progress.
-   */
+  /** Starts the redrive of previously selected groups, and returns the URL of its progress page. */
   synchronized String start(Form form) {
     Request.Limits limits =
         new Request.Limits(
@@ -72,7 +69,7 @@ final class RedriveChanges {
     String text = form.text(field).strip();
     try {
       return text.isEmpty() ? Optional.empty() : Optional.of(parser.apply(text));
-    } catch (NumberFormatException wrong) {
+    } catch (NumberFormatException malformed) {
       throw new NotPossibleException(name + " is \"" + text + "\", which is not a number.");
     }
   }
@@ -82,7 +79,7 @@ final class RedriveChanges {
     return "The redrive stops after the current message.";
   }
 
-  /** Redrives one group without showing a plan first. */
+  /** Redrives one group immediately, without a confirmation page. */
   String redriveOne(Form form) {
     GroupKey key = form.group();
     BlockedGroup group =

@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * The progress of a redrive, as its page shows it. Immutable.
  *
- * @param failures the first groups that were tried and are still parked
+ * @param failures the groups whose redrive failed, up to a limit
  */
 public record RedriveView(RequestProgress progress, List<ItemResult> failures) {
   public boolean isRunning() {

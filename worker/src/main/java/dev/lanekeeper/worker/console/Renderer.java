@@ -12,7 +12,7 @@ import java.util.Optional;
 /** Renders templates, without using the database. Thread-safe. */
 final class Renderer {
   private static final String TEMPLATES = "dev.lanekeeper.worker.console.page";
-  private static final String ANSWERED = "answered";
+  private static final String RENDERED = "answered";
 
   private final TemplateEngine templates =
       TemplateEngine.createPrecompiled(
@@ -31,7 +31,9 @@ final class Renderer {
     return visitors;
   }
 
-  /** Returns the layout of a page that shows neither a consumer group nor the time. */
+  /**
+   * Returns the layout data for a page that needs nothing from the database, such as an error page.
+   */
   Frame frame(Context request, String title) {
     return frame(request, title, Instant.EPOCH, Optional.empty());
   }
@@ -53,12 +55,12 @@ final class Renderer {
     StringOutput html = new StringOutput();
     templates.render(template + ".jte", all, html);
     request.html(html.toString());
-    request.attribute(ANSWERED, true);
+    request.attribute(RENDERED, true);
   }
 
   /** Returns whether a page was rendered for this request. */
   boolean hasAnswered(Context request) {
-    return request.attribute(ANSWERED) != null;
+    return request.attribute(RENDERED) != null;
   }
 
   void error(Context request, int status, String title, String text) {

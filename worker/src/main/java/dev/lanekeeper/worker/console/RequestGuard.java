@@ -31,7 +31,10 @@ final class RequestGuard {
     this.visitors = visitors;
   }
 
-  /** Rejects unauthorized changes and unknown host names. The latter prevents DNS rebinding. */
+  /**
+   * Rejects unauthorized changes. A console on a loopback address also rejects unknown {@code Host}
+   * headers, to prevent DNS rebinding.
+   */
   void check(Context request) {
     request
         .header("Content-Security-Policy", CONTENT_SECURITY_POLICY)
@@ -85,8 +88,9 @@ final class RequestGuard {
   /** Returns the origin as browsers send it, without the default port. */
   private static String originOf(URI url) {
     String scheme = url.getScheme().toLowerCase(Locale.ROOT);
-    boolean isUsual = url.getPort() == -1 || url.getPort() == (scheme.equals("https") ? 443 : 80);
-    return scheme + "://" + url.getHost() + (isUsual ? "" : ":" + url.getPort());
+    boolean isDefaultPort =
+        url.getPort() == -1 || url.getPort() == (scheme.equals("https") ? 443 : 80);
+    return scheme + "://" + url.getHost() + (isDefaultPort ? "" : ":" + url.getPort());
   }
 
   private static boolean isSignIn(Context request) {

@@ -14,9 +14,9 @@ import java.util.function.Function;
 
 /**
  * Passes each HTTP request to the pages of its consumer group, which are under {@code
- * consumers/NAME/}. An address without that prefix belongs to the default consumer group. The
- * selection is never kept in the session, so a form always changes the consumer group that its page
- * showed. Thread-safe.
+ * consumers/NAME/}. A URL without that prefix belongs to the default consumer group. The consumer
+ * group is never stored in the HTTP session, so a form always acts on the one that its page showed.
+ * Thread-safe.
  */
 final class Router implements AutoCloseable {
   private static final String CONSUMER = "consumer";
@@ -28,7 +28,10 @@ final class Router implements AutoCloseable {
   private final Function<String, Routes> newRoutes;
   private final Map<String, Routes> routes = new ConcurrentHashMap<>();
 
-  /** Creates a router that calls {@code newRoutes} once for each consumer group that is opened. */
+  /**
+   * Creates a router that calls {@code newRoutes} once for each consumer group whose pages are
+   * used.
+   */
   Router(
       ConsoleSettings settings,
       Renderer renderer,
@@ -43,7 +46,7 @@ final class Router implements AutoCloseable {
     routes.put(settings.consumerGroup(), newRoutes.apply(settings.consumerGroup()));
   }
 
-  /** Returns the consumer group that the address of a request names. */
+  /** Returns the consumer group in the URL of a request, if any. */
   static Optional<String> namedConsumerGroup(Context request) {
     return Optional.ofNullable(request.attribute(CONSUMER));
   }
@@ -91,7 +94,7 @@ final class Router implements AutoCloseable {
     if (request.path().endsWith("/")) {
       dispatch(request, "");
     } else {
-      // Relative links need the final slash.
+      // Add the trailing slash, which the page's relative links need.
       redirect(request, "../" + Links.consumerPath(request.pathParam(CONSUMER)));
     }
   }
@@ -138,7 +141,10 @@ final class Router implements AutoCloseable {
     return routes.computeIfAbsent(name, newRoutes);
   }
 
-  /** Redirects the whole tab, also if the request only refreshes a part of its page. */
+  /**
+   * Redirects the whole browser page, even if the request is a background refresh of one part of
+   * it.
+   */
   private static void redirect(Context request, String url) {
     if (Visitors.isRefresh(request)) {
       request.header("HX-Redirect", url);

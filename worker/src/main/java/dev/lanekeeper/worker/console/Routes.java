@@ -18,13 +18,13 @@ import org.jdbi.v3.core.Jdbi;
 final class Routes implements AutoCloseable {
   private final Pages pages;
   private final Optional<BackgroundRequests> background;
-  private final Map<String, Handler> reading = new HashMap<>();
-  private final Map<String, Handler> changing = new HashMap<>();
+  private final Map<String, Handler> pageHandlers = new HashMap<>();
+  private final Map<String, Handler> formHandlers = new HashMap<>();
 
   /**
    * @param queries runs the queries that are slow on large databases
    * @param background submits redrives and replays; empty if the console is read-only
-   * @param statuses the states of all visible consumer groups
+   * @param statuses supplies the statuses of all visible consumer groups
    */
   Routes(
       ConsoleSettings settings,
@@ -46,7 +46,7 @@ final class Routes implements AutoCloseable {
     }
     RedrivePlans plans = new RedrivePlans();
     RedrivePage page = new RedrivePage(pages, plans);
-    reading.put("redrive", page::show);
+    pageHandlers.put("redrive", page::show);
     background.ifPresent(requests -> addRedrives(plans, requests));
   }
 
@@ -54,17 +54,17 @@ final class Routes implements AutoCloseable {
       Jdbi jdbi, CommandHints commands, boolean hidesBodies, OverviewPage overview) {
     DeadLetterPages deadLetters = new DeadLetterPages(pages, jdbi, commands, hidesBodies);
     EffectPages effects = new EffectPages(pages, jdbi, commands, hidesBodies);
-    reading.put("", overview::show);
-    reading.put("failures", overview::failures);
-    reading.put("groups", new GroupsPage(pages, jdbi, overview::causes)::show);
-    reading.put("group", new GroupPage(pages, jdbi, commands, hidesBodies)::show);
-    reading.put("dead-letters", deadLetters::list);
-    reading.put("dead-letter", deadLetters::show);
-    reading.put("effects", effects::list);
-    reading.put("effect", effects::show);
-    reading.put("log", new LogPage(pages, jdbi)::show);
-    reading.put("message", new MessagePage(pages, jdbi)::show);
-    reading.put("banner", pages::showBanner);
+    pageHandlers.put("", overview::show);
+    pageHandlers.put("failures", overview::failures);
+    pageHandlers.put("groups", new GroupsPage(pages, jdbi, overview::causes)::show);
+    pageHandlers.put("group", new GroupPage(pages, jdbi, commands, hidesBodies)::show);
+    pageHandlers.put("dead-letters", deadLetters::list);
+    pageHandlers.put("dead-letter", deadLetters::show);
+    pageHandlers.put("effects", effects::list);
+    pageHandlers.put("effect", effects::show);
+    pageHandlers.put("log", new LogPage(pages, jdbi)::show);
+    pageHandlers.put("message", new MessagePage(pages, jdbi)::show);
+    pageHandlers.put("banner", pages::showBanner);
   }
 
   private void addChanges(Jdbi jdbi, CommandHints commands) {
@@ -75,21 +75,22 @@ final class Routes implements AutoCloseable {
             new EffectChanges(pages.consumerGroup(), jdbi).byRoute(),
             new ConsumerChanges(pages.consumerGroup(), jdbi).byRoute())
         .forEach(
-            part -> part.forEach((route, change) -> changing.put(route, changes.handler(change))));
+            part ->
+                part.forEach((route, change) -> formHandlers.put(route, changes.handler(change))));
   }
 
   private void addRedrives(RedrivePlans plans, BackgroundRequests requests) {
     RedriveChanges redrives = new RedriveChanges(pages, plans, requests);
     Changes changes = new Changes(pages);
 
-    changing.put(
+    formHandlers.put(
         "select-redrive",
         changes.pageAction(
             new RedriveSelection(pages.consumerGroup(), pages.blocked(), plans, pages.requests())
                 ::open));
-    changing.put("start-redrive", changes.pageAction(redrives::start));
-    changing.put("stop-redrive", changes.handler(redrives::stop));
-    changing.put("redrive-group", changes.handler(redrives::redriveOne));
+    formHandlers.put("start-redrive", changes.pageAction(redrives::start));
+    formHandlers.put("stop-redrive", changes.handler(redrives::stop));
+    formHandlers.put("redrive-group", changes.handler(redrives::redriveOne));
   }
 
   Pages pages() {
@@ -98,7 +99,8 @@ final class Routes implements AutoCloseable {
 
   /** Returns the handler of a page or, for a POST request, of a form. */
   Optional<Handler> find(HandlerType method, String route) {
-    return Optional.ofNullable((method.equals(HandlerType.POST) ? changing : reading).get(route));
+    return Optional.ofNullable(
+        (method.equals(HandlerType.POST) ? formHandlers : pageHandlers).get(route));
   }
 
   @Override

@@ -17,8 +17,8 @@ final class SignInPage {
   static final int ATTEMPTS_PER_MINUTE = 20;
 
   /**
-   * The maximum length of an operator's name. It must not exceed the 255 characters of the database
-   * column for the author of an action.
+   * The maximum length of an operator's name. The name is stored with each operator action, in a
+   * column of 255 characters.
    */
   private static final int MAX_NAME_LENGTH = 100;
 

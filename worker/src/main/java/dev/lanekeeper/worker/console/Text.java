@@ -51,12 +51,14 @@ public final class Text {
     return String.format(Locale.ROOT, "%,d", number).replace(',', '\u202f');
   }
 
-  /** Formats a dedup key. */
+  /** Formats a dedup key, and decodes its percent-encoded non-ASCII characters. */
   public static String id(DedupKey key) {
     return IdText.readable(key.toString());
   }
 
-  /** Returns the CSS class for the color of a finding about a consumer group's health. */
+  /**
+   * Returns the CSS class that colors a consumer group's health condition as good, warning or bad.
+   */
   public static String tone(Condition condition) {
     if (condition.kind() == Condition.Kind.UNKNOWN || condition.kind() == Condition.Kind.PAUSED) {
       return "warn";
@@ -84,7 +86,7 @@ public final class Text {
     };
   }
 
-  /** Returns the parking reasons that the search offers. */
+  /** Returns the parking reasons by which the search page can filter groups. */
   public static List<Reason> reasons() {
     return List.of(
         Reason.ATTEMPTS,

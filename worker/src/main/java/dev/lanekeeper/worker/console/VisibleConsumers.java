@@ -27,15 +27,15 @@ final class VisibleConsumers {
     return names.isEmpty() ? List.of(settings.consumerGroup()) : names;
   }
 
-  /** Reads the current states, the worst first. */
+  /** Reads the current statuses of the consumer groups, the most severe first. */
   List<ConsumerStatus> statuses() {
     return consumers.statuses(names());
   }
 
   /**
-   * Returns the cached statuses of the consumer groups, from which a page builds its notes about
-   * the other consumer groups. Returns an empty list if the console is restricted to one consumer
-   * group.
+   * Returns the cached statuses of the consumer groups, which an overview page uses to point out
+   * problems of other consumer groups. Returns an empty list if the console is restricted to one
+   * consumer group.
    */
   List<ConsumerStatus> recentStatuses() {
     return settings.showsAll() ? statuses.get() : List.of();

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class Visitors {
   private static final Duration SESSION_TIMEOUT = Duration.ofHours(12);
   private static final String OPERATOR = "operator";
-  private static final String ANSWER = "answer";
+  private static final String FORM_RESULT = "answer";
 
   private final Optional<Login> login;
 
@@ -27,7 +27,8 @@ final class Visitors {
   /** Protects the session cookie from scripts and other sites. */
   static void protect(ServletContextHandler server, ConsoleSettings settings) {
     SessionHandler sessions = server.getSessionHandler();
-    // Browsers keep cookies by host, not by port: two consoles must not share one.
+    // Browsers share cookies between the ports of a host, so each console needs its own cookie
+    // name.
     sessions.setSessionCookie(
         "lanekeeper-"
             + Integer.toHexString((settings.consumerGroup() + settings.port()).hashCode()));
@@ -62,7 +63,7 @@ final class Visitors {
         Links.here(request).startsWith("banner?")
             ? Links.page(request.queryParam("page"))
             : Links.here(request),
-        takeAnswer(request));
+        takeFormResult(request));
   }
 
   void signIn(Context request, String name) {
@@ -78,21 +79,24 @@ final class Visitors {
   }
 
   /** Stores a form result for the next page. */
-  void answer(Context request, FormResult answer) {
-    request.sessionAttribute(ANSWER, answer);
+  void answer(Context request, FormResult result) {
+    request.sessionAttribute(FORM_RESULT, result);
   }
 
-  /** Removes and returns the form result. A background refresh must not consume it. */
-  private static Optional<FormResult> takeAnswer(Context request) {
-    @Nullable FormResult answer = request.sessionAttribute(ANSWER);
-    if (answer == null || isRefresh(request)) {
+  /**
+   * Removes and returns the form result. Returns empty for a background refresh, so that the result
+   * is kept for the next full page.
+   */
+  private static Optional<FormResult> takeFormResult(Context request) {
+    @Nullable FormResult result = request.sessionAttribute(FORM_RESULT);
+    if (result == null || isRefresh(request)) {
       return Optional.empty();
     }
-    request.sessionAttribute(ANSWER, null);
-    return Optional.of(answer);
+    request.sessionAttribute(FORM_RESULT, null);
+    return Optional.of(result);
   }
 
-  /** Returns whether a script has sent the request to refresh an open page. */
+  /** Returns whether the request is a background refresh, which a script on an open page sends. */
   static boolean isRefresh(Context request) {
     return "live".equals(request.header("HX-Target"));
   }

@@ -26,7 +26,7 @@ record HandlerCandidate(
     Optional<ClassLoader> classLoader) {
   static final String BUILT_IN = "built in";
 
-  /** The oldest version of the api that handlers may have been compiled against. */
+  /** The oldest version of the handler API that handlers may have been compiled against. */
   static final int MIN_API_VERSION = 1;
 
   private static final String NAME_PATTERN = "[a-z0-9][a-z0-9-]{0,63}";
@@ -86,7 +86,10 @@ record HandlerCandidate(
         advice);
   }
 
-  /** Returns the name, followed by the origin and a suffix in parentheses. */
+  /**
+   * Returns a label such as {@code ledger (built in)}, with the suffix before the closing
+   * parenthesis.
+   */
   String label(String suffix) {
     return String.format(Locale.ROOT, "%s (%s%s)", name, origin, suffix);
   }

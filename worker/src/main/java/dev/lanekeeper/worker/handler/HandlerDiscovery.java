@@ -12,7 +12,7 @@ import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.stream.Collectors;
 
-/** Finds handlers, built in and in jars, and chooses among them by name. Not thread-safe. */
+/** Collects the built-in handlers and those in jars, and selects them by name. Not thread-safe. */
 final class HandlerDiscovery {
   private final List<HandlerCandidate> candidates = new ArrayList<>();
 
@@ -35,15 +35,15 @@ final class HandlerDiscovery {
         candidates.add(
             HandlerCandidate.of(provider, jars.origin().toString(), Optional.of(classLoader)));
       }
-    } catch (ServiceConfigurationError | LinkageError | RuntimeException broken) {
+    } catch (ServiceConfigurationError | LinkageError | RuntimeException failure) {
       throw new ProgramException(
           ExitCode.CONFIGURATION,
           String.format(
               Locale.ROOT,
               "--handlers-path %s: a handler is broken: %s",
               jars.origin(),
-              reason(broken)),
-          broken);
+              reason(failure)),
+          failure);
     }
     if (candidates.size() == before) {
       throw new ProgramException(
@@ -57,9 +57,9 @@ final class HandlerDiscovery {
   }
 
   /** Describes a failure with its cause, because ServiceLoader's message only names the class. */
-  private static String reason(Throwable broken) {
-    Throwable cause = broken.getCause();
-    return HandlerCandidate.reason(broken)
+  private static String reason(Throwable failure) {
+    Throwable cause = failure.getCause();
+    return HandlerCandidate.reason(failure)
         + (cause == null ? "" : ": " + HandlerCandidate.reason(cause));
   }
 

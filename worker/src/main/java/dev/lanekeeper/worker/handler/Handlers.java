@@ -26,7 +26,7 @@ public final class Handlers implements AutoCloseable {
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
   private final List<URLClassLoader> classLoaders = new ArrayList<>();
-  private final Map<HandlerCandidate, MessageHandler> chosen = new LinkedHashMap<>();
+  private final Map<HandlerCandidate, MessageHandler> selected = new LinkedHashMap<>();
   private final MessageHandler handler;
 
   /**
@@ -48,8 +48,8 @@ public final class Handlers implements AutoCloseable {
         discovery.add(jars, classLoader);
       }
       List<HandlerCandidate> found = names.stream().distinct().map(discovery::choose).toList();
-      found.forEach(candidate -> chosen.put(candidate, candidate.create()));
-      this.handler = chosen.size() == 1 ? singleHandler() : RoutedHandler.of(chosen);
+      found.forEach(candidate -> selected.put(candidate, candidate.create()));
+      this.handler = selected.size() == 1 ? singleHandler() : RoutedHandler.of(selected);
     } catch (RuntimeException failure) {
       close();
       throw failure;
@@ -57,17 +57,20 @@ public final class Handlers implements AutoCloseable {
   }
 
   private MessageHandler singleHandler() {
-    return chosen.values().iterator().next();
+    return selected.values().iterator().next();
   }
 
-  /** Returns the only selected handler, or a router if several were selected. */
+  /**
+   * Returns the only selected handler, or one that dispatches by message type if several were
+   * selected.
+   */
   public MessageHandler handler() {
     return handler;
   }
 
   /** Describes the selected handlers and their origins. */
   public String description() {
-    return chosen.entrySet().stream()
+    return selected.entrySet().stream()
         .map(entry -> entry.getKey().label(entry.getValue().isIdempotent() ? ", idempotent" : ""))
         .collect(Collectors.joining(", "));
   }
@@ -75,13 +78,13 @@ public final class Handlers implements AutoCloseable {
   /** Closes the handlers that are {@link AutoCloseable}, and then their class loaders. */
   @Override
   public void close() {
-    chosen.forEach(
-        (found, handler) -> {
+    selected.forEach(
+        (candidate, handler) -> {
           if (handler instanceof AutoCloseable closeable
-              && !BoundedClose.close(() -> close(found, closeable), CLOSE_TIMEOUT)) {
+              && !BoundedClose.close(() -> close(candidate, closeable), CLOSE_TIMEOUT)) {
             log.warn(
                 "{} did not close within {}; the worker does not wait for it",
-                found,
+                candidate,
                 DurationText.of(CLOSE_TIMEOUT));
           }
         });
@@ -94,12 +97,12 @@ public final class Handlers implements AutoCloseable {
     }
   }
 
-  private static void close(HandlerCandidate found, AutoCloseable closeable) {
+  private static void close(HandlerCandidate candidate, AutoCloseable closeable) {
     try {
       closeable.close();
-      log.info("{} is closed", found);
+      log.info("{} is closed", candidate);
     } catch (Exception | LinkageError failure) {
-      log.warn("{} failed to close: {}", found, String.valueOf(failure));
+      log.warn("{} failed to close: {}", candidate, String.valueOf(failure));
     }
   }
 }

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /**
  * Jars that share a class loader: one jar, or all jars of one folder. Immutable.
  *
- * @param origin the jar or the folder, as it was named
+ * @param origin the path of the jar or folder, as the user gave it
  * @param jars at least one, sorted by name
  */
 record JarSet(Path origin, List<Path> jars) {
@@ -36,7 +36,8 @@ record JarSet(Path origin, List<Path> jars) {
         throw invalidPath(origin, "no .jar file is in this folder");
       }
       for (Path jar : jars) {
-        new JarFile(jar.toFile()).close(); // A class loader would silently ignore a corrupt jar.
+        // Open each jar to validate it. A class loader would silently ignore a corrupt one.
+        new JarFile(jar.toFile()).close();
       }
       return new JarSet(origin, jars);
     } catch (IOException unreadable) {
@@ -54,7 +55,7 @@ record JarSet(Path origin, List<Path> jars) {
     }
   }
 
-  /** Creates a class loader that sees only these jars and the shared classes. */
+  /** Creates a class loader that sees only these jars and the classes of the given parent. */
   URLClassLoader classLoader(ClassLoader shared) {
     return new URLClassLoader(
         "handlers in " + origin, jars.stream().map(JarSet::url).toArray(URL[]::new), shared);

@@ -14,7 +14,8 @@ final class EventJsonEncoder extends JsonEncoder {
   private final Map<String, String> commonFields;
 
   /**
-   * Creates an encoder that adds the given fields to every line. An event's fields override them.
+   * Creates an encoder that adds the given fields to every line. Fields of a log event override
+   * those with the same name.
    */
   EventJsonEncoder(Map<String, String> commonFields) {
     this.commonFields = Map.copyOf(commonFields);

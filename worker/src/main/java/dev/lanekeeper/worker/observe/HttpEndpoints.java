@@ -18,8 +18,9 @@ import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 
 /**
- * Serves metrics, probes and the slowest groups on one port. The routes are read-only and use
- * neither the database nor the broker, so they respond under load and during outages. Thread-safe.
+ * Serves metrics, health probes and the list of the longest-waiting message groups on one port. The
+ * routes are read-only and use neither the database nor the broker, so they respond under load and
+ * during outages. Thread-safe.
  */
 public final class HttpEndpoints implements AutoCloseable {
   private static final int BACKLOG = 16;
@@ -31,11 +32,12 @@ public final class HttpEndpoints implements AutoCloseable {
   private final HttpServer server;
   private final ExecutorService threads;
   private final Map<String, Supplier<MonitoringResponse>> routes;
-  private final RateLimiter rate;
+  private final RateLimiter rateLimiter;
 
   static {
-    // The JDK's server reads these limits once: timeouts for slow clients in seconds, and the
-    // maximum header size in bytes (since 17.0.13 and 21.0.5).
+    // The JDK's HTTP server reads these properties only once, so set them before it is loaded. They
+    // are the timeouts for slow clients in seconds, and the maximum header size in bytes (supported
+    // since JDK 17.0.13 and 21.0.5).
     setIfAbsent("sun.net.httpserver.maxReqTime", "2");
     setIfAbsent("sun.net.httpserver.maxRspTime", "10");
     setIfAbsent("sun.net.httpserver.maxReqHeaderSize", "16384");
@@ -57,10 +59,12 @@ public final class HttpEndpoints implements AutoCloseable {
   }
 
   private HttpEndpoints(
-      HttpServer server, Map<String, Supplier<MonitoringResponse>> routes, RateLimiter rate) {
+      HttpServer server,
+      Map<String, Supplier<MonitoringResponse>> routes,
+      RateLimiter rateLimiter) {
     this.server = server;
     this.routes = routes;
-    this.rate = rate;
+    this.rateLimiter = rateLimiter;
     this.threads =
         Executors.newFixedThreadPool(
             THREADS,
@@ -72,10 +76,10 @@ public final class HttpEndpoints implements AutoCloseable {
   }
 
   /**
-   * Opens the port.
+   * Starts the server.
    *
-   * @param port 0 picks a free one
-   * @param scrape the metrics in Prometheus's text format
+   * @param port the port, or 0 for any free one
+   * @param scrape supplies the metrics in Prometheus's text format
    * @throws ProgramException when the port is taken
    */
   public static HttpEndpoints open(
@@ -93,7 +97,7 @@ public final class HttpEndpoints implements AutoCloseable {
       Supplier<String> scrape,
       Health health,
       Supplier<HeadOfLine> headOfLine,
-      RateLimiter rate) {
+      RateLimiter rateLimiter) {
     try {
       HttpServer server = HttpServer.create(new InetSocketAddress(host, port), BACKLOG);
       HttpEndpoints endpoints =
@@ -105,7 +109,7 @@ public final class HttpEndpoints implements AutoCloseable {
                   "/readyz", () -> MonitoringResponse.probe(health.isReady(), health.json()),
                   "/startupz", () -> MonitoringResponse.probe(health.isStarted(), health.json()),
                   "/api/groups/slowest", () -> MonitoringResponse.json(headOfLine.get().json())),
-              rate);
+              rateLimiter);
       server.setExecutor(endpoints.threads);
       server.createContext("/", endpoints::handle);
       server.start();
@@ -138,7 +142,7 @@ public final class HttpEndpoints implements AutoCloseable {
     } else if (!READ_METHODS.contains(exchange.getRequestMethod())) {
       exchange.getResponseHeaders().set("Allow", "GET, HEAD");
       MonitoringResponse.plain(405, "only GET and HEAD are allowed").send(exchange);
-    } else if (!PROBES.contains(path) && !rate.acquirePermission()) {
+    } else if (!PROBES.contains(path) && !rateLimiter.acquirePermission()) {
       exchange.getResponseHeaders().set("Retry-After", "1");
       MonitoringResponse.plain(429, "too many requests per second").send(exchange);
     } else {

@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 
 /**
  * Configures Logback to write to standard error, unless {@code -Dlogback.configurationFile} is set.
- * Logback discovers this class as a service. Parsing an XML configuration would take longer than
- * running a short command.
+ * Logback discovers this class as a service. The configuration is in code, because parsing an XML
+ * file would take longer than a short command runs.
  */
 public final class LogSetup extends ContextAwareBase implements Configurator {
   static final String APPENDER = "stderr";
@@ -40,8 +40,8 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     context.getLogger(Logger.ROOT_LOGGER_NAME).addAppender(stderr);
     context.getLogger(Logger.ROOT_LOGGER_NAME).setLevel(Level.WARN);
     context.getLogger("dev.lanekeeper").setLevel(Level.INFO);
-    // HikariCP logs every broken connection with its URL. The worker logs an outage once, without
-    // passwords.
+    // Silence HikariCP, which logs every broken connection with its URL. The worker itself logs an
+    // outage once, without passwords.
     context.getLogger("com.zaxxer.hikari").setLevel(Level.OFF);
     return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
   }

@@ -22,7 +22,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Reads a corrected ledger in JSON Lines with the parser of {@code replay}. Not thread-safe. */
+/**
+ * Reads a corrected ledger in JSON Lines with the parser of the producer-tool's {@code replay}
+ * command. Not thread-safe.
+ */
 final class CorrectedLedger {
   private static final String BYTE_ORDER_MARK = "\uFEFF";
 
@@ -30,7 +33,9 @@ final class CorrectedLedger {
   private final LedgerObjectParser parser;
   private final Problems problems;
 
-  /** The number of records of each order so far, for ledgers without sequence numbers. */
+  /**
+   * The number of records read for each order. It is the sequence number of a record that has none.
+   */
   private final Map<String, Long> counts = new HashMap<>();
 
   CorrectedLedger(Path file, Problems problems) {
@@ -50,48 +55,50 @@ final class CorrectedLedger {
   /**
    * Reads the whole file, and reports each invalid line.
    *
-   * @param orders the orders to pass on; records of other orders are only validated
+   * @param orders the ids of the orders whose records the consumer receives; other records are only
+   *     validated
    */
   void forEach(Set<String> orders, RecordConsumer consumer) throws IOException {
-    long number = 0;
-    // Lines are decoded one by one, so that an encoding error has a line number.
+    long lineNumber = 0;
+    // ISO-8859-1 preserves the raw bytes. Each line is then decoded as UTF-8 separately, so that an
+    // encoding error can be reported with its line number.
     try (BufferedReader lines = Files.newBufferedReader(file, ISO_8859_1)) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-        number++;
+        lineNumber++;
         Optional<LedgerRecord> record =
-            parse(line.getBytes(ISO_8859_1), number)
+            parse(line.getBytes(ISO_8859_1), lineNumber)
                 .filter(valid -> orders.contains(valid.orderId()));
         if (record.isPresent()) {
           long count = counts.merge(record.get().orderId(), 1L, Long::sum);
-          consumer.read(record.get(), record.get().sequence().orElse(count), number);
+          consumer.read(record.get(), record.get().sequence().orElse(count), lineNumber);
         }
       }
     }
   }
 
-  private Optional<LedgerRecord> parse(byte[] bytes, long number) {
+  private Optional<LedgerRecord> parse(byte[] bytes, long lineNumber) {
     Optional<String> text = BodyText.decode(bytes);
     if (text.isEmpty()) {
-      problems.add(number, "not valid UTF-8; save the file as UTF-8");
+      problems.add(lineNumber, "not valid UTF-8; save the file as UTF-8");
     }
     return text.map(
-            line -> number == 1 && line.startsWith(BYTE_ORDER_MARK) ? line.substring(1) : line)
+            line -> lineNumber == 1 && line.startsWith(BYTE_ORDER_MARK) ? line.substring(1) : line)
         .filter(line -> !line.isBlank())
-        .flatMap(line -> parse(line, number));
+        .flatMap(line -> parse(line, lineNumber));
   }
 
-  private Optional<LedgerRecord> parse(String line, long number) {
+  private Optional<LedgerRecord> parse(String line, long lineNumber) {
     try {
       ParsedRecord parsed =
-          parser.parse(Position.ofLine(file, number), JsonObjectParser.parse(line));
+          parser.parse(Position.ofLine(file, lineNumber), JsonObjectParser.parse(line));
       if (parsed instanceof ParsedRecord.Valid valid) {
         return Optional.of(LedgerRecord.of(valid.record()));
       }
       if (parsed instanceof ParsedRecord.Invalid invalid) {
-        invalid.problems().forEach(problem -> problems.add(number, problem));
+        invalid.problems().forEach(problem -> problems.add(lineNumber, problem));
       }
     } catch (JsonObject.MalformedObjectException malformed) {
-      problems.add(number, malformed.problem());
+      problems.add(lineNumber, malformed.problem());
     }
     return Optional.empty();
   }

@@ -16,7 +16,7 @@ import org.jdbi.v3.core.Jdbi;
 
 /**
  * Replaces the payloads of parked groups' heads (their first held messages) with the records of a
- * corrected ledger. All are checked before the first is written. Thread-safe.
+ * corrected ledger. All replacements are validated before any is written. Thread-safe.
  */
 public final class HeadReplacements {
   private static final int MAX_PROBLEMS = 20;
@@ -42,11 +42,13 @@ public final class HeadReplacements {
       BlockedGroup group, DedupKey head, long line, Payload payload, PayloadChange change) {}
 
   /**
-   * Finds the heads that the ledger corrects, and changes nothing. A record matches the head of its
-   * order's group if it has the head's sequence, or its event id. Records that are equal to their
-   * head, and those of other messages, are ignored.
+   * Returns the replacements that the ledger requires, without writing them. A record matches the
+   * head of its order's group if the record's sequence number equals that of the head. For a head
+   * without a sequence number, the event id is compared instead. Records that match no head, or
+   * would not change it, are ignored.
    *
-   * @throws NotPossibleException naming file and line, if a record is invalid or cannot be used
+   * @throws NotPossibleException if a record is invalid or cannot be used; the message names the
+   *     file and line
    */
   public List<Replacement> check(String consumerGroup, String topic, Path file) throws IOException {
     Map<String, BlockedGroup> parked = new HashMap<>();
@@ -56,13 +58,13 @@ public final class HeadReplacements {
     List<String> problems = new ArrayList<>();
     Map<String, Long> lines = new HashMap<>();
     List<Replacement> replacements = new ArrayList<>();
-    CorrectedLedger.Problems noted =
+    CorrectedLedger.Problems collector =
         (line, problem) -> {
           if (problems.size() < MAX_PROBLEMS) {
             problems.add(file + ": line " + line + ": " + problem);
           }
         };
-    new CorrectedLedger(file, noted)
+    new CorrectedLedger(file, collector)
         .forEach(
             parked.keySet(),
             (record, sequence, line) -> {
@@ -72,13 +74,13 @@ public final class HeadReplacements {
               }
               Long before = lines.putIfAbsent(record.orderId(), line);
               if (before != null) {
-                noted.add(line, group.key() + " has this record in line " + before + " too");
+                collector.add(line, group.key() + " has this record in line " + before + " too");
                 return;
               }
               try {
                 check(group, record, sequence, line).ifPresent(replacements::add);
               } catch (NotPossibleException notPossible) {
-                noted.add(line, notPossible.getMessage());
+                collector.add(line, notPossible.getMessage());
               }
             });
     NotPossibleException.unless(problems.isEmpty(), String.join("\n", problems));

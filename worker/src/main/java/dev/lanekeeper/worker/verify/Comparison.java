@@ -12,8 +12,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Compares one receipt with the database's records of its message. A receipt is the producer's
- * record of one sent message. Stateless.
+ * Compares one receipt with the database rows of its message. A receipt is the producer's record of
+ * one sent message. Stateless.
  */
 final class Comparison {
   private Comparison() {}
@@ -21,7 +21,8 @@ final class Comparison {
   /**
    * Returns the discrepancies; none if the message was applied once, in order and unchanged.
    *
-   * @param records at least one record; all have the same inbox row
+   * @param records the database rows for the receipt's dedup key; at least one, and they differ
+   *     only in their held message or dead letter
    */
   static List<Finding> of(Receipt receipt, List<MessageRecord> records) {
     MessageRecord first = records.get(0);
@@ -31,9 +32,9 @@ final class Comparison {
       return List.of(new Finding(Kind.DISCARDED, receipt, reason(discarded.get())));
     }
     if (first.inbox().isPresent()) {
-      InboxEntry settled = first.inbox().get();
-      return switch (settled.fate()) {
-        case APPLIED -> checkApplied(receipt, settled, isReplaced(receipt, records));
+      InboxEntry inboxEntry = first.inbox().get();
+      return switch (inboxEntry.fate()) {
+        case APPLIED -> checkApplied(receipt, inboxEntry, isReplaced(receipt, records));
         case IGNORED ->
             List.of(new Finding(Kind.IGNORED, receipt, "its type is in --ignore-types"));
         case STALE ->
@@ -41,11 +42,13 @@ final class Comparison {
         case DUPLICATE, CONFLICT, REJECTED, HELD, DEAD_LETTERED ->
             List.of(
                 new Finding(
-                    Kind.DEAD_LETTERED, receipt, describeDeadLetter(settled, kept(records))));
+                    Kind.DEAD_LETTERED,
+                    receipt,
+                    describeDeadLetter(inboxEntry, firstHeldEntry(records))));
       };
     }
-    // The first record is the relevant one: held messages sort before dead letters, because they
-    // may still be applied.
+    // Use the first row. Held messages are sorted before dead letters, because a held message may
+    // still be applied.
     Optional<HeldEntry> held = first.held();
     if (held.isEmpty() && first.isDeferred()) {
       return List.of(
@@ -59,18 +62,18 @@ final class Comparison {
     }
     return held.get().isReplaced()
         ? checkReplaced(receipt, first)
-        : List.of(kept(receipt, held.get(), records));
+        : List.of(heldFinding(receipt, held.get(), records));
   }
 
   /**
-   * Returns the dead letter that was discarded, unless another one with its dedup key is still
-   * open.
+   * Returns the discarded dead letter, unless the same dedup key also has a held message or dead
+   * letter that was neither discarded nor replaced.
    */
   private static Optional<HeldEntry> discarded(List<MessageRecord> records) {
     List<HeldEntry> rows =
         records.stream()
             .flatMap(record -> record.held().stream())
-            .filter(kept -> !kept.isReplaced())
+            .filter(entry -> !entry.isReplaced())
             .toList();
     return rows.stream().allMatch(HeldEntry::isDiscarded)
         ? rows.stream().findFirst()
@@ -86,22 +89,20 @@ final class Comparison {
         : List.of(new Finding(Kind.HELD, receipt, "another message was accepted in its place"));
   }
 
-  /**
-   * Returns whether an operator has put a corrected payload in the place of the one that was sent.
-   */
+  /** Returns whether an operator has replaced the sent payload with a corrected one. */
   private static boolean isReplaced(Receipt receipt, List<MessageRecord> records) {
     return records.stream()
         .flatMap(record -> record.held().stream())
-        .anyMatch(kept -> kept.isReplaced() && kept.fingerprint().equals(receipt.fingerprint()));
+        .anyMatch(entry -> entry.isReplaced() && entry.fingerprint().equals(receipt.fingerprint()));
   }
 
   private static List<Finding> checkApplied(
-      Receipt receipt, InboxEntry settled, boolean isReplaced) {
+      Receipt receipt, InboxEntry inboxEntry, boolean isReplaced) {
     List<Finding> findings = new ArrayList<>();
-    boolean elsewhere =
-        !settled.messageGroup().equals(receipt.messageGroup())
-            || settled.sequence() != receipt.sequence();
-    if (elsewhere) {
+    boolean isOtherGroupOrSequence =
+        !inboxEntry.messageGroup().equals(receipt.messageGroup())
+            || inboxEntry.sequence() != receipt.sequence();
+    if (isOtherGroupOrSequence) {
       findings.add(
           new Finding(
               Kind.OTHER_CONTENT,
@@ -109,60 +110,62 @@ final class Comparison {
               String.format(
                   Locale.ROOT,
                   "applied as sequence %d of group %s",
-                  settled.sequence(),
-                  settled.messageGroup())));
-    } else if (!isReplaced && !settled.fingerprint().equals(receipt.fingerprint())) {
+                  inboxEntry.sequence(),
+                  inboxEntry.messageGroup())));
+    } else if (!isReplaced && !inboxEntry.fingerprint().equals(receipt.fingerprint())) {
       findings.add(
           new Finding(
               Kind.OTHER_CONTENT,
               receipt,
-              "applied with the fingerprint " + settled.fingerprint()));
+              "applied with the fingerprint " + inboxEntry.fingerprint()));
     }
-    if (settled.times() > 1) {
+    if (inboxEntry.times() > 1) {
       findings.add(
           new Finding(
               Kind.TWICE,
               receipt,
               String.format(
-                  Locale.ROOT, "%d messages were applied under its sequence", settled.times())));
+                  Locale.ROOT, "%d messages were applied under its sequence", inboxEntry.times())));
     }
-    if (settled.overtaken() > 0) {
+    if (inboxEntry.overtaken() > 0) {
       findings.add(
           new Finding(
               Kind.OUT_OF_ORDER,
               receipt,
               String.format(
-                  Locale.ROOT, "applied before sequence %d of its group", settled.overtaken())));
+                  Locale.ROOT, "applied before sequence %d of its group", inboxEntry.overtaken())));
     }
     return findings;
   }
 
-  private static Optional<HeldEntry> kept(List<MessageRecord> records) {
+  private static Optional<HeldEntry> firstHeldEntry(List<MessageRecord> records) {
     return records.stream().flatMap(record -> record.held().stream()).findFirst();
   }
 
-  private static String describeDeadLetter(InboxEntry settled, Optional<HeldEntry> kept) {
-    return settled.fate().label() + kept.map(row -> ": " + reason(row)).orElse("");
+  private static String describeDeadLetter(InboxEntry inboxEntry, Optional<HeldEntry> entry) {
+    return inboxEntry.fate().label() + entry.map(row -> ": " + reason(row)).orElse("");
   }
 
-  private static Finding kept(Receipt receipt, HeldEntry kept, List<MessageRecord> records) {
+  private static Finding heldFinding(
+      Receipt receipt, HeldEntry entry, List<MessageRecord> records) {
     boolean isCorrected =
         records.stream()
             .flatMap(record -> record.held().stream())
-            .filter(kept::isUntriedCorrectionOf)
+            .filter(entry::isUntriedCorrectionOf)
             .findFirst()
-            .filter(attempted -> !attempted.fingerprint().equals(kept.fingerprint()))
+            .filter(attempted -> !attempted.fingerprint().equals(entry.fingerprint()))
             .isPresent();
     if (isCorrected) {
       return new Finding(Kind.HELD, receipt, "corrected, and not processed since");
     }
-    Kind kind = kept.status().equals("held") ? Kind.HELD : Kind.DEAD_LETTERED;
-    String other = kept.fingerprint().equals(receipt.fingerprint()) ? "" : ", with other content";
-    return new Finding(kind, receipt, reason(kept) + other);
+    Kind kind = entry.status().equals("held") ? Kind.HELD : Kind.DEAD_LETTERED;
+    String other = entry.fingerprint().equals(receipt.fingerprint()) ? "" : ", with other content";
+    return new Finding(kind, receipt, reason(entry) + other);
   }
 
-  private static String reason(HeldEntry kept) {
-    return kept.reason() + kept.lastError().map(error -> ": " + ErrorText.brief(error)).orElse("");
+  private static String reason(HeldEntry entry) {
+    return entry.reason()
+        + entry.lastError().map(error -> ": " + ErrorText.brief(error)).orElse("");
   }
 
   private static String describeMissing(Receipt receipt, MessageRecord record) {

@@ -30,9 +30,9 @@ public record Finding(Kind kind, Receipt receipt, String detail) {
     DEAD_LETTERED,
     /** The message was a dead letter, and an operator discarded it. */
     DISCARDED,
-    /** A newer event of its group came first, so it was not applied. */
+    /** The message was not applied, because a newer event of its group came first. */
     STALE,
-    /** The consumer group ignores its type. */
+    /** The consumer group ignores the message's type. */
     IGNORED;
 
     /** Returns the name used in JSON. */

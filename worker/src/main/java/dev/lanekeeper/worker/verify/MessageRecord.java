@@ -9,7 +9,7 @@ import java.sql.SQLException;
 import java.util.Optional;
 
 /**
- * The database rows for one dedup key. Immutable.
+ * The database rows that {@code verify} has found for one sent message. Immutable.
  *
  * @param number the index of the message in the batch that was looked up
  * @param inbox its row in the inbox
@@ -28,7 +28,8 @@ record MessageRecord(
    *
    * @param sequence the sequence number, or 0 if there is none
    * @param times how many messages were applied with this sequence number
-   * @param overtaken the preceding sequence number if that was applied later; otherwise 0
+   * @param overtaken the sequence number of this message's predecessor, if the predecessor was
+   *     applied after this message; otherwise 0
    */
   record InboxEntry(
       Fate fate,
@@ -56,7 +57,10 @@ record MessageRecord(
       return reason.equals(Reason.REPLACED.label());
     }
 
-    /** Returns whether this row corrects the other one and has not been attempted since. */
+    /**
+     * Returns whether this row is an operator's correction of the given row, and the handler has
+     * not run since the correction.
+     */
     boolean isUntriedCorrectionOf(HeldEntry other) {
       return !isReplaced()
           && other.isReplaced()

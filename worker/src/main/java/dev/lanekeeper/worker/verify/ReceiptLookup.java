@@ -15,17 +15,18 @@ import org.jdbi.v3.core.statement.Query;
  */
 final class ReceiptLookup {
   /**
-   * The first row of the derived table that passes the receipts to the query. H2 needs its casts to
-   * infer the column types.
+   * The first row of the derived table that passes the receipts to the query. H2 needs the casts in
+   * this row to infer the column types.
    */
   private static final String FIRST_ROW =
       "select cast(:number0 as integer) as number, cast(:source0 as varchar) as source,"
           + " cast(:id0 as varchar) as event_id, cast(:group0 as varchar) as message_group";
 
   /**
-   * The column "previous" is the closest lower sequence number that was applied. It is usually the
-   * direct predecessor, which the index finds immediately. It is computed in a derived table,
-   * because MySQL would otherwise evaluate it repeatedly.
+   * The lookup query. To detect messages that were applied out of order, it computes the column
+   * "previous": the closest lower sequence number that was applied in the message's group. It first
+   * tries the sequence number minus one, which is the usual case and a direct index lookup. The
+   * column is in a derived table, because MySQL would otherwise evaluate it repeatedly.
    */
   private static final String FIND =
       """
@@ -100,8 +101,8 @@ final class ReceiptLookup {
   }
 
   /**
-   * Returns at least one record per receipt, in the order of the receipts. There are more if
-   * several held messages or dead letters share a dedup key.
+   * Returns the lookup results in the order of the receipts. A receipt has one result, or several
+   * if several held messages or dead letters share its dedup key.
    */
   List<MessageRecord> find(List<Receipt> receipts) {
     String rows =

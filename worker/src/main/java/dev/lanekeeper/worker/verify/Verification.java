@@ -17,8 +17,8 @@ public final class Verification {
   private static final int BATCH_SIZE = 500;
 
   /**
-   * The number of {@code long} values that are sorted for each receipt: two for the hash of the
-   * dedup key, and one for the bit set of findings.
+   * The number of {@code long} values kept for each receipt: two for the hash of its dedup key, and
+   * one for the bit set of its discrepancies. These rows are sorted to count each message once.
    */
   private static final int ROW_WIDTH = 3;
 

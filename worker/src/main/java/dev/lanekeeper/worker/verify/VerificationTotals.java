@@ -41,7 +41,11 @@ public record VerificationTotals(
     return bits;
   }
 
-  /** Counts sorted rows, each with a two-value hash of the dedup key and a bit set of findings. */
+  /**
+   * Computes the totals from one row per receipt. A row has two {@code long} values for the hash of
+   * the dedup key, and one for the bit set of discrepancies. The rows are sorted, so those of one
+   * message are adjacent.
+   */
   static VerificationTotals of(SortedRows rows) {
     Counter counter = new Counter();
     rows.forEach(counter::take);

@@ -1,4 +1,7 @@
-/** Compares a producer's receipts with the outcomes recorded in the database. */
+/**
+ * Compares a producer's receipts (its records of sent messages) with the outcomes recorded in the
+ * database.
+ */
 @NullMarked
 package dev.lanekeeper.worker.verify;
 

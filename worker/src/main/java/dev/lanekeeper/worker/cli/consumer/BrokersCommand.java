@@ -19,7 +19,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** The commands for the brokers that the workers know. */
+/** Lists the RocketMQ brokers that workers have seen, and retires those that will not return. */
 @Command(
     name = "brokers",
     description = "List the brokers that the workers know, and retire missing ones.",

@@ -25,7 +25,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Lets the broker deliver messages again after the database was restored. */
+/**
+ * Resets a consumer group's offsets, so that the broker redelivers the messages that a restored
+ * database has lost.
+ */
 @Command(
     name = "rewind",
     description = {

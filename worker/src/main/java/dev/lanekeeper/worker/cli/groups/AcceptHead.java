@@ -13,8 +13,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /**
- * Continues a parked group with the most recently received content of its first held message, after
- * that message was resent with corrections.
+ * Continues a parked group whose first held message was resent with corrected content. The most
+ * recently received content replaces the old one.
  */
 @Command(
     name = "accept-head",

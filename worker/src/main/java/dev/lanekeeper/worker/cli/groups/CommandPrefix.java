@@ -8,11 +8,17 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Derives the prefix of suggested commands from the current command. Stateless. */
+/**
+ * Builds the common part of the shell commands that are suggested to an operator, so that they use
+ * the same jar and database as the running command. Stateless.
+ */
 final class CommandPrefix {
   private CommandPrefix() {}
 
-  /** Returns hints with the current command's jar, settings file and database. */
+  /**
+   * Returns a builder of suggested commands with the running command's jar, settings file and
+   * database.
+   */
   static CommandHints hints(CommandSpec command, DatabaseOptions database) {
     return new CommandHints(
         "java -jar " + ShellWord.of(jar(command)),

@@ -29,7 +29,9 @@ public final class DeadLettersCommand implements Callable<Integer> {
 
   private DeadLettersCommand() {}
 
-  /** Creates the command line. The built-in handlers are available in addition to those in jars. */
+  /**
+   * Creates the command with its subcommands, which can use the given built-in message handlers.
+   */
   public static CommandLine line(List<HandlerProvider> builtIn) {
     return new CommandLine(new DeadLettersCommand()).addSubcommand(new ReplayDeadLetters(builtIn));
   }

@@ -10,7 +10,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** The parent of the commands for effects outside the database. */
+/** The parent of the commands for effects, which are handlers' calls to other services. */
 @Command(
     name = "effects",
     description = {
@@ -25,7 +25,9 @@ public final class EffectsCommand implements Callable<Integer> {
 
   private EffectsCommand() {}
 
-  /** Creates the command line. The built-in handlers are available in addition to those in jars. */
+  /**
+   * Creates the command with its subcommands, which can use the given built-in message handlers.
+   */
   public static CommandLine line(List<HandlerProvider> builtIn) {
     return new CommandLine(new EffectsCommand()).addSubcommand(new ReconcileEffects(builtIn));
   }

@@ -15,9 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * An operator request, such as a redrive, that a command waits for. SIGINT and SIGTERM stop it, and
- * delay the exit until this object is closed, so that the command can print its results. Not
- * thread-safe.
+ * An operator request, such as a redrive, that a command waits for. On SIGINT or SIGTERM, a
+ * shutdown hook stops the request and delays the exit until this object is closed, so that the
+ * command can print its results. Not thread-safe.
  */
 final class ForegroundRequest implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(ForegroundRequest.class);
@@ -30,7 +30,7 @@ final class ForegroundRequest implements AutoCloseable {
   private final CountDownLatch closed = new CountDownLatch(1);
 
   /**
-   * @param client is closed with this object
+   * @param client submits the request; closed by {@link #close}
    */
   ForegroundRequest(RequestClient client, Request request) {
     this.client = client;
@@ -38,9 +38,10 @@ final class ForegroundRequest implements AutoCloseable {
   }
 
   /**
-   * Submits the request and waits for its end.
+   * Submits the request and waits until it has ended.
    *
-   * @param listener receives each result, in the order of the request's items, such as its groups
+   * @param listener receives the result of each item, such as a group to redrive, in the order of
+   *     the items
    */
   RequestProgress run(List<RequestItem> items, Consumer<ItemResult> listener)
       throws InterruptedException {
@@ -83,7 +84,7 @@ final class ForegroundRequest implements AutoCloseable {
     try {
       Runtime.getRuntime().removeShutdownHook(shutdownHook);
     } catch (IllegalStateException shuttingDown) {
-      // The shutdown hook is already running, and ends now.
+      // The JVM is already shutting down, so the hook cannot be removed. It ends by itself.
     }
   }
 }

@@ -40,7 +40,9 @@ public final class GroupsCommand implements Callable<Integer> {
 
   private GroupsCommand() {}
 
-  /** Creates the command line. The built-in handlers are available in addition to those in jars. */
+  /**
+   * Creates the command with its subcommands, which can use the given built-in message handlers.
+   */
   public static CommandLine line(List<HandlerProvider> builtIn) {
     return new CommandLine(new GroupsCommand()).addSubcommand(new RedriveGroups(builtIn));
   }

@@ -35,9 +35,9 @@ import picocli.CommandLine.Model.CommandSpec;
 
 /**
  * The message handler that an operator's command or the console runs in its own process. It is
- * loaded only if this process, rather than a worker, has to execute a request such as a redrive. It
- * uses the settings for reading a message's keys and sequence number that the workers have recorded
- * in the database, unless options override them. Thread-safe.
+ * loaded only if this process, rather than a worker, has to execute a request such as a redrive.
+ * Message keys and sequence numbers are read with the workers' settings from the database, unless
+ * options override them. Thread-safe.
  */
 public final class LocalHandler implements AutoCloseable {
   private static final Duration OUTAGE_THRESHOLD = Duration.ofSeconds(10);
@@ -72,7 +72,10 @@ public final class LocalHandler implements AutoCloseable {
         () -> actions(database, consumerGroup));
   }
 
-  /** Reads the workers' settings for each request, because a console can outlive its workers. */
+  /**
+   * Creates the actions that execute one request. Reads the workers' settings each time, because
+   * workers may restart with other settings while a console is running.
+   */
   private RequestActions actions(Database database, String consumerGroup) {
     WorkerSettings workers = new WorkerSettings(database.reading(), consumerGroup);
     if (!options.isForced()) {
@@ -120,9 +123,9 @@ public final class LocalHandler implements AutoCloseable {
    */
   private void requireHandlerOf(WorkerSettings workers, String consumerGroup) {
     List<String> names = options.handling().names();
-    // An explicit --handler may name any handler that workers have used. Without the option, the
-    // operator may have forgotten it, so the default handler must be one that the current workers
-    // use, if any are known.
+    // An explicit --handler may name any handler that workers have ever used. The default handler
+    // is checked more strictly, against the current workers if there are any, because the operator
+    // may have forgotten the option.
     List<String> current = workers.currentHandlers();
     List<String> allowed =
         Session.isNamed(command, "--handler") || current.isEmpty()

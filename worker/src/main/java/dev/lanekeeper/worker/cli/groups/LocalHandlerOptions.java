@@ -37,9 +37,8 @@ public final class LocalHandlerOptions {
   }
 
   /**
-   * Returns whether an option of this mixin, other than {@code --force}, is on the command line.
-   * This process must then execute the operator's request, such as a redrive, itself, because a
-   * worker would ignore the option.
+   * Returns whether an option of this mixin, other than {@code --force}, is on the command line. A
+   * worker would ignore such an option, so this process must then run the handler itself.
    *
    * <p>Values from the settings file and environment variables do not count: operators reuse those
    * to connect to the database, and they may have been written for another consumer group.

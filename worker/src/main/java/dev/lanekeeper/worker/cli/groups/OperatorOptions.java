@@ -5,7 +5,7 @@ import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.worker.operate.Operator;
 import picocli.CommandLine.Option;
 
-/** The author and the reason of an action; a picocli mixin. */
+/** The options that record who performs an operator action, and why; a picocli mixin. */
 public final class OperatorOptions {
   @Option(
       names = "--reason",
@@ -21,13 +21,13 @@ public final class OperatorOptions {
       description = "Who does this. Default: ${DEFAULT-VALUE}.")
   private String author = "";
 
-  /** Returns the operator of an action whose reason is optional. */
+  /** Returns the operator's name and reason, for an action whose reason is optional. */
   public Operator operator() {
     return Operator.of(author, reason);
   }
 
   /**
-   * Returns the operator of an action that requires a reason.
+   * Returns the operator's name and reason, for an action that requires a reason.
    *
    * @throws ProgramException if the reason is missing
    */

@@ -178,8 +178,8 @@ final class RedriveGroups implements Callable<Integer> {
       if (reasonIs != null
           && errorLike == null
           && !reasonIs.equals(BlockedGroup.UNFINISHED_REDRIVE)) {
-        // A group whose redrive was stopped midway no longer has its original parking reason, so
-        // the filter misses it. Add such groups, so that repeating the command finishes them.
+        // A group whose redrive was interrupted no longer has its original parking reason, so
+        // --reason-is misses it. Add such groups, so that repeating the command finishes them.
         new Requests(database, session.consumerGroup())
             .unfinishedRedrives(session.topic(), reasonIs)
             .forEach(key -> groups.parked(key).ifPresent(selected::add));

@@ -22,8 +22,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /**
- * Replaces the payload of the first held message of many parked groups with records from a
- * corrected ledger file.
+ * Corrects many parked groups at once: replaces the payload of each group's first held message with
+ * the matching record of a corrected ledger file.
  */
 @Command(
     name = "replace-heads",

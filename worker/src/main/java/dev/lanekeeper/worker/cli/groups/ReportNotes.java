@@ -6,11 +6,14 @@ import dev.lanekeeper.worker.operate.KnownGroups;
 import java.io.PrintWriter;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** Prints the notes of read-only commands to standard error. Stateless. */
+/** Prints to standard error which data a read-only command is reading. Stateless. */
 public final class ReportNotes {
   private ReportNotes() {}
 
-  /** Prints the database's name. If the consumer group has no data, also lists those that have. */
+  /**
+   * Prints the database's name. If the consumer group has no data, also lists the consumer groups
+   * that do.
+   */
   public static void print(
       CommandSpec command, DatabaseOptions options, Database open, String consumerGroup) {
     PrintWriter err = command.commandLine().getErr();

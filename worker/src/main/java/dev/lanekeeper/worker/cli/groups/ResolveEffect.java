@@ -18,8 +18,8 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /**
- * Records an operator's decision on whether a call to another service, whose outcome was unknown,
- * took effect.
+ * Lets an operator record whether a handler's call to another service took effect, if its outcome
+ * is unknown.
  */
 @Command(
     name = "resolve",
@@ -69,17 +69,17 @@ final class ResolveEffect implements Callable<Integer> {
           "name either --happened, if you want with --result TEXT, or --did-not-happen");
     }
     Operator author = operator.operatorWithReason();
-    Reconciliation found =
+    Reconciliation decision =
         happened
             ? Reconciliation.happened(Optional.ofNullable(result))
             : Reconciliation.didNotHappen();
     EffectReport.Effect effect =
         session.run(
             database -> {
-              EffectReport.Effect one =
+              EffectReport.Effect unresolved =
                   new EffectReport(database.reading()).find(session.consumerGroup(), key);
-              new EffectOperations(database.jdbi()).resolve(one, found, author);
-              return one;
+              new EffectOperations(database.jdbi()).resolve(unresolved, decision, author);
+              return unresolved;
             });
     spec.commandLine()
         .getOut()

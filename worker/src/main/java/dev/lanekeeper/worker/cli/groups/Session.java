@@ -67,7 +67,10 @@ public final class Session {
     return isNamed(command, "--topic") ? Optional.of(topic) : Optional.empty();
   }
 
-  /** Returns whether an option was set by a flag, a variable or the settings file. */
+  /**
+   * Returns whether an option was set on the command line, by an environment variable or in the
+   * settings file.
+   */
   static boolean isNamed(CommandSpec command, String name) {
     OptionSpec option = command.findOption(name);
     return command.commandLine().getParseResult().hasMatchedOption(option)
@@ -80,7 +83,10 @@ public final class Session {
     return new GroupKey(consumerGroup, topic, name);
   }
 
-  /** Returns a builder of suggested commands that use the current command's database. */
+  /**
+   * Returns a builder of the shell commands that are suggested to the operator. They use the
+   * running command's database.
+   */
   public CommandHints hints(CommandSpec command) {
     return CommandPrefix.hints(command, database);
   }
@@ -99,7 +105,8 @@ public final class Session {
   }
 
   /**
-   * Opens the database and runs the callback. An embedded database is shared with its worker.
+   * Opens the database, warns if it does not know the consumer group, and runs the callback. An
+   * embedded database is reached through its worker, if one is running.
    *
    * @throws ProgramException if the database fails or the operation is refused
    */
@@ -119,7 +126,7 @@ public final class Session {
         });
   }
 
-  /** Runs a callback without warning about an unknown consumer group. */
+  /** Runs a callback for all consumer groups, without checking that the selected one exists. */
   public <T> T runForAll(DatabaseCallback<T> callback) throws Exception {
     return runForAll(CONNECTIONS, callback);
   }

@@ -4,7 +4,7 @@ import dev.lanekeeper.worker.store.GroupKey;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** One message group; a picocli mixin. */
+/** A picocli mixin that selects the message group on which a command acts. */
 final class Target {
   @Mixin private Session session = new Session();
 

@@ -1,4 +1,4 @@
-/** The operator's commands: message groups and dead letters. */
+/** The operator's commands for message groups, dead letters and calls to other services. */
 @NullMarked
 package dev.lanekeeper.worker.cli.groups;
 

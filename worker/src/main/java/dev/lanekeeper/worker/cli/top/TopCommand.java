@@ -65,30 +65,30 @@ public final class TopCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     WorkerPoller workers = new WorkerPoller(urls);
     PrintWriter out = spec.commandLine().getOut();
-    boolean live = isTerminal() && output.format() == OutputFormat.TABLE;
-    WorkerPoller.PollResult answers = workers.poll();
-    while (live) {
+    boolean refreshes = isTerminal() && output.format() == OutputFormat.TABLE;
+    WorkerPoller.PollResult result = workers.poll();
+    while (refreshes) {
       out.print(CLEAR);
-      answers.failures().forEach(out::println);
-      table(answers).print(out, OutputFormat.TABLE);
+      result.failures().forEach(out::println);
+      table(result).print(out, OutputFormat.TABLE);
       out.flush();
       if (out.checkError()) {
         return ExitCode.IO.code();
       }
       TimeUnit.MILLISECONDS.sleep(Math.max(100, every.toMillis()));
-      answers = workers.poll();
+      result = workers.poll();
     }
-    answers.failures().forEach(spec.commandLine().getErr()::println);
-    if (answers.failures().size() == urls.size()) {
+    result.failures().forEach(spec.commandLine().getErr()::println);
+    if (result.failures().size() == urls.size()) {
       throw new ProgramException(
           ExitCode.UNAVAILABLE,
           "no worker answers; name where their metrics are with --url http://HOST:PORT");
     }
-    table(answers).print(out, output.format());
+    table(result).print(out, output.format());
     return ExitCode.OK.code();
   }
 
-  private Table table(WorkerPoller.PollResult answers) {
+  private Table table(WorkerPoller.PollResult result) {
     Table table =
         new Table(
             "group",
@@ -100,7 +100,7 @@ public final class TopCommand implements Callable<Integer> {
             "behind",
             "worker",
             "deferred");
-    answers.heads().stream()
+    result.heads().stream()
         .limit(limit)
         .forEach(
             reported -> {
@@ -119,7 +119,9 @@ public final class TopCommand implements Callable<Integer> {
     return table;
   }
 
-  /** Replaces control characters, so that a group's name cannot control the terminal. */
+  /**
+   * Replaces control characters, so that a group's name cannot inject terminal escape sequences.
+   */
   private static String printable(String text) {
     return text.replaceAll("\\p{Cntrl}", "?");
   }

@@ -26,8 +26,8 @@ final class WorkerPoller {
   private final List<String> urls;
 
   /**
-   * @param urls the workers' addresses, such as {@code http://127.0.0.1:9464}; the logged URL with
-   *     {@code /metrics} and a plain host and port are also accepted
+   * @param urls the workers' addresses, such as {@code http://127.0.0.1:9464}; the scheme is
+   *     optional, and a trailing {@code /metrics} is ignored
    */
   WorkerPoller(List<String> urls) {
     this.urls = urls.stream().map(WorkerPoller::base).toList();
@@ -92,11 +92,11 @@ final class WorkerPoller {
 
   private String get(String url) throws IOException, InterruptedException {
     HttpRequest request = HttpRequest.newBuilder(URI.create(url + PATH)).timeout(TIMEOUT).build();
-    HttpResponse<String> answer = client.send(request, HttpResponse.BodyHandlers.ofString());
-    if (answer.statusCode() != 200) {
-      throw new IOException("status " + answer.statusCode());
+    HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
+    if (response.statusCode() != 200) {
+      throw new IOException("status " + response.statusCode());
     }
-    return answer.body();
+    return response.body();
   }
 
   private static List<String> groupOf(HeadOfLine.Head head) {

@@ -9,9 +9,9 @@ import java.net.UnknownHostException;
 import java.util.Locale;
 
 /**
- * Restricts calls to public addresses, unless private ones are allowed. Resolves the host before
- * every call and checks all its addresses. The JVM's DNS cache (30 s by default) then gives the
- * connection the same result. Thread-safe.
+ * Allows HTTP calls only to public IP addresses, unless private ones are enabled. Resolves the host
+ * before every call and checks all its addresses. The connection then uses the checked addresses,
+ * because the JVM caches DNS results (30 s by default). Thread-safe.
  */
 final class AddressPolicy {
 
@@ -40,7 +40,7 @@ final class AddressPolicy {
           throw new ProgramException(ExitCode.CONFIGURATION, refusal(target, address));
         }
       }
-    } catch (UnknownHostException later) {
+    } catch (UnknownHostException unresolved) {
       return;
     }
   }

@@ -50,49 +50,51 @@ final class EndpointResponse {
    *     to the configured host
    */
   URI redirectTarget() {
-    URI other;
+    URI redirect;
     String location =
         Optional.ofNullable(head.getFirstHeader("Location"))
             .map(Header::getValue)
             .map(String::strip)
             .orElse("");
-    if (location.isEmpty()) { // An empty location would resolve to the target's folder.
+    if (location
+        .isEmpty()) { // URI.resolve would turn an empty location into the URL's parent path.
       throw new TryAgainException(this + ", a redirect without a location", null, null);
     }
     try {
-      other = target.resolve(location);
+      redirect = target.resolve(location);
     } catch (IllegalArgumentException malformed) {
       throw new TryAgainException(this + ", a redirect without a location", null, malformed);
     }
     boolean sameHost =
-        target.getScheme().equals(other.getScheme())
-            && target.getHost().equalsIgnoreCase(other.getHost())
-            && target.getPort() == other.getPort();
+        target.getScheme().equals(redirect.getScheme())
+            && target.getHost().equalsIgnoreCase(redirect.getHost())
+            && target.getPort() == redirect.getPort();
     if (!sameHost) {
       throw new TryAgainException(
           String.format(
               Locale.ROOT,
               "%s, which redirects to %s: only the host of --http-url is called",
               this,
-              other.getHost()),
+              redirect.getHost()),
           null,
           null);
     }
-    return other;
+    return redirect;
   }
 
   /**
    * Returns the result to store for a successful response.
    *
    * <p>Statuses 408, 425 and 429 mean that the request was not processed (RFC 9110, 15.5.9; RFC
-   * 8470, 5.2; RFC 6585, 4). A 503 means that only with {@code Retry-After}: gateways such as Envoy
-   * also send it, without the header, if the endpoint disconnects during a request.
+   * 8470, 5.2; RFC 6585, 4). So does a 503 with {@code Retry-After}. A 503 without that header
+   * leaves the outcome unknown, because gateways such as Envoy also send it if the endpoint
+   * disconnects during a request.
    *
    * @throws RejectedMessageException if the request can never succeed
    * @throws EnvironmentException if the endpoint is busy or unavailable; the request was not
    *     processed, unless the cause is an {@link UnknownOutcomeException}
    * @throws UnknownOutcomeException if the request may have been processed: the endpoint failed, a
-   *     gateway lost its response, or the response is another kind of redirect
+   *     gateway lost its response, or the response is a redirect other than 307 and 308
    * @throws TryAgainException if the request was not processed for another reason
    */
   Optional<String> result() {

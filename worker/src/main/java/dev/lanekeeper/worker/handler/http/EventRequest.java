@@ -31,7 +31,10 @@ final class EventRequest {
   private static final String PREFIX = "ce-";
   private static final String ATTRIBUTE = "[a-z0-9]{1,64}";
 
-  /** Attributes that this class sets itself, or that have no {@code ce-} header in the binding. */
+  /**
+   * The CloudEvents attributes that are not copied from message properties: those that this class
+   * sets itself, or that have no {@code ce-} header in the binding.
+   */
   private static final Set<String> RESERVED_ATTRIBUTES =
       Set.of(
           "specversion",
@@ -83,19 +86,19 @@ final class EventRequest {
   }
 
   private static Map<String, String> messageTraceHeaders(Message message) {
-    Map<String, String> carried = new TreeMap<>();
+    Map<String, String> headers = new TreeMap<>();
     message
         .traceParent()
         .filter(trace -> trace.matches(TRACE_PARENT))
         .ifPresent(
             trace -> {
-              carried.put("traceparent", trace);
+              headers.put("traceparent", trace);
               message
                   .property("tracestate")
                   .filter(EventRequest::isValidTraceState)
-                  .ifPresent(state -> carried.put("tracestate", state));
+                  .ifPresent(state -> headers.put("tracestate", state));
             });
-    return carried;
+    return headers;
   }
 
   private static String contentType(Message message) {
@@ -126,9 +129,12 @@ final class EventRequest {
     return attributes;
   }
 
-  /** Returns the extension attributes. A prefixed property overrides one without the prefix. */
+  /**
+   * Returns the CloudEvents extension attributes among the message properties. A property with the
+   * CloudEvents prefix overrides one of the same name without it.
+   */
   private static Map<String, String> extensionAttributes(Map<String, String> properties) {
-    Map<String, String> carried = new TreeMap<>();
+    Map<String, String> extensions = new TreeMap<>();
     properties.forEach(
         (property, value) -> {
           boolean isPrefixed = property.startsWith(MessageAttributes.PREFIX);
@@ -138,12 +144,12 @@ final class EventRequest {
             return;
           }
           if (isPrefixed) {
-            carried.put(name, value);
+            extensions.put(name, value);
           } else {
-            carried.putIfAbsent(name, value);
+            extensions.putIfAbsent(name, value);
           }
         });
-    return carried;
+    return extensions;
   }
 
   private static String encoded(String value) {

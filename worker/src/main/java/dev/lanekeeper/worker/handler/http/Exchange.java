@@ -56,8 +56,9 @@ final class Exchange implements AsyncResponseConsumer<Void> {
   }
 
   /**
-   * Closes the connection, even during a transfer. Cancelling the client's future is not enough,
-   * because it can miss a connection established while the request was being submitted.
+   * Closes the connection, even during a transfer. Cancelling the HTTP client's future is not
+   * enough: that can leave a connection open if it was established while the request was being
+   * submitted.
    */
   void disconnect() {
     if (!cancelIfUnsent() && connection != null) {
@@ -73,14 +74,14 @@ final class Exchange implements AsyncResponseConsumer<Void> {
 
   /** Waits for the body, and returns the part that arrived within the timeout. */
   ResponseBody body(Duration timeout) throws InterruptedException {
-    boolean whole;
+    boolean isComplete;
     try {
-      whole = bodyComplete.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+      isComplete = bodyComplete.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException | ExecutionException stalled) {
-      whole = false;
+      isComplete = false;
     }
     synchronized (bytes) {
-      return new ResponseBody(bytes.toByteArray(), whole);
+      return new ResponseBody(bytes.toByteArray(), isComplete);
     }
   }
 

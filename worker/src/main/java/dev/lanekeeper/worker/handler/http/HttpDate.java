@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** A date in a header, in the three formats that a recipient reads (RFC 9110, section 5.6.7). */
+/** Parses dates in HTTP headers, in the three formats of RFC 9110, section 5.6.7. */
 final class HttpDate {
   private static final int YEARS_AHEAD = 50;
 
@@ -22,16 +22,16 @@ final class HttpDate {
   private HttpDate() {}
 
   /**
-   * Reads a date; empty when it has none of the formats.
+   * Parses a date. Returns empty if the text matches none of the formats.
    *
-   * @param now decides the century of a year of two digits
+   * @param now the current time, which determines the century of a two-digit year
    */
   static Optional<Instant> parse(String text, Instant now) {
     for (DateTimeFormatter format :
         List.of(DateTimeFormatter.RFC_1123_DATE_TIME, rfc850(now), ASCTIME)) {
       try {
         return Optional.of(ZonedDateTime.parse(text, format).toInstant());
-      } catch (DateTimeException other) {
+      } catch (DateTimeException wrongFormat) {
         continue;
       }
     }

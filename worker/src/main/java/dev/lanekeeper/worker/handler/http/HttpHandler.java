@@ -75,19 +75,22 @@ public final class HttpHandler implements EffectHandler, AutoCloseable {
       if (remaining.isNegative() || remaining.isZero()) {
         throw deadlineExceeded(redirects);
       }
-      EndpointResponse answer =
+      EndpointResponse response =
           send(target, requests.of(target, message, key), message.body(), remaining);
-      if (!answer.isRedirect()) {
-        return answer.result();
+      if (!response.isRedirect()) {
+        return response.result();
       }
       if (redirects == MAX_REDIRECTS) {
-        throw new TryAgainException(answer + ", after " + redirects + " redirects", null, null);
+        throw new TryAgainException(response + ", after " + redirects + " redirects", null, null);
       }
-      target = answer.redirectTarget();
+      target = response.redirectTarget();
     }
   }
 
-  /** Returns the error for a deadline that passed before sending. DNS lookups have no timeout. */
+  /**
+   * Returns the exception for a call whose time ran out before a request was sent. The cause is
+   * either slow redirects or a slow DNS lookup, which has no timeout of its own.
+   */
   private TryAgainException deadlineExceeded(int redirects) {
     String host = settings.url().getHost();
     Duration limit = settings.responseTimeout();
@@ -103,12 +106,12 @@ public final class HttpHandler implements EffectHandler, AutoCloseable {
     transport.send(request, body, exchange);
     try {
       HttpResponse head = exchange.head(remaining);
-      ResponseBody answer = exchange.body(settings.responseTimeout());
-      return new EndpointResponse(target, head, answer, wallClock);
-    } catch (TimeoutException late) {
-      throw failure(exchange, " within " + DurationText.of(settings.responseTimeout()), late);
-    } catch (ExecutionException broken) {
-      Throwable cause = requireNonNull(broken.getCause());
+      ResponseBody responseBody = exchange.body(settings.responseTimeout());
+      return new EndpointResponse(target, head, responseBody, wallClock);
+    } catch (TimeoutException timeout) {
+      throw failure(exchange, " within " + DurationText.of(settings.responseTimeout()), timeout);
+    } catch (ExecutionException failure) {
+      Throwable cause = requireNonNull(failure.getCause());
       throw failure(exchange, ": " + cause, cause);
     } finally {
       exchange.disconnect();
@@ -122,13 +125,19 @@ public final class HttpHandler implements EffectHandler, AutoCloseable {
         : new UnknownOutcomeException(host + " did not answer" + detail, null, cause);
   }
 
-  /** Returns twice the response timeout, which applies once to the headers and once to the body. */
+  /**
+   * Returns the maximum duration of a call: the response timeout applies once to the headers and
+   * once to the body.
+   */
   @Override
   public Duration longestCall(Message message) {
     return settings.responseTimeout().multipliedBy(2);
   }
 
-  /** Returns true, because the endpoint must honor {@code Idempotency-Key}. */
+  /**
+   * Returns true: calls may be repeated, because the endpoint is required to honor {@code
+   * Idempotency-Key}.
+   */
   @Override
   public boolean isIdempotent() {
     return true;

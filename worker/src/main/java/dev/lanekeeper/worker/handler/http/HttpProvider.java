@@ -11,7 +11,7 @@ import java.util.function.Supplier;
  * Provides the HTTP handler. Immutable.
  *
  * @param types the message types routed to this handler if several handlers are used
- * @param settings evaluated only if this handler is selected
+ * @param settings supplies the settings; called only if this handler is selected
  */
 public record HttpProvider(Set<String> types, Supplier<HttpSettings> settings)
     implements HandlerProvider {

@@ -7,10 +7,10 @@ import java.util.Optional;
 /**
  * The settings of the HTTP handler. Immutable.
  *
- * @param url http or https, with a host, without user information
+ * @param url the endpoint: an HTTP or HTTPS URL with a host and without credentials
  * @param connectTimeout the timeout for connecting
- * @param responseTimeout the time from the first byte sent to the last one read, including
- *     redirects
+ * @param responseTimeout the timeout for the response headers, including redirects; it applies
+ *     again to the body
  * @param resultLimit how many bytes of a response are kept
  * @param signature signs each request, if a secret is configured
  * @param allowPrivate whether addresses that are not public may be called

@@ -24,8 +24,9 @@ import org.apache.hc.core5.io.CloseMode;
 import org.apache.hc.core5.util.Timeout;
 
 /**
- * Sends each request on a new connection. An endpoint may close an idle connection while the next
- * request is in transit, which would leave the outcome unknown. Thread-safe.
+ * Sends each request on a new connection. The endpoint could close a reused connection while a
+ * request is in transit, and it would then be unknown whether the request was processed.
+ * Thread-safe.
  */
 final class HttpTransport implements AutoCloseable {
   private static final String EXCHANGE = Exchange.class.getName();
@@ -73,7 +74,10 @@ final class HttpTransport implements AutoCloseable {
         new FailureCallback(exchange));
   }
 
-  /** Runs after the connection is established and before anything is sent. */
+  /**
+   * Marks the request as sent, or aborts it if it was cancelled. The client calls this after
+   * connecting and before sending anything.
+   */
   private static void begin(
       HttpRequest request,
       AsyncEntityProducer body,

@@ -10,7 +10,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 record ResponseBody(byte[] bytes, boolean isComplete) {
   private static final char REPLACEMENT = '\uFFFD';
 
-  /** Decodes the body to text that a database can store. */
+  /** Decodes the body as UTF-8. Replaces NUL characters, which a database may reject. */
   String text() {
     String text = new String(bytes, UTF_8).replace('\0', REPLACEMENT);
     boolean endsInPartialCharacter =

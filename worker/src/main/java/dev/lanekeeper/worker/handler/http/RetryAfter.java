@@ -14,8 +14,8 @@ final class RetryAfter {
   /**
    * Returns the delay, given as seconds or as a date; empty if the header is missing or invalid.
    */
-  static Optional<Duration> of(HttpResponse answer, Supplier<Instant> wallClock) {
-    return Optional.ofNullable(answer.getFirstHeader("Retry-After"))
+  static Optional<Duration> of(HttpResponse response, Supplier<Instant> wallClock) {
+    return Optional.ofNullable(response.getFirstHeader("Retry-After"))
         .map(Header::getValue)
         .map(String::strip)
         .flatMap(text -> of(text, wallClock));

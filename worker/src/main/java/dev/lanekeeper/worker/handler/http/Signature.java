@@ -51,7 +51,8 @@ public final class Signature {
   private static byte[] decoded(String base64) {
     try {
       return Base64.getDecoder().decode(base64);
-    } catch (IllegalArgumentException malformed) { // The cause could reveal part of the secret.
+    } catch (IllegalArgumentException malformed) {
+      // Omit the cause, because its message could reveal part of the secret.
       throw new IllegalArgumentException("the text after whsec_ is not base64");
     }
   }

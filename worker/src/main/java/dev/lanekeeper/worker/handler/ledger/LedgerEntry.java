@@ -25,7 +25,9 @@ record LedgerEntry(
     Optional<OffsetDateTime> occurredAt,
     Optional<String> note) {
 
-  /** The amount columns are numeric(38, 9). Larger or finer amounts are rejected, never rounded. */
+  /**
+   * The amount columns are numeric(38, 9). Amounts with more digits are rejected, never rounded.
+   */
   private static final int MAX_DECIMALS = 9;
 
   private static final int MAX_INTEGER_DIGITS = 29;
@@ -53,13 +55,13 @@ record LedgerEntry(
                 () ->
                     new RejectedMessageException(
                         "op is \"" + tag + "\": create, add, modify or delete is expected"));
-    boolean moves = operation != LedgerOperation.DELETE;
+    boolean hasAmount = operation != LedgerOperation.DELETE;
     return new LedgerEntry(
         operation,
         text(record, "order_id"),
-        moves ? text(record, "txn_id") : optional(record, "txn_id").orElse(""),
-        moves ? amount(record) : BigDecimal.ZERO,
-        moves ? text(record, "currency") : "",
+        hasAmount ? text(record, "txn_id") : optional(record, "txn_id").orElse(""),
+        hasAmount ? amount(record) : BigDecimal.ZERO,
+        hasAmount ? text(record, "currency") : "",
         optional(record, "occurred_at").map(LedgerEntry::time),
         optional(record, "note"));
   }

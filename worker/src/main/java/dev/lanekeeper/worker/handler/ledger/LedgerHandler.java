@@ -11,8 +11,8 @@ import org.jdbi.v3.core.Handle;
 /**
  * Keeps orders with their balances: {@code create} opens an order with its first amount, {@code
  * add} adds another amount, {@code modify} replaces an earlier amount, and {@code delete} closes
- * the order at zero. The row of the order needs no lock of its own: one message of its group is
- * processed at a time. Stateless and thread-safe.
+ * the order and sets its balance to zero. An order's row needs no explicit lock, because each order
+ * is a message group, whose messages are processed one at a time. Stateless and thread-safe.
  */
 public final class LedgerHandler implements MessageHandler {
   private final LedgerTables tables = new LedgerTables();
@@ -75,7 +75,7 @@ public final class LedgerHandler implements MessageHandler {
     }
   }
 
-  /** Checks that an order accepts the record, and rejects the message with the reason otherwise. */
+  /** Rejects the message unless its order exists, is open and has the same currency. */
   private void requireOpen(Message message, Handle handle, LedgerEntry entry) {
     LedgerOrder order = requireExisting(message, handle, entry);
     if (!order.currency().equals(entry.currency())) {

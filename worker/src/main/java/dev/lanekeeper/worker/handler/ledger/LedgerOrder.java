@@ -1,4 +1,6 @@
 package dev.lanekeeper.worker.handler.ledger;
 
-/** The state of an order, which decides the records that it accepts. Immutable. */
+/**
+ * The state of an order in the sample ledger: whether it is deleted, and its currency. Immutable.
+ */
 record LedgerOrder(boolean isDeleted, String currency) {}

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 /**
  * Provides the ledger handler. Immutable.
  *
- * @param handler the ledger handler, or a substitute
+ * @param handler the handler to provide under the name {@code ledger}
  */
 public record LedgerProvider(MessageHandler handler) implements HandlerProvider {
   public static final String NAME = "ledger";

@@ -93,7 +93,10 @@ final class LedgerTables {
         .execute();
   }
 
-  /** Adds the amount of a new transaction. Returns false if the order does not accept it. */
+  /**
+   * Adds the amount of a new transaction. Returns false if the transaction already exists, or if
+   * there is no open order in its currency.
+   */
   boolean add(Handle handle, Message message, LedgerEntry entry) {
     return bind(handle.createUpdate(CHANGE_ORDER + AND_TRANSACTION_IS_NEW), message, entry)
             .bind("currency", entry.currency())
@@ -103,7 +106,7 @@ final class LedgerTables {
         == 1;
   }
 
-  /** Changes the balance. Returns false if the order does not accept the change. */
+  /** Changes the balance. Returns false if there is no open order in the entry's currency. */
   boolean change(Handle handle, Message message, LedgerEntry entry, BigDecimal difference) {
     return bind(handle.createUpdate(CHANGE_ORDER), message, entry)
             .bind("currency", entry.currency())
@@ -112,12 +115,12 @@ final class LedgerTables {
         == 1;
   }
 
-  /** Closes the order; false if it is not open. */
+  /** Closes the order. Returns false if it is not open. */
   boolean delete(Handle handle, Message message, LedgerEntry entry) {
     return bind(handle.createUpdate(DELETE_ORDER), message, entry).execute() == 1;
   }
 
-  /** Returns the amount that a transaction has now. */
+  /** Returns the current amount of a transaction. */
   Optional<BigDecimal> findAmount(Handle handle, Message message, LedgerEntry entry) {
     return bind(handle.createQuery(FIND_AMOUNT), message, entry)
         .bind("txn_id", entry.transactionId())

@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import org.jdbi.v3.core.Jdbi;
 
-/** An order as a report shows it. Immutable. */
+/** An order with its balance, as the {@code orders} command prints it. Immutable. */
 public record OrderReport(
     String orderId, String status, BigDecimal balance, String currency, int operations) {
 
@@ -17,7 +17,8 @@ public record OrderReport(
       """;
 
   /**
-   * Returns all orders of a consumer group, sorted by id, character by character on every database.
+   * Returns all orders of a consumer group, sorted by id. Sorting in Java makes the result
+   * independent of the database's collation.
    */
   public static List<OrderReport> read(Jdbi jdbi, String consumerGroup) {
     return jdbi.withHandle(
