@@ -43,7 +43,7 @@ final class Broker implements Closeable {
 
   /**
    * Creates the consumer group through which proxies share their client lists, because automatic
-   * creation is off.
+   * creation of consumer groups is disabled.
    */
   private static void createHeartbeatGroup(BrokerController controller) {
     SubscriptionGroupConfig group = new SubscriptionGroupConfig();
@@ -53,7 +53,7 @@ final class Broker implements Closeable {
 
   /**
    * Repeats the broker's registration with the NameServer until it succeeds. RocketMQ silently
-   * skips it while the connection to the NameServer is not ready.
+   * skips the registration while the connection to the NameServer is not ready.
    */
   private static void register(BrokerController controller, NameServer nameServer)
       throws RefusedException, InterruptedException {
@@ -81,8 +81,8 @@ final class Broker implements Closeable {
   }
 
   /**
-   * Persists the broker's state. RocketMQ's own shutdown would also wait ten seconds for stateless
-   * threads, which can end with the process.
+   * Persists the broker's state. Does not call RocketMQ's full shutdown, which waits ten seconds
+   * for threads that have no state to save.
    */
   @Override
   public void close() {

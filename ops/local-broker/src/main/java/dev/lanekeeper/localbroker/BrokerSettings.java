@@ -7,8 +7,8 @@ import org.apache.rocketmq.common.BrokerConfig;
 import org.apache.rocketmq.store.config.MessageStoreConfig;
 
 /**
- * The broker's settings: small files and pools, no automatic creation of topics or consumer groups,
- * and no deletion.
+ * The broker's settings: small files and thread pools, no automatic creation of topics or consumer
+ * groups, and no deletion of old messages.
  */
 final class BrokerSettings {
   static final String BROKER_NAME = "local-broker";
@@ -29,19 +29,21 @@ final class BrokerSettings {
     config.setAutoCreateTopicEnable(false);
     config.setAutoCreateSubscriptionGroup(false);
     config.setRegisterNameServerPeriod((int) TimeUnit.SECONDS.toMillis(10));
-    // This timeout applies in LOCAL mode, where the proxy shares the broker's client table.
+    // The broker's timeout for dead clients applies in the proxy's LOCAL mode, in which the broker
+    // tracks the connected clients.
     config.setChannelExpiredTimeout(deadClientTimeout.duration().toMillis());
     config.setFlushConsumerOffsetInterval((int) TimeUnit.SECONDS.toMillis(1));
     // RocketMQ's flush thread for transaction metrics busy-waits until this interval has elapsed
     // for the first time, so keep the interval short.
     config.setTransactionMetricFlushInterval(TimeUnit.SECONDS.toMillis(1));
-    // The default of 200 ms rejects messages on a busy development machine.
+    // The broker rejects send requests that are queued for longer than this limit. The default of
+    // 200 ms is too short for a busy development machine.
     config.setWaitTimeMillsInSendQueue(TimeUnit.SECONDS.toMillis(5));
-    threads(config);
+    configureThreadPools(config);
     return config;
   }
 
-  private static void threads(BrokerConfig config) {
+  private static void configureThreadPools(BrokerConfig config) {
     config.setPullMessageThreadPoolNums(8);
     config.setLitePullMessageThreadPoolNums(1);
     config.setAckMessageThreadPoolNums(4);
@@ -74,8 +76,8 @@ final class BrokerSettings {
 
   static AuthConfig auth(DataFolder folder, Optional<Credentials> credentials) {
     AuthConfig config = new AuthConfig();
-    // The name of this configuration must differ from the proxy's, because RocketMQ caches its
-    // providers of user accounts by this name.
+    // The name of the broker's authentication configuration must differ from the proxy's, because
+    // RocketMQ caches its providers of user accounts by this name.
     config.setConfigName(BROKER_NAME + "-broker");
     config.setClusterName(CLUSTER_NAME);
     config.setAuthConfigPath(folder.store().resolve("config").toString());

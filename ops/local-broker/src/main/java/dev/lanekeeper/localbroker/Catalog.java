@@ -17,26 +17,26 @@ import org.apache.rocketmq.remoting.protocol.subscription.SubscriptionGroupConfi
 final class Catalog {
   /**
    * The retry delays of a consumer group. Retries within a client start at the first entry.
-   * Redeliveries by the broker start at the third, because the broker uses the index {@code
+   * Redeliveries by the broker start at the third entry, because the broker uses the index {@code
    * reconsumeTimes + 2}.
    */
   private static final long[] BACK_OFF_MILLIS = {1_000, 2_000, 5_000};
 
   private static final String MESSAGE_TYPE = "message.type";
   private final BrokerController broker;
-  private final ServedRoutes served;
+  private final ServedRoutes servedRoutes;
 
-  Catalog(BrokerController broker, ServedRoutes served) {
+  Catalog(BrokerController broker, ServedRoutes servedRoutes) {
     this.broker = broker;
-    this.served = served;
+    this.servedRoutes = servedRoutes;
   }
 
   /** Creates a topic, or verifies that the existing one matches. */
   TopicSpec create(TopicSpec topic) throws RefusedException, InterruptedException {
-    TopicConfig present = broker.getTopicConfigManager().selectTopicConfig(topic.name());
-    if (present == null) {
+    TopicConfig existing = broker.getTopicConfigManager().selectTopicConfig(topic.name());
+    if (existing == null) {
       put(topic);
-    } else if (!topic.equals(describe(present))) {
+    } else if (!topic.equals(describe(existing))) {
       throw new RefusedException(
           ExitStatus.USAGE,
           String.format(
@@ -44,24 +44,24 @@ final class Catalog {
               "topic %s already exists with queues=%d type=%s; request the same values, change it"
                   + " with \"queues %s N\", or use another name",
               topic.name(),
-              describe(present).queues(),
-              describe(present).type(),
+              describe(existing).queues(),
+              describe(existing).type(),
               topic.name()));
     }
-    served.await(topic);
+    servedRoutes.await(topic);
     return topic;
   }
 
   OptionalInt queues(String topic) {
-    TopicConfig present = broker.getTopicConfigManager().selectTopicConfig(topic);
-    return present == null ? OptionalInt.empty() : OptionalInt.of(present.getWriteQueueNums());
+    TopicConfig existing = broker.getTopicConfigManager().selectTopicConfig(topic);
+    return existing == null ? OptionalInt.empty() : OptionalInt.of(existing.getWriteQueueNums());
   }
 
   /** Changes the number of queues of a topic that may be in use. */
   TopicSpec resize(String name, int queues) throws RefusedException, InterruptedException {
     TopicSpec topic = new TopicSpec(name, queues, describe(require(name)).type());
     put(topic);
-    served.await(topic);
+    servedRoutes.await(topic);
     return topic;
   }
 
@@ -103,7 +103,7 @@ final class Catalog {
     policy.setCustomizedRetryPolicy(new CustomizedRetryPolicy(BACK_OFF_MILLIS));
     config.setGroupRetryPolicy(policy);
     broker.getSubscriptionGroupManager().updateSubscriptionGroupConfig(config);
-    served.await(group);
+    servedRoutes.await(group);
     return group;
   }
 
@@ -129,8 +129,9 @@ final class Catalog {
   }
 
   /**
-   * Registers another local port as the broker's, so that a fault-injecting TCP proxy can sit
-   * between RocketMQ's proxies and the broker. The broker keeps listening on its original port.
+   * Registers a different local port for the broker with the NameServer, so that a fault-injecting
+   * TCP proxy can sit between RocketMQ's proxies and the broker. The broker keeps listening on its
+   * original port.
    */
   int announce(int port) {
     broker.getNettyServerConfig().setListenPort(port);

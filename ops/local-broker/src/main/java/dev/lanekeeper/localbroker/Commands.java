@@ -4,7 +4,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** The commands that the running broker takes from standard input: one line in, one line out. */
+/**
+ * The commands that the running broker reads from standard input. Each command and each reply is
+ * one line.
+ */
 final class Commands {
   private static final Pattern SPACES = Pattern.compile("\\s+");
   private static final String USAGE =

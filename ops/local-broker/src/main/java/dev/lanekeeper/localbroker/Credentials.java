@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Properties;
 
 /**
- * The credentials of the only user. They are never printed or stored. Immutable.
+ * The credentials of the local broker's only user. They are never printed or stored. Immutable.
  *
  * @param accessKey the user name
  * @param secretKey the key that signs requests

@@ -25,8 +25,8 @@ final class DataFolder implements Closeable {
     this.lockFile = lockFile;
   }
 
-  static DataFolder open(Path given) throws RefusedException {
-    Path path = given.toAbsolutePath().normalize();
+  static DataFolder open(Path folder) throws RefusedException {
+    Path path = folder.toAbsolutePath().normalize();
     try {
       Files.createDirectories(path.resolve("conf"));
       Files.createDirectories(path.resolve("logs"));
@@ -47,7 +47,7 @@ final class DataFolder implements Closeable {
     FileChannel channel =
         FileChannel.open(
             file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
-    if (!isLocked(channel)) {
+    if (!tryLock(channel)) {
       channel.close();
       throw new RefusedException(
           ExitStatus.UNAVAILABLE,
@@ -63,7 +63,7 @@ final class DataFolder implements Closeable {
     return channel;
   }
 
-  private static boolean isLocked(FileChannel channel) throws IOException {
+  private static boolean tryLock(FileChannel channel) throws IOException {
     try {
       FileLock lock = channel.tryLock();
       return lock != null;

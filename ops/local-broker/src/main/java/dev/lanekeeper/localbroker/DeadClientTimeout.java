@@ -6,13 +6,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The time without a heartbeat after which a client counts as dead, and the proxy releases its
- * messages. Written as {@code 30s} or {@code 2m}.
+ * The time without a heartbeat after which a client is considered dead, so that its unacknowledged
+ * messages can go to other clients. Written as {@code 30s} or {@code 2m}.
  */
 record DeadClientTimeout(Duration duration) {
   private static final Pattern TEXT = Pattern.compile("([0-9]{1,6})(s|m)");
 
-  /** Two heartbeat intervals of a client, so that one lost heartbeat is tolerated. */
+  /** The minimum is two heartbeat intervals, so that one lost heartbeat is tolerated. */
   private static final Duration MIN_TIMEOUT = Duration.ofSeconds(20);
 
   DeadClientTimeout {

@@ -1,6 +1,6 @@
 package dev.lanekeeper.localbroker;
 
-/** The process's exit statuses, those of sysexits.h. */
+/** The exit statuses of the process, as defined in sysexits.h. */
 final class ExitStatus {
   static final int DONE = 0;
   static final int USAGE = 64;

@@ -4,14 +4,14 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A consumer group in options and commands: {@code NAME[:orderly|concurrent[:RETRIES]]}, orderly by
- * default.
+ * A consumer group as it is written in options and commands: {@code
+ * NAME[:orderly|concurrent[:RETRIES]]}, orderly by default.
  *
- * @param retries the group's {@code retryMaxTimes}. The default is high, because beyond it the
- *     proxy silently dead-letters a message and breaks the order
+ * @param retries the group's {@code retryMaxTimes}. The default is high, because the proxy silently
+ *     dead-letters a message after its last retry, which breaks the message order
  */
 record GroupSpec(String name, boolean orderly, int retries) {
-  private static final int RETRIES = 10_000;
+  private static final int DEFAULT_RETRIES = 10_000;
 
   GroupSpec {
     Names.check("group", name);
@@ -27,7 +27,7 @@ record GroupSpec(String name, boolean orderly, int retries) {
     return new GroupSpec(
         parts.get(0),
         parts.size() == 1 || orderly(parts.get(1)),
-        parts.size() < 3 ? RETRIES : retries(parts.get(2)));
+        parts.size() < 3 ? DEFAULT_RETRIES : retries(parts.get(2)));
   }
 
   private static boolean orderly(String text) {

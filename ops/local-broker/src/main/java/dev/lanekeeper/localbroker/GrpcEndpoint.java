@@ -15,24 +15,26 @@ import org.apache.rocketmq.proxy.grpc.interceptor.ContextInterceptor;
 import org.apache.rocketmq.proxy.grpc.interceptor.GlobalExceptionInterceptor;
 import org.apache.rocketmq.proxy.grpc.interceptor.HeaderInterceptor;
 
-/** The proxy's gRPC server. It equals RocketMQ's own, but listens on loopback only. */
+/**
+ * The proxy's gRPC server. Unlike RocketMQ's own server, it listens only on the loopback interface.
+ */
 final class GrpcEndpoint implements Closeable {
   private static final long SHUTDOWN_SECONDS = 1;
   private final Server server;
-  private final ExecutorService threads;
+  private final ExecutorService executor;
 
-  private GrpcEndpoint(Server server, ExecutorService threads) {
+  private GrpcEndpoint(Server server, ExecutorService executor) {
     this.server = server;
-    this.threads = threads;
+    this.executor = executor;
   }
 
   static GrpcEndpoint start(BindableService service, Ports ports) throws IOException {
     ProxyConfig config = ConfigurationManager.getProxyConfig();
-    ExecutorService threads = Executors.newFixedThreadPool(config.getGrpcThreadPoolNums());
+    ExecutorService executor = Executors.newFixedThreadPool(config.getGrpcThreadPoolNums());
     Server server =
         NettyServerBuilder.forAddress(Ports.loopback(ports.grpc()))
             .protocolNegotiator(new ProxyAndTlsProtocolNegotiator())
-            .executor(threads)
+            .executor(executor)
             .maxInboundMessageSize(config.getGrpcMaxInboundMessageSize())
             .maxConnectionIdle(config.getGrpcClientIdleTimeMills(), TimeUnit.MILLISECONDS)
             .addService(service)
@@ -41,7 +43,7 @@ final class GrpcEndpoint implements Closeable {
             .intercept(new HeaderInterceptor())
             .build()
             .start();
-    return new GrpcEndpoint(server, threads);
+    return new GrpcEndpoint(server, executor);
   }
 
   /** Waits briefly for running calls, then cancels them, including long polls. */
@@ -54,6 +56,6 @@ final class GrpcEndpoint implements Closeable {
       Thread.currentThread().interrupt();
     }
     server.shutdownNow();
-    threads.shutdown();
+    executor.shutdown();
   }
 }

@@ -3,7 +3,10 @@ package dev.lanekeeper.localbroker;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-/** Stops gRPC's separate logger from printing a stack trace for each client that disconnects. */
+/**
+ * Raises the level of java.util.logging, so that gRPC does not log a stack trace for each client
+ * that disconnects.
+ */
 final class GrpcLogging {
   private static final Logger ROOT = Logger.getLogger("");
 

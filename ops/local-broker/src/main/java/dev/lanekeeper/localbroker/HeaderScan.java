@@ -14,7 +14,7 @@ import org.reflections.vfs.ZipDir;
  * access control uses.
  */
 final class HeaderScan implements Vfs.UrlType {
-  private static final String PROTOCOL = "org/apache/rocketmq/remoting/";
+  private static final String PROTOCOL_PACKAGE = "org/apache/rocketmq/remoting/";
 
   private HeaderScan() {}
 
@@ -41,7 +41,7 @@ final class HeaderScan implements Vfs.UrlType {
     @Override
     public Iterable<Vfs.File> getFiles() {
       return StreamSupport.stream(jar.getFiles().spliterator(), false)
-          .filter(file -> file.getRelativePath().startsWith(PROTOCOL))
+          .filter(file -> file.getRelativePath().startsWith(PROTOCOL_PACKAGE))
           .toList();
     }
 

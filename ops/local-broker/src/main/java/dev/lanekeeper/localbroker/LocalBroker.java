@@ -19,8 +19,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * The command {@code local-broker}: starts the servers, prints a ready line, and executes commands
- * until it is stopped.
+ * The command {@code local-broker}: starts the servers, prints a line that reports them as ready,
+ * and executes commands until it is stopped.
  */
 @Command(
     name = "local-broker",
@@ -150,7 +150,8 @@ public final class LocalBroker implements Callable<Integer> {
 
   public static void main(String[] arguments) {
     PrintStream replies = System.out;
-    // Reserve standard output for the ready line and replies; RocketMQ also prints to it.
+    // Redirect RocketMQ's output, so that standard output contains only the "ready" line and the
+    // replies to commands.
     System.setOut(System.err);
     System.exit(commandLine(new LocalBroker(replies)).execute(arguments));
   }
@@ -201,15 +202,15 @@ public final class LocalBroker implements Callable<Integer> {
    */
   private static void keepOrCreate(TopicSpec topic, Catalog catalog)
       throws RefusedException, InterruptedException {
-    int present = catalog.queues(topic.name()).orElse(topic.queues());
-    if (present != topic.queues()) {
+    int queueCount = catalog.queues(topic.name()).orElse(topic.queues());
+    if (queueCount != topic.queues()) {
       System.err.printf(
           Locale.ROOT,
           "local-broker: topic %s keeps the %d queues it has in this data folder%n",
           topic.name(),
-          present);
+          queueCount);
     }
-    catalog.create(new TopicSpec(topic.name(), present, topic.type()));
+    catalog.create(new TopicSpec(topic.name(), queueCount, topic.type()));
   }
 
   private String readyLine(DataFolder folder, Ports ports) {

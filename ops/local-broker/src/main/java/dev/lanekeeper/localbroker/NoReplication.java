@@ -4,8 +4,8 @@ import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.ha.DefaultHAService;
 
 /**
- * Disables replication, whose socket RocketMQ always opens on all interfaces. RocketMQ loads this
- * class through META-INF/service.
+ * Disables replication, because RocketMQ would open the replication port on all network interfaces.
+ * RocketMQ loads this class through META-INF/service.
  */
 public final class NoReplication extends DefaultHAService {
   @Override

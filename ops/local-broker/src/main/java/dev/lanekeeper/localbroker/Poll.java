@@ -9,8 +9,8 @@ final class Poll {
   private static final long POLL_INTERVAL_MILLIS = 20;
 
   /**
-   * A condition on the servers. An exception counts as false, because RocketMQ throws for resources
-   * that are not ready.
+   * A condition on the state of the RocketMQ servers. An exception counts as false, because
+   * RocketMQ throws for resources that are not ready.
    */
   @FunctionalInterface
   interface Condition {

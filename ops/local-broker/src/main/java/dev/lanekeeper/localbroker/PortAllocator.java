@@ -19,7 +19,7 @@ final class PortAllocator {
   private static final int MIN_RANDOM_PORT = 20_000;
 
   private static final int MAX_RANDOM_PORT = 31_999;
-  private static final int ATTEMPTS = 1_000;
+  private static final int MAX_ATTEMPTS = 1_000;
 
   private final Set<Integer> taken = new HashSet<>();
 
@@ -32,7 +32,7 @@ final class PortAllocator {
     allocator.reserveIfRequested("--broker-port", broker, broker);
     allocator.reserveIfRequested("--broker-port", broker, broker - FAST_PORT_OFFSET);
     return new Ports(
-        allocator.orPicked(grpc), allocator.orPicked(namesrv), allocator.orPicked(broker));
+        allocator.pickIfZero(grpc), allocator.pickIfZero(namesrv), allocator.pickIfZero(broker));
   }
 
   private void reserveIfRequested(String flag, int requested, int port) throws RefusedException {
@@ -63,8 +63,8 @@ final class PortAllocator {
     }
   }
 
-  private int orPicked(int requested) throws RefusedException {
-    for (int attempt = 0; requested == 0 && attempt < ATTEMPTS; attempt++) {
+  private int pickIfZero(int requested) throws RefusedException {
+    for (int attempt = 0; requested == 0 && attempt < MAX_ATTEMPTS; attempt++) {
       int port = ThreadLocalRandom.current().nextInt(MIN_RANDOM_PORT, MAX_RANDOM_PORT);
       if (canPick(port) && canPick(port - FAST_PORT_OFFSET)) {
         taken.add(port);

@@ -10,7 +10,7 @@ import java.util.Locale;
  *
  * @param grpc the proxy's port, the only one that clients need
  * @param namesrv the NameServer's port, for mqadmin
- * @param broker the broker's port; RocketMQ also opens this port minus two
+ * @param broker the broker's port; RocketMQ also listens on {@code broker - 2}
  */
 record Ports(int grpc, int namesrv, int broker) {
   static final String LOOPBACK = "127.0.0.1";

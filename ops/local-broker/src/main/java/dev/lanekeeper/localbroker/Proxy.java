@@ -8,7 +8,7 @@ import org.apache.rocketmq.proxy.metrics.ProxyMetricsManager;
 import org.apache.rocketmq.proxy.processor.DefaultMessagingProcessor;
 import org.apache.rocketmq.proxy.processor.MessagingProcessor;
 
-/** The running proxy. It serves gRPC, but not the remoting protocol. */
+/** The running RocketMQ proxy. It serves gRPC, but not RocketMQ's older remoting protocol. */
 final class Proxy implements Closeable {
   private final DefaultMessagingProcessor processor;
   private final GrpcEndpoint endpoint;
@@ -47,8 +47,8 @@ final class Proxy implements Closeable {
   }
 
   /**
-   * Closes the gRPC port. The other parts are stateless and take ten seconds to stop, so they end
-   * with the process.
+   * Closes the gRPC port. The proxy's other components are stateless and take ten seconds to stop,
+   * so they are left running until the process exits.
    */
   @Override
   public void close() {

@@ -9,7 +9,7 @@ import org.apache.rocketmq.auth.config.AuthConfig;
 import org.apache.rocketmq.proxy.auth.ProxyAuthenticationMetadataProvider;
 import org.apache.rocketmq.proxy.config.ConfigurationManager;
 
-/** The proxy's settings, which it reads from a file. */
+/** Writes the proxy's settings to a file and has the proxy load them. */
 final class ProxySettings {
   private ProxySettings() {}
 
@@ -37,20 +37,22 @@ final class ProxySettings {
     settings.put("namesrvAddr", ports.namesrvAddress());
     settings.put("localServeAddr", Ports.LOOPBACK);
     settings.put("grpcServerPort", ports.grpc());
-    // This timeout applies in CLUSTER mode, where the proxy has its own client table.
+    // The proxy's timeout for dead clients applies in CLUSTER mode, in which the proxy tracks the
+    // connected clients itself.
     settings.put("channelExpiredTimeout", options.deadClientTimeout().duration().toMillis());
     settings.put("maxMessageSize", options.maxMessageSize());
     settings.put("enableBatchAck", options.batchAck());
-    // Advertise the port that the client connected to in topic routes. A client that connects
+    // In topic routes, advertise the port that the client connected to. A client that connects
     // through a fault-injecting TCP proxy would otherwise bypass it after the route lookup.
     settings.put("useEndpointPortFromRequest", true);
     settings.put("rocketmqMQClientNum", 2);
     settings.put("grpcWorkerLoopNum", 2);
-    // By default even failed lookups are cached for 20 s, which delays tests that create topics.
+    // By default even failed topic lookups are cached for 20 s, which delays tests that create
+    // topics.
     settings.put("topicRouteServiceCacheRefreshSeconds", 1);
     settings.put("topicConfigCacheRefreshSeconds", 1);
     settings.put("subscriptionGroupConfigCacheRefreshSeconds", 1);
-    // Without this, the proxy does not sign its requests to the broker.
+    // Without this setting, the proxy does not sign its requests to the broker.
     settings.put("enableAclRpcHookForClusterMode", options.credentials().isPresent());
     settings.put("transactionHeartbeatThreadPoolNums", 1);
     Files.writeString(folder.proxySettings(), JSON.toJSONString(settings));

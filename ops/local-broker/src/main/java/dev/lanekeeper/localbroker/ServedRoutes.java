@@ -62,7 +62,7 @@ final class ServedRoutes {
     return ProxyContext.createForInner(ServedRoutes.class);
   }
 
-  private static void await(String what, Poll.Condition served)
+  private static void await(String resourceName, Poll.Condition served)
       throws RefusedException, InterruptedException {
     if (!Poll.until(TIMEOUT, served)) {
       throw new RefusedException(
@@ -70,7 +70,7 @@ final class ServedRoutes {
           String.format(
               Locale.ROOT,
               "%s is created, but the proxy does not serve it after %d s: see the logs in the data folder",
-              what,
+              resourceName,
               TIMEOUT.toSeconds()));
     }
   }

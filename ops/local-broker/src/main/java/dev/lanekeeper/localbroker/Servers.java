@@ -11,7 +11,7 @@ import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 
 /**
  * Starts NameServer, broker and proxy in dependency order, and closes them in reverse order. {@link
- * #close} is idempotent, and another thread may call it during the start.
+ * #close} is idempotent, and another thread may call it during startup.
  */
 final class Servers implements Closeable {
   private final Deque<Closeable> started = new ArrayDeque<>();
@@ -25,15 +25,16 @@ final class Servers implements Closeable {
     TlsSystemConfig.tlsMode = TlsMode.DISABLED;
     NameServer nameServer = NameServer.start(ports);
     Broker broker = add(Broker.start(folder, ports, nameServer, options));
-    // The proxy reads the TLS mode for each connection. Clients use TLS by default.
+    // Now set the configured TLS mode, because clients use TLS by default. The proxy reads this
+    // global setting for each new connection.
     TlsSystemConfig.tlsMode = options.tls();
     Proxy proxy = add(Proxy.start(folder, ports, broker, options));
     return new Catalog(broker.controller(), new ServedRoutes(proxy.processor(), ports));
   }
 
   /**
-   * Sets the protocol version. Otherwise the NameServer assumes a broker before 3.0.11, and ignores
-   * its topics.
+   * Sets the protocol version. Otherwise the NameServer assumes that the broker is older than
+   * 3.0.11, and ignores its topics.
    */
   private static void announceVersion() {
     System.setProperty(

@@ -12,50 +12,50 @@ import org.apache.rocketmq.auth.config.AuthConfig;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the user from {@code initAuthenticationUser} in memory. RocketMQ's own provider would store
- * the secret in the data folder, and ignore a new secret at the next start. RocketMQ instantiates
- * this class by name. Thread-safe once initialized.
+ * Keeps the user account from the server setting {@code initAuthenticationUser} in memory.
+ * RocketMQ's own provider would store the secret in the data folder, and ignore a new secret at the
+ * next start. RocketMQ instantiates this class by name. Thread-safe once initialized.
  */
 public final class SingleUserProvider implements AuthenticationMetadataProvider {
   private volatile @Nullable User user;
 
   @Override
   public void initialize(AuthConfig config, @Nullable Supplier<?> metadataService) {
-    User only = JSON.parseObject(config.getInitAuthenticationUser(), User.class);
-    only.setUserType(UserType.SUPER);
-    only.setUserStatus(UserStatus.ENABLE);
-    user = only;
+    User singleUser = JSON.parseObject(config.getInitAuthenticationUser(), User.class);
+    singleUser.setUserType(UserType.SUPER);
+    singleUser.setUserStatus(UserStatus.ENABLE);
+    user = singleUser;
   }
 
   @Override
   public CompletableFuture<@Nullable User> getUser(String username) {
-    User only = user;
+    User singleUser = user;
     return CompletableFuture.completedFuture(
-        only != null && only.getUsername().equals(username) ? only : null);
+        singleUser != null && singleUser.getUsername().equals(username) ? singleUser : null);
   }
 
   @Override
   public CompletableFuture<List<User>> listUser(String filter) {
-    User only = user;
-    return CompletableFuture.completedFuture(only == null ? List.of() : List.of(only));
+    User singleUser = user;
+    return CompletableFuture.completedFuture(singleUser == null ? List.of() : List.of(singleUser));
   }
 
   @Override
   public CompletableFuture<Void> createUser(User added) {
-    return refused();
+    return unsupported();
   }
 
   @Override
   public CompletableFuture<Void> deleteUser(String username) {
-    return refused();
+    return unsupported();
   }
 
   @Override
   public CompletableFuture<Void> updateUser(User changed) {
-    return refused();
+    return unsupported();
   }
 
-  private static CompletableFuture<Void> refused() {
+  private static CompletableFuture<Void> unsupported() {
     return CompletableFuture.failedFuture(
         new UnsupportedOperationException(
             "the local broker has only the user that it was started with"));

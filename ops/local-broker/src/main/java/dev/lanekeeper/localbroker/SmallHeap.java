@@ -5,8 +5,8 @@ import java.lang.management.ManagementFactory;
 import java.util.List;
 
 /**
- * Makes the JVM release unused memory; by default the heap may grow to a quarter of the machine's.
- * Uses the flags that HotSpot can change at runtime.
+ * Makes the JVM release unused memory; by default the heap may grow to a quarter of the physical
+ * memory. Uses the flags that HotSpot can change at runtime.
  */
 final class SmallHeap {
   /**

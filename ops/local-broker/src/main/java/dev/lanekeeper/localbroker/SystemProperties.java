@@ -2,7 +2,7 @@ package dev.lanekeeper.localbroker;
 
 /**
  * Sets the system properties for RocketMQ's folders. This must happen before any RocketMQ class is
- * initialized, because several cache the values in static fields.
+ * initialized, because several classes cache the values in static fields.
  */
 final class SystemProperties {
   private SystemProperties() {}

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A topic in options and commands: {@code NAME[:QUEUES[:normal]]}, by default FIFO with eight
- * queues.
+ * A topic as it is written in options and commands: {@code NAME[:QUEUES[:normal]]}, by default FIFO
+ * with eight queues.
  *
  * @param queues the number of read and write queues
  */

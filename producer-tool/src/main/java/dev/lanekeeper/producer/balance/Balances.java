@@ -21,7 +21,7 @@ public final class Balances {
   private final Map<String, NavigableMap<Long, Entry>> orders = new TreeMap<>();
 
   /**
-   * Computes the balances of checked files, sorted lexicographically by order id.
+   * Computes the balances of the orders in validated files, sorted lexicographically by order id.
    *
    * @throws ProgramException if a record cannot be applied
    */

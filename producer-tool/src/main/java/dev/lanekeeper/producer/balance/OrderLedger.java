@@ -18,7 +18,7 @@ final class OrderLedger {
 
   /**
    * @param first the order's first record
-   * @throws ImpossibleRecordException if the record is not a create
+   * @throws ImpossibleRecordException if the record is not a create operation
    */
   OrderLedger(LedgerRecord first) throws ImpossibleRecordException {
     orderId = first.orderId();

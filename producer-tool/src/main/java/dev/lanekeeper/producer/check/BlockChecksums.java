@@ -8,9 +8,9 @@ import java.util.function.Supplier;
 import java.util.zip.CRC32C;
 
 /**
- * Checksums of a file's blocks, recorded while the file is checked. Later reads verify them,
- * because the file may grow or be overwritten while it is sent. Takes four bytes per 64 KiB. Not
- * thread-safe.
+ * Checksums of a file's blocks, recorded while the file's records are validated. Later reads verify
+ * them, because the file may grow or be overwritten while it is sent. Takes four bytes per 64 KiB.
+ * Not thread-safe.
  */
 final class BlockChecksums {
   private int[] checksums = new int[16];
@@ -77,7 +77,10 @@ final class BlockChecksums {
     }
   }
 
-  /** Reads whole blocks, and returns their bytes only after they have been inspected. */
+  /**
+   * Reads whole blocks, and returns a block's bytes only after its checksum has been recorded or
+   * verified.
+   */
   private static final class BlockStream extends InputStream {
     static final int BLOCK_SIZE = 64 * 1024;
 
@@ -92,7 +95,7 @@ final class BlockChecksums {
       this.inspector = inspector;
     }
 
-    /** Records or verifies each block. */
+    /** Records or verifies the checksum of each block. */
     interface Inspector {
       /** Returns the maximum size of the next block, or 0 to end the stream. */
       int maxBlockSize();

@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param invalidOrders the orders with problems; empty if some problem belongs to no known order
  * @param notes the lines for the summary: unread files, values in a nonstandard notation and
  *     warnings
- * @param hasExportSpellings whether a value uses a notation of database exports, such as {@code
- *     NULL}, that early versions refused; see {@link
+ * @param hasExportSpellings whether the files use a notation of database exports, such as {@code
+ *     NULL} for a missing value, that early versions of this tool rejected; see {@link
  *     dev.lanekeeper.program.record.Notes#addExportSpelling}
  */
 public record CheckResult(
@@ -58,7 +58,8 @@ public record CheckResult(
   }
 
   /**
-   * Returns the result without the skipped records. Reads the files again to count.
+   * Returns the result without the skipped records. Reads the files again to count the remaining
+   * records.
    *
    * @param records the result of {@link #skippedOrders}
    */
@@ -69,7 +70,7 @@ public record CheckResult(
     return new CheckResult(
         rest,
         count.records,
-        count.skippedOrders,
+        count.skippedRecords,
         count.orders.size(),
         blankRows,
         Optional.ofNullable(count.largest),
@@ -84,7 +85,7 @@ public record CheckResult(
   private static final class RecordCounter implements CheckedRecords.Receiver {
     private final Set<String> orders = new HashSet<>();
     private long records;
-    private long skippedOrders;
+    private long skippedRecords;
     private @Nullable LargestBody largest;
 
     @Override
@@ -98,7 +99,7 @@ public record CheckResult(
 
     @Override
     public void skip(String orderId) {
-      skippedOrders++;
+      skippedRecords++;
       orders.add(orderId);
     }
   }
@@ -117,7 +118,7 @@ public record CheckResult(
   }
 
   /**
-   * Returns the problem if the largest message exceeds the broker's limit.
+   * Returns an error message if the largest message exceeds the broker's limit.
    *
    * @param maxBodyBytes the broker's maximum body size
    */

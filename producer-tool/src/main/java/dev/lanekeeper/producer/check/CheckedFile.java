@@ -28,7 +28,7 @@ public final class CheckedFile {
   }
 
   /**
-   * Captures the state of a file that is about to be checked.
+   * Captures the size and modification time of a file that is about to be checked.
    *
    * @param checksums the checksums that the check will record
    */
@@ -54,7 +54,10 @@ public final class CheckedFile {
     return file.open(in -> checksums.verifying(in, this::changed), new Notes());
   }
 
-  /** Opens the checked bytes. The stream throws {@link ProgramException} if they have changed. */
+  /**
+   * Opens a stream of the checked bytes. The stream throws {@link ProgramException} if they have
+   * changed.
+   */
   public InputStream bytes() throws IOException {
     return checksums.verifying(file.bytes(), this::changed);
   }

@@ -8,15 +8,15 @@ import dev.lanekeeper.program.record.RecordIdentity;
 import java.util.List;
 
 /**
- * Reads input files again after their records were checked. Records have the same order and
- * sequence numbers as during the check, and skipped records are omitted. Stateless.
+ * Reads input files again after their records were checked. Each record gets the same sequence
+ * number as during the check. Records that are skipped because of errors are omitted. Stateless.
  */
 public final class CheckedRecords {
   private CheckedRecords() {}
 
   /**
-   * Passes each record to a receiver until it returns false. Each file is verified before and after
-   * reading, so a concurrent change cannot end as a success.
+   * Passes each record to a receiver until the receiver returns false. Each file is verified before
+   * and after reading, so that a concurrent modification is detected.
    *
    * @return whether the receiver accepted all records
    * @throws ProgramException if a file has changed since the check
@@ -81,9 +81,9 @@ public final class CheckedRecords {
     default void skip(String orderId) {}
 
     /**
-     * Called for a repeated header or a footer line. Such a line is not sent, but still consumes a
-     * record number: earlier versions sent it as a generic (non-ledger) record, and the record
-     * numbers in their checkpoints (the files from which interrupted runs resume) must stay valid.
+     * Called for a repeated header or a footer line. Such a line is not sent, but is counted when
+     * records are numbered. Earlier versions of this tool could send it as a record, and an
+     * interrupted run must be able to resume from the record numbers that they saved.
      */
     default void skipHeaderOrFooter() {}
   }

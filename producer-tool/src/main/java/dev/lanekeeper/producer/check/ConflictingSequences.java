@@ -11,9 +11,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds records with the same order id and sequence number but different content. This takes
- * another read of the files, and only covers the rare orders whose sequences do not always
- * increase. Not thread-safe.
+ * Finds records with the same order id and sequence number but different content. Reads the files
+ * again, and examines only the rare orders whose sequence numbers are not strictly increasing. Not
+ * thread-safe.
  */
 final class ConflictingSequences implements AutoCloseable {
   private final SortedRecords rows = new SortedRecords();
@@ -48,7 +48,7 @@ final class ConflictingSequences implements AutoCloseable {
     }
   }
 
-  /** Hashes the canonical body, in which equal content has equal bytes. */
+  /** Hashes the record's canonical JSON, so that equal content gives equal hashes. */
   private static long digest(LedgerRecord ledger, long sequence) {
     String hex = Fingerprint.of(null, RecordMessages.body(ledger, sequence)).hex();
     return Long.parseUnsignedLong(hex.substring(0, 16), 16);

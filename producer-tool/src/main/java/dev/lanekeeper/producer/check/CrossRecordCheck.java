@@ -70,7 +70,7 @@ final class CrossRecordCheck implements AutoCloseable {
       return byNumber[row.order()];
     }
 
-    /** Returns whether an order's first records may be in earlier files. */
+    /** Returns whether an order's first records may have been sent in an earlier run. */
     boolean isContinued(SortedRecords.Row row) {
       return !wholeOrders && order(row).isContinued();
     }
@@ -94,7 +94,10 @@ final class CrossRecordCheck implements AutoCloseable {
     transactions.add(ledger, location);
   }
 
-  /** Reads the files again to register the orders that may repeat a sequence. */
+  /**
+   * Reads the files again to register the records of orders that may contain duplicate sequence
+   * numbers.
+   */
   void addRereadOrders(Map<String, OrderCheck> orderChecks) {
     conflicts.read(files, orderChecks);
   }
@@ -102,7 +105,7 @@ final class CrossRecordCheck implements AutoCloseable {
   /**
    * Reports all problems. One record can have several.
    *
-   * @param lifecycles whether to check the lifecycles of orders and transactions
+   * @param lifecycles whether to check the lifecycles of orders and of their ledger transactions
    */
   void forEachProblem(
       Collection<OrderCheck> orderChecks, boolean lifecycles, Consumer<Problem> receiver) {

@@ -4,7 +4,7 @@ import dev.lanekeeper.program.record.GenericRecord;
 import dev.lanekeeper.program.sort.TextDigest;
 import org.jspecify.annotations.Nullable;
 
-/** Finds records of generic (non-ledger) data that have the same id. Not thread-safe. */
+/** Finds generic (non-ledger) records that have the same id. Not thread-safe. */
 final class DuplicateIds implements AutoCloseable {
   private final SortedRecords rows = new SortedRecords();
   private final TextDigest digest = new TextDigest();

@@ -9,9 +9,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The orders with invalid records. Determines how much of each can be sent without a gap in its
- * sequence numbers. File positions count as well as sequences, because an invalid record's sequence
- * may itself be wrong. Immutable.
+ * The orders with invalid records. Determines how much of each order can be sent without a gap in
+ * its sequence numbers. A record is sent only if it precedes the order's first error both by file
+ * position and by sequence number, because an invalid record's sequence number may itself be wrong.
+ * Immutable.
  *
  * @param orders the first error by order id
  */
@@ -34,7 +35,9 @@ public record InvalidOrders(Map<String, FirstError> orders) {
             .thenComparingLong(error -> error.position.line())
             .thenComparingLong(error -> error.position.record().orElse(-1));
 
-    /** Combines two errors of one order into the earlier position and the lower sequence. */
+    /**
+     * Merges two errors of one order, keeping the earlier position and the lower sequence number.
+     */
     FirstError merge(FirstError other) {
       FirstError first = BY_POSITION.compare(this, other) <= 0 ? this : other;
       return new FirstError(first.file, first.position, Math.min(sequence, other.sequence));

@@ -53,7 +53,7 @@ public final class LedgerCheck {
   }
 
   /**
-   * Checks the files in sending order.
+   * Checks the files in the order in which they will be sent.
    *
    * @throws dev.lanekeeper.program.ProgramException if a file cannot be read
    */
@@ -62,7 +62,7 @@ public final class LedgerCheck {
   }
 
   /**
-   * Checks the files in sending order.
+   * Checks the files in the order in which they will be sent.
    *
    * @param inputFiles the files, which share their parsing options; entries of folders are skipped
    *     unless they are readable ledgers or generic (non-ledger) data
@@ -87,14 +87,13 @@ public final class LedgerCheck {
       if (check.orders.values().stream().anyMatch(OrderCheck::mayRepeat)) {
         crossCheck.addRereadOrders(check.orders);
       }
-      // Unless the files are declared to contain whole orders, skip the lifecycle checks (such as
-      // that an order is created before it is changed) after a problem that belongs to no order.
-      // Such a problem already prevents sending, and a file in reverse order would also be
-      // reported for violating every lifecycle rule.
+      // The lifecycle checks verify, for example, that an order is created before it is changed.
+      // Skip them if a general problem, such as a reversed file, already prevents sending: they
+      // would only add follow-up errors. Always run them with --whole-orders.
       boolean lifecycles = wholeOrders || !check.hasUnattributedProblem;
       crossCheck.forEachProblem(check.orders.values(), lifecycles, check::report);
     }
-    check.requireClean();
+    check.reportNonstandardNotations();
     return new CheckResult(
         checked,
         check.records,
@@ -131,7 +130,7 @@ public final class LedgerCheck {
     return ledgers;
   }
 
-  private void requireClean() {
+  private void reportNonstandardNotations() {
     if (rules.strict()) {
       notes
           .spellings()
@@ -226,8 +225,8 @@ public final class LedgerCheck {
   }
 
   /**
-   * Warns if a group that may continue an earlier file is numbered from 1. The worker would take
-   * the repeated numbers for duplicates.
+   * Warns if a group's records are numbered from 1 although the group may have begun in an earlier
+   * run. The worker would treat records with repeated numbers as duplicates.
    */
   private void warnIfNumberingRestarts(Position position, FileRecord record) {
     boolean begins =
@@ -253,12 +252,12 @@ public final class LedgerCheck {
   }
 
   private void markInvalid(RecordIdentity record, int file, Position position) {
-    long counted = sequencer.nextOf(record.messageGroup());
+    long nextSequence = sequencer.nextOf(record.messageGroup());
     markInvalid(
         record.messageGroup(),
         file,
         position,
-        record.numbered() ? record.sequence().orElse(Long.MAX_VALUE) : counted);
+        record.numbered() ? record.sequence().orElse(Long.MAX_VALUE) : nextSequence);
   }
 
   private void markInvalid(String messageGroup, int file, Position position, long sequence) {

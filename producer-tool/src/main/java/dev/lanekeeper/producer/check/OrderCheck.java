@@ -17,9 +17,10 @@ final class OrderCheck {
   private boolean mayRepeat;
 
   /**
-   * @param number the index among all orders
-   * @param numbered whether the first record has a sequence, in which case all must
-   * @param confirmed the last sequence of earlier runs, or 0
+   * @param number the index of this order among all orders
+   * @param numbered whether the first record has a sequence number, in which case all records must
+   *     have one
+   * @param confirmed the order's last sequence number that earlier runs have sent, or 0
    */
   OrderCheck(String id, int number, boolean numbered, long confirmed) {
     this.id = id;
@@ -36,12 +37,12 @@ final class OrderCheck {
     return number;
   }
 
-  /** Returns whether the records have explicit sequences. */
+  /** Returns whether the records have explicit sequence numbers. */
   boolean isNumbered() {
     return numbered;
   }
 
-  /** Returns the sequence that the first record of this run should have. */
+  /** Returns the sequence number that the first record of this run should have. */
   long firstSequence() {
     return confirmed + 1;
   }

@@ -7,8 +7,9 @@ import dev.lanekeeper.program.record.Money;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that each order begins with a create, has no gaps, keeps its currency, and ends at its
- * delete or last record. Not thread-safe.
+ * Checks that each order begins with a create operation, has no gaps in its sequence numbers, and
+ * keeps its currency. No record may follow a delete operation or a record that is marked as the
+ * last. Not thread-safe.
  */
 final class OrderLifecycle implements AutoCloseable {
   private static final int LAST_FLAG = 8;

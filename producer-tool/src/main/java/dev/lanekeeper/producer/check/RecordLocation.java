@@ -3,7 +3,8 @@ package dev.lanekeeper.producer.check;
 import dev.lanekeeper.program.record.Position;
 
 /**
- * The location of a record in the files and in its order. Immutable.
+ * The file position of a record, with the order that it belongs to and its sequence number.
+ * Immutable.
  *
  * @param file the index of the file
  */

@@ -13,15 +13,15 @@ public final class Sequencer {
   private final Map<String, Long> counts;
 
   /**
-   * @param confirmed the last sequence of each order in earlier runs
+   * @param confirmed the last sequence number of each order in earlier runs
    */
   Sequencer(Map<String, Long> confirmed) {
     this.counts = new HashMap<>(confirmed);
   }
 
   /**
-   * Creates a sequencer that continues after the last sequence numbers of earlier runs. It takes
-   * them from the options that all the files share.
+   * Creates a sequencer that continues after the last sequence numbers of earlier runs. These
+   * numbers come from the reading options, which are the same for all files.
    */
   static Sequencer of(List<CheckedFile> files) {
     return new Sequencer(
@@ -31,7 +31,7 @@ public final class Sequencer {
             .orElse(Map.of()));
   }
 
-  /** Returns the sequence for the order's next unnumbered record. */
+  /** Returns the sequence number for the order's next unnumbered record. */
   long nextOf(String orderId) {
     return counts.getOrDefault(orderId, 0L) + 1;
   }

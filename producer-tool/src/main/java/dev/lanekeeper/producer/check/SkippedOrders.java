@@ -4,9 +4,9 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /**
- * The records of invalid orders that are not sent. All records of such an order at or above a
- * certain sequence number are skipped, regardless of their position in the files, so the sent part
- * has no gap. Immutable.
+ * The records that are not sent because their order contains an invalid record. All records of such
+ * an order are skipped from a certain sequence number onward, regardless of their position in the
+ * files, so the sent part has no gap. Immutable.
  *
  * @param firstSkipped the first skipped sequence by order id
  */

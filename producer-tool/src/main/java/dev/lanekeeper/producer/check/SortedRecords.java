@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.util.OptionalLong;
 
 /**
- * Sorts summaries of records by a key, so that related records can be compared. Each takes 72
- * bytes, and large sets spill to a temporary file. Not thread-safe.
+ * Sorts summaries of records by a key, so that related records can be compared. Each summary takes
+ * 72 bytes, and large sets spill to a temporary file. Not thread-safe.
  */
 final class SortedRecords implements AutoCloseable {
   private static final int WIDTH = 9;
@@ -17,8 +17,8 @@ final class SortedRecords implements AutoCloseable {
   /**
    * The summary of a record: a two-part key, a payload and the record's location.
    *
-   * @param rank the order among rows with the same key
-   * @param payload the value that the check compares
+   * @param rank the sort position among rows with the same key
+   * @param payload the value that the caller compares between related records
    */
   record Row(
       long key,

@@ -28,12 +28,12 @@ import tools.jackson.databind.JsonNode;
  */
 final class TimeOrderCheck {
   /**
-   * The maximum number of fields that are tracked. It bounds the memory for JSON that uses data,
-   * such as ids, as keys, and therefore has any number of field names.
+   * The maximum number of fields that are tracked. The limit bounds memory use, because JSON with
+   * ids as keys can have any number of field names.
    */
   private static final int MAX_FIELDS = 64;
 
-  /** The number of records after which a file without any time is no longer examined. */
+  /** The number of records after which a file without any timestamp is no longer examined. */
   private static final int MAX_RECORDS_WITHOUT_TIME = 10_000;
 
   private static final Pattern TIME_OF_DAY = Pattern.compile("\\d\\d?:\\d\\d.{0,16}");
@@ -106,7 +106,10 @@ final class TimeOrderCheck {
     }
   }
 
-  /** Returns the time of day of an export that keeps it apart from the date, or an empty string. */
+  /**
+   * Returns the record's time of day if it is in a field separate from the date, or else an empty
+   * string.
+   */
   private static String separateTimeOfDay(JsonNode object) {
     for (Map.Entry<String, JsonNode> field : object.properties()) {
       String value = field.getValue().asString("");
@@ -119,7 +122,7 @@ final class TimeOrderCheck {
 
   /**
    * Records whether a value is earlier or later than the previous one of its field, and returns
-   * whether the value is a time.
+   * whether the value can be read as a timestamp.
    */
   private boolean addValue(String group, String field, String value) {
     Optional<TimeGuess> time = TimeGuess.of(value, timeRules);
@@ -132,8 +135,8 @@ final class TimeOrderCheck {
   }
 
   /**
-   * Returns the problem if the records are in the wrong order. If the only evidence is a field of
-   * numbers that may be times, adds a warning instead.
+   * Returns an error message if the records are in the wrong order. If the only evidence is a
+   * numeric field that may or may not contain timestamps, adds a warning instead.
    */
   Optional<String> finish() {
     if (accepted || trends.values().stream().anyMatch(this::provesRightOrder)) {

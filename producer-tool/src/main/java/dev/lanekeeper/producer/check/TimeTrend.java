@@ -12,9 +12,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks whether the times of one field rise or fall within message groups. Dates such as
- * 01/02/2026 are tracked under both interpretations, day first and month first, until a value rules
- * one out. Not thread-safe.
+ * Tracks whether the timestamps in one field increase or decrease within message groups. Dates such
+ * as 01/02/2026 are tracked under both interpretations, day first and month first, until a value
+ * rules one out. Not thread-safe.
  */
 final class TimeTrend {
   private static final Pattern TIME_NAME =
@@ -25,12 +25,12 @@ final class TimeTrend {
   private final String field;
   private final TimeRules rules;
   private final Map<String, String> lastValueByGroup = new HashMap<>();
-  private final Reading dayFirst = new Reading();
-  private final Reading monthFirst = new Reading();
+  private final Interpretation dayFirst = new Interpretation();
+  private final Interpretation monthFirst = new Interpretation();
   private boolean certain;
 
   /** The trend under one interpretation of the dates. */
-  private static final class Reading {
+  private static final class Interpretation {
     private boolean ruledOut;
     private boolean hasRisen;
     private @Nullable String firstFall;
@@ -74,34 +74,40 @@ final class TimeTrend {
     }
   }
 
-  /** Returns whether the field's name or one of its values shows that it contains times. */
+  /**
+   * Returns whether the field's name or one of its values shows that the field contains timestamps.
+   */
   boolean isCertain() {
     return certain;
   }
 
-  /** Returns whether the times have risen under every remaining interpretation. */
+  /**
+   * Returns whether the timestamps have increased at least once under every remaining
+   * interpretation.
+   */
   boolean hasRisen() {
-    return readings().allMatch(reading -> reading.hasRisen);
-  }
-
-  /** Returns whether the times rise and never fall under some remaining interpretation. */
-  boolean mayBeRising() {
-    return readings().anyMatch(Reading::onlyRises);
+    return interpretations().allMatch(interpretation -> interpretation.hasRisen);
   }
 
   /**
-   * Returns a description of the first decrease in time, provided that the times never increase
-   * under a date interpretation (day first or month first) that is still possible. Otherwise
-   * returns empty.
+   * Returns whether the timestamps increase and never decrease under some remaining interpretation.
+   */
+  boolean mayBeRising() {
+    return interpretations().anyMatch(Interpretation::onlyRises);
+  }
+
+  /**
+   * Describes the first decrease if the timestamps never increase under some remaining
+   * interpretation. Otherwise returns empty.
    */
   Optional<String> fall() {
-    return readings()
-        .filter(reading -> !reading.hasRisen)
-        .flatMap(reading -> Stream.ofNullable(reading.firstFall))
+    return interpretations()
+        .filter(interpretation -> !interpretation.hasRisen)
+        .flatMap(interpretation -> Stream.ofNullable(interpretation.firstFall))
         .findFirst();
   }
 
-  private Stream<Reading> readings() {
-    return Stream.of(dayFirst, monthFirst).filter(reading -> !reading.ruledOut);
+  private Stream<Interpretation> interpretations() {
+    return Stream.of(dayFirst, monthFirst).filter(interpretation -> !interpretation.ruledOut);
   }
 }

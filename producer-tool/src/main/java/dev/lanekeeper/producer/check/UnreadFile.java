@@ -7,7 +7,7 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * An entry of a folder that looks like data and is not read. Immutable.
  *
- * @param reason why the entry is not read, and how to have it read
+ * @param reason why the entry is not read, and what the user can do about that
  */
 public record UnreadFile(Path file, String reason) {
 

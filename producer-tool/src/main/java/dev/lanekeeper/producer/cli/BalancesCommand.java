@@ -30,7 +30,7 @@ import picocli.CommandLine.Spec;
       "  java -jar producer-tool.jar balances --output json january.csv february.csv"
     })
 final class BalancesCommand implements Callable<Integer> {
-  @SuppressWarnings("UnusedVariable") // Read by Program through picocli.
+  @SuppressWarnings("UnusedVariable") // Picocli accesses this field by reflection.
   @Mixin
   private CommonOptions common = new CommonOptions();
 

@@ -44,7 +44,7 @@ final class BatchCommand implements Callable<Integer> {
   private static final int MAX_GROUP_BYTES = 63;
   private static final int MAX_RECORDS = 10_000;
 
-  @SuppressWarnings("UnusedVariable") // Read by Program through picocli.
+  @SuppressWarnings("UnusedVariable") // Picocli accesses this field by reflection.
   @Mixin
   private CommonOptions common = new CommonOptions();
 
@@ -84,8 +84,8 @@ final class BatchCommand implements Callable<Integer> {
     ClientStart start = ClientStart.ofProducer(broker, topic);
     SendResult result;
     try (MessageSender sender = TracedSender.start(broker, start)) {
-      MessageSender logged = new OutageLoggingSender(sender, start, System::nanoTime);
-      result = BatchSender.send(check, logged, ledger, records, sender.maxBodyBytes());
+      MessageSender loggingSender = new OutageLoggingSender(sender, start, System::nanoTime);
+      result = BatchSender.send(check, loggingSender, ledger, records, sender.maxBodyBytes());
     }
     BatchSummary.of(check, result.sent()).print(spec.commandLine().getOut(), output.format());
     Optional<Failure> failure = result.failure();

@@ -10,10 +10,9 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The summary of {@code batch}. A ledger message contains a batch of records (operations on
- * orders). Immutable.
+ * The summary of the command {@code batch}, which sends ledger records in batches. Immutable.
  *
- * @param ledgerMessages the number of confirmed ledger messages
+ * @param ledgerMessages the number of batches that the broker has confirmed
  * @param notes the notes from checking the files
  */
 record BatchSummary(long records, long orders, long ledgerMessages, List<String> notes) {

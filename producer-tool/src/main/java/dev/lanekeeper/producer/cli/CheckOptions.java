@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /**
- * A picocli mixin with the options for checking each order for completeness, and for mapping the
- * fields of generic (non-ledger) data to message attributes.
+ * A picocli mixin with the options that check orders for completeness and that map the fields of
+ * generic (non-ledger) data to message attributes.
  */
 @InSection(Section.OTHER_DATA)
 final class CheckOptions {

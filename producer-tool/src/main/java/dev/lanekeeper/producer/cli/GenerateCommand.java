@@ -40,7 +40,7 @@ import picocli.CommandLine.Spec;
 final class GenerateCommand implements Callable<Integer> {
   private static final int MAX_SKEW = 10;
 
-  @SuppressWarnings("UnusedVariable") // Read by Program through picocli.
+  @SuppressWarnings("UnusedVariable") // Picocli accesses this field by reflection.
   @Mixin
   private CommonOptions common = new CommonOptions();
 
@@ -178,7 +178,7 @@ final class GenerateCommand implements Callable<Integer> {
   }
 
   private void generate(Writer writer, Balances result) throws IOException {
-    // The writer stays open, because it may be standard output.
+    // The writer stays open, because it may write to standard output.
     LedgerWriter ledger = format.writeTo(writer);
     FaultRates faults = new FaultRates(duplicates, reorder, bad);
     FaultInjector faultInjector = new FaultInjector(faults, seed, ledger::write);

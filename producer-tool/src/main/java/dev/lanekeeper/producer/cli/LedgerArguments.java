@@ -119,12 +119,12 @@ final class LedgerArguments {
 
   /** Returns the error that ends a command after it has printed the problems. */
   static ProgramException problems(CheckResult result) {
-    boolean optionsHelp =
+    boolean suggestsOption =
         result.problems().stream().anyMatch(problem -> OPTION.matcher(problem).find());
     return new ProgramException(
         ExitCode.DATA,
         CountText.of(result.problemCount(), "problem")
-            + (optionsHelp
+            + (suggestsOption
                 ? "; add the options that are named above, or correct the files, and run the command"
                     + " again"
                 : "; correct the files and run the command again"));

@@ -19,13 +19,13 @@ import picocli.CommandLine.Mixin;
     },
     synopsisSubcommandLabel = "COMMAND")
 public final class ProducerTool {
-  @SuppressWarnings("UnusedVariable") // Read by Program through picocli.
+  @SuppressWarnings("UnusedVariable") // Picocli accesses this field by reflection.
   @Mixin
   private CommonOptions common = new CommonOptions();
 
   /**
-   * Builds the command line; see {@link Subcommands#of}. {@code config} shows the settings of
-   * {@code replay}.
+   * Builds the picocli command line; see {@link Subcommands#of}. The subcommand {@code config}
+   * shows the settings of the subcommand {@code replay}.
    */
   public static CommandLine line(String... arguments) {
     return new Subcommands()

@@ -140,8 +140,8 @@ final class ReadingOptions {
     public DateFormat convert(String pattern) {
       try {
         return new DateFormat(pattern);
-      } catch (IllegalArgumentException wrong) {
-        throw new TypeConversionException("'" + pattern + "': " + wrong.getMessage());
+      } catch (IllegalArgumentException invalid) {
+        throw new TypeConversionException("'" + pattern + "': " + invalid.getMessage());
       }
     }
   }

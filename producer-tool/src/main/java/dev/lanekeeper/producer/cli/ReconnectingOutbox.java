@@ -12,8 +12,8 @@ import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connection to the outbox database. It is reopened after a failure, because the port of an
- * embedded database changes when its worker restarts. Not thread-safe.
+ * The connection to the outbox database. It is reopened after a failure, because an embedded H2
+ * database is served by a worker process, whose port changes on restart. Not thread-safe.
  */
 public final class ReconnectingOutbox implements OutboxDatabase, AutoCloseable {
 

@@ -51,7 +51,7 @@ final class RelayCommand implements Callable<Integer> {
   /** The relay never uses two connections at once. */
   private static final int CONNECTIONS = 1;
 
-  @SuppressWarnings("UnusedVariable") // Read by Program through picocli.
+  @SuppressWarnings("UnusedVariable") // Picocli accesses this field by reflection.
   @Mixin
   private CommonOptions common = new CommonOptions();
 
@@ -96,8 +96,8 @@ final class RelayCommand implements Callable<Integer> {
   }
 
   /**
-   * Fails if groups are blocked by a row that cannot be sent, or wait for a missing sequence, so
-   * they are not overlooked.
+   * Throws if a message group is blocked by a row that cannot be sent, or waits for a missing
+   * sequence number, so that the user notices the group.
    */
   static void requireNothingLeft(RelayCounts counts, long waiting) {
     List<String> left = new ArrayList<>();

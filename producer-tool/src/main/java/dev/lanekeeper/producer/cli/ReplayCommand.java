@@ -54,7 +54,7 @@ import picocli.CommandLine.Spec;
       "      --id-field move --type-field kind moves.csv"
     })
 final class ReplayCommand implements Callable<Integer>, ValidatingCommand {
-  @SuppressWarnings("UnusedVariable") // Read by Program through picocli.
+  @SuppressWarnings("UnusedVariable") // Picocli accesses this field by reflection.
   @Mixin
   private CommonOptions common = new CommonOptions();
 
@@ -157,8 +157,8 @@ final class ReplayCommand implements Callable<Integer>, ValidatingCommand {
         Progress progress = TerminalProgress.of(run.check().records())) {
       run.check().requireBodiesFit(sender.maxBodyBytes());
       run.stop().install();
-      MessageSender logged = new OutageLoggingSender(sender, start, System::nanoTime);
-      return run.send(sendOptions.paced(logged, run.stop()), progress);
+      MessageSender loggingSender = new OutageLoggingSender(sender, start, System::nanoTime);
+      return run.send(sendOptions.paced(loggingSender, run.stop()), progress);
     }
   }
 

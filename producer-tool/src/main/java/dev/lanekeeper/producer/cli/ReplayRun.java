@@ -25,7 +25,7 @@ import java.util.function.LongSupplier;
 /**
  * The sending phase of a replay, which produces a summary even if it fails. Immutable.
  *
- * @param stop checked before each message
+ * @param stop the stop signal, which is checked before each message is sent
  * @param nanoTime a monotonic clock
  */
 record ReplayRun(
@@ -52,8 +52,8 @@ record ReplayRun(
     try {
       return IncompleteOrders.of(check.files(), journal);
     } catch (ProgramException changed) {
-      // Finding the incomplete orders requires reading the input files again, which is impossible
-      // if they have changed since the check.
+      // The input files have changed since their validation, so they cannot be read again to find
+      // the orders with unsent records.
       return List.of();
     }
   }
@@ -81,17 +81,21 @@ record ReplayRun(
             .orElseGet(() -> stoppedBySignal(result)));
   }
 
-  /** Returns the advice to rerun the command, and explains whether it will resume. */
+  /**
+   * Returns the advice to rerun the command, including whether the rerun resumes or starts over.
+   */
   private String rerunAdvice() {
-    boolean input = check.files().stream().anyMatch(file -> file.file().path().isEmpty());
-    String command = "run the command again" + (input ? " with the same standard input" : "");
+    boolean readsStandardInput =
+        check.files().stream().anyMatch(file -> file.file().path().isEmpty());
+    String command =
+        "run the command again" + (readsStandardInput ? " with the same standard input" : "");
     if (journal.hasCheckpoint()) {
       return command + ": it continues where it stopped";
     }
     return command
         + ": it has no checkpoint, so it sends everything again, and the worker recognizes"
         + " repeated messages"
-        + (input ? "; with --checkpoint FILE it would continue where it stopped" : "");
+        + (readsStandardInput ? "; with --checkpoint FILE it would continue where it stopped" : "");
   }
 
   private ProgramException unconfirmed(SendResult result, Failure failure, ClientStart start) {
@@ -130,8 +134,8 @@ record ReplayRun(
   }
 
   /**
-   * Returns the error about skipped orders. No checkpoint file for resuming the replay is kept,
-   * because it would not match the corrected files.
+   * Returns the error for orders that were skipped because of invalid records. A rerun starts over,
+   * because the saved progress would not match the corrected files.
    */
   private static ProgramException skippedOrders(ReplaySummary summary) {
     return new ProgramException(

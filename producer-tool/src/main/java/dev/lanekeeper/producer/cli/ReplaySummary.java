@@ -23,7 +23,8 @@ import tools.jackson.databind.node.ObjectNode;
  * The summary of a replay. Immutable.
  *
  * @param records the number of records in the files
- * @param skippedRecords the number of records left out of invalid orders
+ * @param skippedRecords the number of records that were skipped because their order contains an
+ *     invalid record
  * @param groupNoun the word for a message group: "order" or "group"
  * @param blankRows the number of blank rows, repeated headers and footer lines
  * @param incomplete the orders that were not sent completely
@@ -42,7 +43,9 @@ record ReplaySummary(
     List<String> notes,
     List<UnreadFile> unreadFiles) {
 
-  /** The maximum number of incomplete orders in the table. JSON lists all of them. */
+  /**
+   * The maximum number of incomplete orders in the table output. The JSON output lists all of them.
+   */
   private static final int MAX_LISTED_ORDERS = 20;
 
   static ReplaySummary ofDryRun(CheckResult check) {

@@ -120,7 +120,7 @@ final class SendOptions {
   /**
    * Wraps a sender to apply {@code --rate}, if that is set.
    *
-   * @param stop interrupts a pause
+   * @param stop the stop signal, which ends the wait between two messages
    */
   MessageSender paced(MessageSender sender, StopSignal stop) {
     return rate == null
@@ -143,7 +143,7 @@ final class SendOptions {
    * Verifies that the output files differ from each other and from all input files.
    *
    * @param inputPaths the files and folders on the command line
-   * @param earlierReceipts the files of {@code --continue-from}
+   * @param earlierReceipts the receipts files of earlier runs, from {@code --continue-from}
    * @throws ProgramException if a file would be overwritten
    */
   void requireDistinctFiles(List<Path> inputPaths, List<Path> earlierReceipts, CheckResult check) {
@@ -166,25 +166,30 @@ final class SendOptions {
   }
 
   private static void requireNotInput(
-      Path written, String writtenAs, List<Path> inputPaths, CheckResult check) {
+      Path outputFile, String optionName, List<Path> inputPaths, CheckResult check) {
     for (CheckedFile ledger : check.files()) {
       ledger
           .file()
           .path()
-          .ifPresent(read -> DistinctFiles.require(written, writtenAs, read, "a ledger file"));
+          .ifPresent(
+              inputFile ->
+                  DistinctFiles.require(outputFile, optionName, inputFile, "a ledger file"));
     }
-    if (LedgerFile.hasSupportedExtension(written)) { // The next run would read this file as input.
+    if (LedgerFile.hasSupportedExtension(outputFile)) {
+      // In an input folder, the next run would read the output file as input.
       inputPaths.stream()
           .filter(Files::isDirectory)
           .forEach(
               folder ->
-                  DistinctFiles.requireOutside(written, writtenAs, folder, "the ledger folder"));
+                  DistinctFiles.requireOutside(
+                      outputFile, optionName, folder, "the ledger folder"));
     }
   }
 
   /**
-   * Sorts the files of folders as an existing checkpoint lists them. Earlier versions sorted
-   * part-10 before part-2, and their checkpoints number the records in that order.
+   * Sorts files that were found in folders into the order of an existing checkpoint. Earlier
+   * versions of this tool sorted {@code part-10} before {@code part-2}, and their checkpoints
+   * number the records in that order.
    */
   List<LedgerFile> inOrderOfCheckpoint(List<LedgerFile> files) {
     if (noCheckpoint || !files.stream().allMatch(LedgerFile::isFoundInFolder)) {
@@ -226,8 +231,8 @@ final class SendOptions {
   }
 
   /**
-   * Returns the checkpoint path next to the first file. Standard input has none, because a later
-   * run could not find it.
+   * Returns the default checkpoint path, next to the first input file. Returns empty for standard
+   * input, which has no path from which a later run could derive the checkpoint's path.
    */
   private Optional<Path> defaultCheckpoint(CheckResult check) {
     return check.files().get(0).file().path().map(this::checkpointNextTo);

@@ -33,8 +33,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
 /**
- * {@code split}: receives ledger messages and sends one message for each of their records. A ledger
- * message contains a batch of records (operations on orders).
+ * {@code split}: receives ledger messages, which each contain a batch of records, and sends one
+ * message per record.
  */
 @Command(
     name = "split",
@@ -59,7 +59,7 @@ import picocli.CommandLine.Spec;
 final class SplitCommand implements Callable<Integer> {
   private static final Logger log = LoggerFactory.getLogger(SplitCommand.class);
 
-  @SuppressWarnings("UnusedVariable") // Read by Program through picocli.
+  @SuppressWarnings("UnusedVariable") // Picocli accesses this field by reflection.
   @Mixin
   private CommonOptions common = new CommonOptions();
 
@@ -141,11 +141,11 @@ final class SplitCommand implements Callable<Integer> {
               batch.messageGroup(),
               correction(refused.kept(), batch.messageId())));
     }
-    if (end.outcome() instanceof SplitOutcome.Failed givenUp) {
-      Failure failure = givenUp.result().failure().orElseThrow();
+    if (end.outcome() instanceof SplitOutcome.Failed failed) {
+      Failure failure = failed.result().failure().orElseThrow();
       ProgramException cause = start.explain(failure.cause());
       return new ProgramException(
-          givenUp.result().hasConfirmed() ? ExitCode.TEMPORARY : cause.exitCode(),
+          failed.result().hasConfirmed() ? ExitCode.TEMPORARY : cause.exitCode(),
           String.format(
               Locale.ROOT,
               "%s: order '%s' seq %d was not confirmed: %s; then run 'split' again, and the"

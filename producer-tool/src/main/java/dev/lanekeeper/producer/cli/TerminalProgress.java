@@ -16,7 +16,10 @@ final class TerminalProgress implements Progress {
     this.bar = bar;
   }
 
-  /** Returns a bar only on a terminal, so that logs and pipes stay clean. */
+  /**
+   * Returns a progress bar if standard error is a terminal. Otherwise returns a no-op, so that logs
+   * and pipes stay clean.
+   */
   static Progress of(long records) {
     if (!isTerminal()) {
       return NONE;

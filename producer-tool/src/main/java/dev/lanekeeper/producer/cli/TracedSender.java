@@ -11,11 +11,14 @@ import dev.lanekeeper.program.tracing.Tracing;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/** The sender of a command, with the tracing that the environment configures. Not thread-safe. */
+/**
+ * A message sender with OpenTelemetry tracing, as configured by environment variables. Not
+ * thread-safe.
+ */
 final class TracedSender implements MessageSender {
   /**
-   * The timeout for exporting the remaining spans on close. After a short replay, all spans are
-   * still waiting for export.
+   * The timeout for exporting the remaining spans on close. After a short run, no span has been
+   * exported yet.
    */
   private static final Duration SPAN_EXPORT_TIMEOUT = Duration.ofSeconds(10);
 

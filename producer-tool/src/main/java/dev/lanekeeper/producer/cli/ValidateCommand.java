@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
       "  java -jar producer-tool.jar validate --whole-orders january.csv february.csv"
     })
 final class ValidateCommand implements Callable<Integer> {
-  @SuppressWarnings("UnusedVariable") // Read by Program through picocli.
+  @SuppressWarnings("UnusedVariable") // Picocli accesses this field by reflection.
   @Mixin
   private CommonOptions common = new CommonOptions();
 

@@ -1,4 +1,4 @@
-/** The commands. */
+/** The commands and command-line options of producer-tool. */
 @NullMarked
 package dev.lanekeeper.producer.cli;
 

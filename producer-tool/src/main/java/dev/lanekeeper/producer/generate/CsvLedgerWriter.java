@@ -9,7 +9,7 @@ import dev.lanekeeper.program.record.Money;
 import java.io.IOException;
 import java.io.Writer;
 
-/** Writes CSV with all columns. Not thread-safe. */
+/** Writes ledger records as CSV, with a column for every field. Not thread-safe. */
 final class CsvLedgerWriter implements LedgerWriter {
   private final CsvWriter csv;
 

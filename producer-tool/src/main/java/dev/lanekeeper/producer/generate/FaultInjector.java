@@ -16,7 +16,8 @@ import java.util.Random;
 
 /**
  * Injects duplicates, reorderings and invalid values into a stream of records. The same seed gives
- * the same faults, and faults do not affect the generated ledger. Single-use and not thread-safe.
+ * the same faults, and the generator produces the same records with or without faults. Single-use
+ * and not thread-safe.
  */
 public final class FaultInjector implements LedgerGenerator.Receiver {
   private static final int MAX_DUPLICATE_DISTANCE = 100;
@@ -31,7 +32,7 @@ public final class FaultInjector implements LedgerGenerator.Receiver {
   private long reordered;
   private long bad;
 
-  /** A record to be written again. */
+  /** A record that will be written again as a duplicate. */
   private record Copy(long due, long number, LedgerRecord record) implements Comparable<Copy> {
     @Override
     public int compareTo(Copy other) {
@@ -112,7 +113,7 @@ public final class FaultInjector implements LedgerGenerator.Receiver {
     return switch (kind) {
       case 0 -> // Sequence number 0 is invalid.
           with(record, record.transactionId(), OptionalLong.of(0), record.money());
-      case 1 -> // Remove the transaction id, which only a delete may lack.
+      case 1 -> // Remove the transaction id, which only a delete record may lack.
           with(record, Optional.empty(), record.sequence(), record.money());
       default -> // Give the amount eight decimals, which no currency allows.
           with(

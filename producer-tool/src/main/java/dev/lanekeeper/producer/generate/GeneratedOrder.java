@@ -55,11 +55,11 @@ final class GeneratedOrder {
     if (sequence == 1) {
       return LedgerOperation.CREATE;
     }
-    int dice = random.nextInt(10);
-    if (end && dice < 3) {
+    int roll = random.nextInt(10);
+    if (end && roll < 3) {
       return LedgerOperation.DELETE;
     }
-    return dice < 7 ? LedgerOperation.ADD : LedgerOperation.MODIFY;
+    return roll < 7 ? LedgerOperation.ADD : LedgerOperation.MODIFY;
   }
 
   private String transaction(LedgerOperation operation, Random random) {

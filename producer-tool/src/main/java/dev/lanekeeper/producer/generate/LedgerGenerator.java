@@ -19,7 +19,7 @@ public final class LedgerGenerator {
   private LedgerGenerator() {}
 
   /**
-   * Generates a ledger with evenly distributed records.
+   * Generates a ledger whose records are distributed evenly over the orders.
    *
    * @param orders the number of orders, at least one
    * @param operations the number of records, at least one per order
@@ -45,7 +45,10 @@ public final class LedgerGenerator {
     }
   }
 
-  /** Picks orders in proportion to their remaining records, so each spans the whole ledger. */
+  /**
+   * Picks the next order with a probability proportional to its remaining records, so that each
+   * order's records are spread over the whole ledger.
+   */
   private static void generateSkewed(
       int orders, int operations, double skew, long seed, Receiver receiver) throws IOException {
     Random random = new Random(seed);

@@ -12,7 +12,7 @@ public interface LedgerWriter {
   /** Flushes buffered records without closing the underlying writer. */
   void flush() throws IOException;
 
-  /** Formats an amount with all decimals of its currency. */
+  /** Formats an amount with at least as many decimal places as its currency has. */
   static String amount(Money money) {
     int decimals = Currency.getInstance(money.currency()).getDefaultFractionDigits();
     int scale = Math.max(decimals, money.amount().scale());

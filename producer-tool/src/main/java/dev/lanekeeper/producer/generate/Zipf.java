@@ -9,16 +9,16 @@ final class Zipf {
 
   /** Returns the number of records for each order, at least one. */
   static int[] counts(int orders, int records, double skew, Random random) {
-    double[] cumulated = new double[orders];
+    double[] cumulativeWeights = new double[orders];
     double sum = 0;
     for (int i = 0; i < orders; i++) {
       sum += StrictMath.pow(i + 1, -skew); // StrictMath is reproducible on every machine.
-      cumulated[i] = sum;
+      cumulativeWeights[i] = sum;
     }
     int[] counts = new int[orders];
     Arrays.fill(counts, 1);
     for (int i = orders; i < records; i++) {
-      int found = Arrays.binarySearch(cumulated, random.nextDouble() * sum);
+      int found = Arrays.binarySearch(cumulativeWeights, random.nextDouble() * sum);
       counts[Math.min(found < 0 ? -found - 1 : found, orders - 1)]++;
     }
     return counts;

@@ -13,8 +13,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The file that records which records the broker has confirmed. It contains JSON Lines: a {@link
- * CheckpointHeader}, followed by ranges of record numbers. Not thread-safe.
+ * The file that lists the records that the broker has confirmed, so that an interrupted run can
+ * resume. It contains JSON Lines: a {@link CheckpointHeader}, followed by ranges of record numbers.
+ * Not thread-safe.
  */
 final class Checkpoint implements AutoCloseable {
   private static final Pattern RANGE =
@@ -46,8 +47,8 @@ final class Checkpoint implements AutoCloseable {
   }
 
   /**
-   * Returns the names of a checkpoint's input files. An invalid checkpoint gives an empty list;
-   * {@link #open} reports it.
+   * Returns the names of a checkpoint's input files. Returns an empty list for an invalid
+   * checkpoint, which {@link #open} reports later.
    */
   static List<String> files(Path path) {
     try (BufferedReader reader = Files.newBufferedReader(path)) {
@@ -112,7 +113,7 @@ final class Checkpoint implements AutoCloseable {
     return "{\"from\":" + range.from() + ",\"to\":" + range.to() + "}";
   }
 
-  /** Returns the live set of confirmed record numbers, from earlier runs and this one. */
+  /** Returns the mutable set of confirmed record numbers, from earlier runs and this one. */
   ConfirmedNumbers confirmed() {
     return confirmed;
   }

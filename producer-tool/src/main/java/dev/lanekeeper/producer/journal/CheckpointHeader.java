@@ -18,9 +18,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Identifies the run of a checkpoint: its destination, input files and settings. A checkpoint is
- * the file that lists the numbers of the records already sent, so that an interrupted run can
- * resume. Immutable.
+ * The first line of a checkpoint, the file of sent record numbers from which an interrupted run
+ * resumes. The header identifies the run by its destination, input files and settings. Immutable.
  *
  * @param files the files in sending order, which determines the record numbers
  * @param settings the options that also affect the record numbers

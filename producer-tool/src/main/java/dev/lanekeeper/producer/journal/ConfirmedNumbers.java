@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * The numbers of the input records that the broker has confirmed. Only the numbers after the first
- * gap take memory. Not thread-safe.
+ * The numbers of the input records that the broker has confirmed. The consecutive numbers from 0
+ * are stored as one counter, and only later numbers are stored individually. Not thread-safe.
  */
 final class ConfirmedNumbers {
   private final TreeSet<Long> afterGap = new TreeSet<>();

@@ -21,7 +21,7 @@ public final class EarlierReceipts {
   private EarlierReceipts() {}
 
   /**
-   * Returns the highest sequence of each message group.
+   * Returns the highest sequence number of each message group.
    *
    * @throws ProgramException if a file cannot be read, or has a line that is not a receipt
    */
@@ -37,7 +37,7 @@ public final class EarlierReceipts {
         }
       } catch (IOException failure) {
         throw new ProgramException(ExitCode.IO, file + ": cannot be read: " + failure, failure);
-      } catch (IllegalArgumentException other) {
+      } catch (IllegalArgumentException invalid) {
         throw new ProgramException(
             ExitCode.DATA,
             String.format(
@@ -45,8 +45,8 @@ public final class EarlierReceipts {
                 "%s: line %d: not a receipt (%s); name a file that --receipts has written",
                 file,
                 number,
-                other.getMessage()),
-            other);
+                invalid.getMessage()),
+            invalid);
       }
     }
     return last;

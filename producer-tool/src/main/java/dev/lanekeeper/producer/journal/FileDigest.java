@@ -18,7 +18,7 @@ record FileDigest(String file, String sha256) {
   private static final int BUFFER_SIZE = 1 << 16;
 
   /**
-   * Hashes the bytes that were checked.
+   * Hashes the content that the file had when its records were validated.
    *
    * @throws dev.lanekeeper.program.ProgramException if the file has changed or is missing
    */

@@ -15,10 +15,10 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * Records each message that the broker confirms, first as a receipt and then in the checkpoint, so
- * every record that a resumed run skips has a receipt. Both are written before the group's next
- * message is sent, and synced to disk every second. The checkpoint file lets an interrupted run
- * resume, and the receipts file lists the sent messages for later verification. Not thread-safe.
+ * Records each message that the broker confirms in two files: the receipts file, for later
+ * verification, and the checkpoint, from which an interrupted run resumes. The receipt is written
+ * first, so every record that a resumed run skips has one. Both files are written before the
+ * group's next message is sent, and synced to disk every second. Not thread-safe.
  */
 public final class SendJournal implements Confirmations, AutoCloseable {
   private static final long SYNC_INTERVAL_NANOS = 1_000_000_000L;
@@ -69,7 +69,10 @@ public final class SendJournal implements Confirmations, AutoCloseable {
         nanoTime);
   }
 
-  /** Requires the receipts of the interrupted run, because a partial file would look complete. */
+  /**
+   * Verifies that the receipts file has the receipts of the interrupted run. Otherwise the finished
+   * file would silently lack them.
+   */
   private static void requireEarlierReceipts(Path receipts, Checkpoint checkpoint) {
     long before = AppendOnlyFile.countLines(receipts);
     long confirmed = checkpoint.confirmed().size();
@@ -125,7 +128,7 @@ public final class SendJournal implements Confirmations, AutoCloseable {
     }
   }
 
-  /** Writes the receipt of a message that is not sent. */
+  /** Writes the receipt of a message in a dry run, in which nothing is sent. */
   public void addUnsent(EventMessage message) {
     write(message, Optional.empty());
   }

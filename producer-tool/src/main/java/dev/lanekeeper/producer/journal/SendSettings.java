@@ -14,9 +14,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The options that determine which records are sent and how they are identified. With other values,
- * a number in a checkpoint could refer to another record. A checkpoint is the file that lists the
- * numbers of the records already sent, so that an interrupted run can resume. Immutable.
+ * The options that determine which records are sent and how they are identified. An interrupted run
+ * resumes from the record numbers in its checkpoint file. It must use the same options, or these
+ * numbers could refer to other records. Immutable.
  *
  * @param values the values by option name, without unset options
  */
@@ -41,10 +41,9 @@ public record SendSettings(SortedMap<String, String> values) {
   }
 
   /**
-   * Returns a copy with a marker setting that causes checkpoints of early versions to be refused.
-   * Those versions skipped records with notations of database exports, such as {@code NULL} for a
-   * missing value, as invalid. These records are valid now, so the record numbers in such a
-   * checkpoint would refer to other records.
+   * Returns a copy with an extra setting, so that checkpoints from early versions of this tool do
+   * not match. Those versions numbered the records differently, because they skipped records in the
+   * notation of database exports, such as {@code NULL} for a missing value.
    */
   public SendSettings withExportSpellings() {
     SortedMap<String, String> marked = new TreeMap<>(values);

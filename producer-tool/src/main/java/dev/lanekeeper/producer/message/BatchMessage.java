@@ -12,8 +12,8 @@ import java.net.URI;
 import java.net.URLEncoder;
 
 /**
- * Builds a ledger message: a JSON array of canonical records with their sequences. The message id
- * is a hash of the body. Not thread-safe.
+ * Builds a ledger message: a JSON array of records in canonical form, each with its sequence
+ * number. The message id is a hash of the body. Not thread-safe.
  */
 public final class BatchMessage {
   /** The size of the array's two brackets. */

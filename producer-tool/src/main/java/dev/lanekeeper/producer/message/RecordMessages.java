@@ -12,11 +12,11 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Builds the messages of records as CloudEvents 1.0 in binary mode. Stateless.
+ * Converts records to messages, as CloudEvents 1.0 in binary mode. Stateless.
  *
  * <p>The dedup key of a ledger record consists of its order id and sequence, and that of a generic
- * (non-ledger) record of its source and id. Neither includes the file, so a record may move between
- * files (worker/design.md, G1).
+ * (non-ledger) record of its source and id. Neither includes the file, so a record is applied only
+ * once even if it moves to another file.
  */
 public final class RecordMessages {
   private RecordMessages() {}

@@ -9,7 +9,7 @@ import java.util.Optional;
 /** The byte order marks that identify the encoding of a file. */
 enum ByteOrderMark {
   UTF_8(StandardCharsets.UTF_8, 0xEF, 0xBB, 0xBF),
-  // UTF-32 is tested first, because its little-endian mark begins with that of UTF-16.
+  // UTF-32 must precede UTF-16, because the UTF-32LE mark begins with the UTF-16LE mark.
   UTF_32LE(Charset.forName("UTF-32LE"), 0xFF, 0xFE, 0, 0),
   UTF_32BE(Charset.forName("UTF-32BE"), 0, 0, 0xFE, 0xFF),
   UTF_16LE(StandardCharsets.UTF_16LE, 0xFF, 0xFE),

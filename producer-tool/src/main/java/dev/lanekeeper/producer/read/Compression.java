@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PushbackInputStream;
 
-/** Decompresses a stream that begins with the gzip magic number (RFC 1952), which no text does. */
+/**
+ * Decompresses a stream if it begins with the gzip magic number (RFC 1952). Plain text never begins
+ * with these bytes.
+ */
 final class Compression {
   private Compression() {}
 

@@ -11,8 +11,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The layout of a CSV file, detected from its column names. Later steps only see rows of values.
- * Immutable.
+ * The layout of a CSV file, detected from its header line. The layout only affects how the text is
+ * split into rows of values. Immutable.
  *
  * @param linesAbove the number of lines above the header
  * @param separator the field separator
@@ -64,7 +64,7 @@ record CsvDialect(int linesAbove, char separator, boolean spaced) {
               .ofSingleCsvRecord(line)
               .getFields();
     } catch (CsvParseException tooManyFields) {
-      // The exceeded field limit is reported later, when the line is read as a row.
+      // The line has too many fields. This error is reported later, when the line is read as a row.
       return List.of();
     }
   }

@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the records between the header and the footer of a CSV file. A short row is never padded.
- * Not thread-safe.
+ * Reads the records between the header and the footer of a CSV file. A row with fewer fields than
+ * the header is invalid, and is never padded. Not thread-safe.
  */
 final class CsvRecordReader implements RecordReader {
   private static final String TOTAL_PROBLEM = "looks like a total, not like a record; delete it";
@@ -133,7 +133,8 @@ final class CsvRecordReader implements RecordReader {
 
   /**
    * Returns the problems to report for an invalid row. If the row looks like a total, or like a row
-   * of units below the header, a single message that says so replaces the given problems.
+   * of measurement units below the header, a single message that says so replaces the given
+   * problems.
    */
   private List<String> explain(CsvRow row, List<String> problems) {
     if (FooterDetector.hasDigit(row)) {
@@ -159,9 +160,9 @@ final class CsvRecordReader implements RecordReader {
     if (row.size() > table.header().size()) {
       return problem + "quote a field that holds a " + separator;
     }
-    // The short row may be a footer. Advise adding separators only for ledgers: a footer padded
-    // with empty fields is never a valid ledger record, but could be sent as generic (non-ledger)
-    // data.
+    // A row with too few fields may be a footer. Suggest adding the missing separators only for
+    // ledger files, in which a padded footer is still invalid. In other files, it could be sent as
+    // a record.
     return problem
         + (genericData
             ? "delete the line if it is a total or a remark, or export the file with all fields"
@@ -169,7 +170,8 @@ final class CsvRecordReader implements RecordReader {
   }
 
   /**
-   * Returns whether a row equals the header, apart from the byte order mark of an appended file.
+   * Returns whether a row repeats the header, as in concatenated files. Ignores a leading byte
+   * order mark.
    */
   private static boolean repeatsHeader(CsvRow row, CsvRow header) {
     String first = row.get(0);

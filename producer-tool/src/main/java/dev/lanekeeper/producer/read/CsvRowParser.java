@@ -12,7 +12,7 @@ interface CsvRowParser {
   /** Returns whether a line has all required column names in their exact spelling. */
   boolean isExactHeader(List<String> names);
 
-  /** Returns how many of the column names are known. */
+  /** Returns how many of the column names this parser recognizes. */
   long countKnownNames(List<String> names);
 
   /** Reads the header, whose columns may be in any order, and returns its problems. */

@@ -16,7 +16,10 @@ import java.util.regex.Pattern;
  * {@link MalformedTextException}. Not thread-safe.
  */
 final class CsvRowReader {
-  /** More than a message can hold. Also limits how much text an unclosed quote consumes. */
+  /**
+   * The maximum row length, which exceeds the maximum message size. It also limits how much text is
+   * read after an unclosed quote.
+   */
   private static final int MAX_ROW_LENGTH = 8 * 1024 * 1024;
 
   private static final int MAX_COLUMNS = 16_384;
@@ -81,7 +84,10 @@ final class CsvRowReader {
     }
   }
 
-  /** Translates a message of FastCSV, which has one exception type for all errors. */
+  /**
+   * Rewrites an error message of the FastCSV library for the user. Inspects the text, because
+   * FastCSV has one exception type for all errors.
+   */
   private String describe(String message) {
     if (message.contains("Unexpected character")) {
       return "text after a closing quote; write a quote within a field twice";
@@ -92,7 +98,8 @@ final class CsvRowReader {
     if (message.contains("Unclosed quote")) {
       return "a quote opens here and never closes; close it, or write it twice within a field";
     }
-    // A field that fills the buffer with many lines must have begun with a quote.
+    // If the buffer overflowed although no line is long, a field spans many lines, which is only
+    // possible after an opening quote.
     boolean quoted =
         message.contains("buffer size") && text.longestLineLength() < MAX_ROW_LENGTH / 2;
     return quoted

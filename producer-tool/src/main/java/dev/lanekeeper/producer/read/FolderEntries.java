@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Classifies the entries of a folder, so that no data is left out unnoticed. Stateless. */
+/** Classifies the entries of a folder, so that no data file is silently skipped. Stateless. */
 final class FolderEntries {
   private static final int PREVIEW_BYTES = 4096;
   private static final Pattern WORKBOOK = Pattern.compile("\\.(xls[xmb]?|f?ods|numbers|et)$");
@@ -20,7 +20,10 @@ final class FolderEntries {
       Pattern.compile(
           "\\.(parquet|avro|orc|arrow|feather|xml|html?|pdf|sql|sqlite|dbf|ofx|qif|sta|gpg|pgp)$");
 
-  /** Also matches rotated files and copies, such as {@code ledger.csv.1}. */
+  /**
+   * Matches the extensions of data files, including rotated files and copies, such as {@code
+   * ledger.csv.1}.
+   */
   private static final Pattern TABLE = Pattern.compile("\\.([ctp]sv|tab|dat|jsonl?|ndjson|gz)\\b");
 
   /**
@@ -31,7 +34,10 @@ final class FolderEntries {
       Pattern.compile(
           "^(readme|license)\\b|\\.(checkpoint(\\.new)?|md5|sha\\d+|crc|sig|md|log|sh|py|jar|png|jpe?g)$");
 
-  /** A line with a field separator, unless the separator is punctuation in a sentence. */
+  /**
+   * Matches text that looks like CSV or JSON. A comma or semicolon before a space is taken as
+   * prose, and does not match.
+   */
   private static final Pattern ROW = Pattern.compile("[,;]\\S|[\t|]|^\\s*[{\\[]");
 
   /**
@@ -48,7 +54,9 @@ final class FolderEntries {
     return Files.isRegularFile(entry) && InputFormat.ofName(entry).isPresent();
   }
 
-  /** Returns whether an entry must be either read or reported as not read. */
+  /**
+   * Returns whether an entry may contain data. Such an entry is either read or reported as unread.
+   */
   static boolean looksLikeData(Path entry) {
     String name = lowerCaseName(entry);
     if (name.startsWith(".") || name.startsWith("~$")) {
@@ -74,7 +82,7 @@ final class FolderEntries {
     }
   }
 
-  /** Returns what an unsupported entry is, and how to have its data read. */
+  /** Describes an unsupported entry, and tells the user how to make its data readable. */
   static String advice(Path entry) {
     String name = lowerCaseName(entry);
     if (Files.isDirectory(entry)) {
@@ -96,7 +104,7 @@ final class FolderEntries {
 
   private static boolean containsData(Path folder) throws IOException {
     try (Stream<Path> entries = Files.list(folder)) {
-      // Links are not followed further, because they can form a cycle.
+      // Assume that a symbolic link leads to data. Following links could loop forever.
       return entries.anyMatch(entry -> Files.isSymbolicLink(entry) || looksLikeData(entry));
     }
   }

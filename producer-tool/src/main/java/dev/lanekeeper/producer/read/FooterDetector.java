@@ -8,9 +8,9 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * Recognizes the rows that exports and spreadsheets put around their records. A footer is
- * unmistakable and is skipped. A row that only resembles a total is left for the user to delete,
- * because skipping a damaged record would lose it. Examines one file. Not thread-safe.
+ * Recognizes the footers and totals that database exports and spreadsheets add to a CSV file. A row
+ * is skipped only if it is certainly a footer. A row that merely resembles a total is left for the
+ * user to delete, because it could be a damaged record. Examines one file. Not thread-safe.
  */
 final class FooterDetector {
   private static final String TOTAL_WORDS =
@@ -25,12 +25,12 @@ final class FooterDetector {
   private static final Pattern CAPTION_WORD =
       Pattern.compile(
           "(?i)(?<![a-z])(total|sum|count|anzahl)s?(?![a-z])|gesamt|summe|[总總]|合[计計]|笔数");
-  private static final Pattern FIGURE = Pattern.compile("`?[-+]?\\p{Sc}?\\d[\\d.,]*");
+  private static final Pattern NUMBER = Pattern.compile("`?[-+]?\\p{Sc}?\\d[\\d.,]*");
 
-  /** A line of dashes, or the row count of psql. */
+  /** Matches a line of dashes, or the row count that psql prints below a table. */
   private static final Pattern END_OF_TABLE = Pattern.compile("#?[-=]{4}.*|\\(\\d+ rows?\\)");
 
-  /** A comment, or a label with a colon. */
+  /** Matches a comment that starts with #, or a label followed by a colon. */
   private static final Pattern REMARK = Pattern.compile("#.*|[^\\d:：]+[:：].*");
 
   private final int headerWidth;
@@ -69,11 +69,12 @@ final class FooterDetector {
       afterTable = false;
     }
     afterCaptions =
-        areCaptions(row) && following.peek().filter(next -> areFiguresOf(row, next)).isPresent();
+        areCaptions(row)
+            && following.peek().filter(next -> hasNumberForEachCaption(row, next)).isPresent();
     return afterCaptions;
   }
 
-  /** Learns the shape of the table from a valid record. */
+  /** Counts a valid record, and remembers which of its columns contain no digit. */
   void addRecord(CsvRow row) {
     records++;
     for (int column = textColumns.nextClearBit(0);
@@ -88,12 +89,15 @@ final class FooterDetector {
     return TOTAL_LABEL.matcher(label(row)).matches();
   }
 
-  /** Returns whether a row begins in a column in which all records have a date, number or id. */
+  /**
+   * Returns whether a row's first non-blank value is in a column in which all records so far have
+   * digits, such as a column of dates or amounts.
+   */
   boolean beginsInNumericColumn(CsvRow row) {
     return records > 1 && !textColumns.get(row.firstFilledColumn());
   }
 
-  /** Returns whether a row has figures and begins with a word such as "Total" or "Balance". */
+  /** Returns whether a row contains digits and begins with a word such as "Total" or "Balance". */
   static boolean resemblesTotal(CsvRow row) {
     return hasDigit(row) && TOTAL_PREFIX.matcher(label(row)).lookingAt();
   }
@@ -105,10 +109,10 @@ final class FooterDetector {
         && row.values().stream().anyMatch(value -> CAPTION_WORD.matcher(value).find());
   }
 
-  private static boolean areFiguresOf(CsvRow captions, CsvRow row) {
-    List<String> figures = row.filledValues();
-    return figures.size() == captions.filledValues().size()
-        && figures.stream().allMatch(value -> FIGURE.matcher(value).matches());
+  private static boolean hasNumberForEachCaption(CsvRow captions, CsvRow row) {
+    List<String> numbers = row.filledValues();
+    return numbers.size() == captions.filledValues().size()
+        && numbers.stream().allMatch(value -> NUMBER.matcher(value).matches());
   }
 
   private boolean lacksExpectedDigits(CsvRow row) {

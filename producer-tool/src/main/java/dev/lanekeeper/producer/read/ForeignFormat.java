@@ -17,7 +17,8 @@ final class ForeignFormat {
   private ForeignFormat() {}
 
   /**
-   * Returns the name of an unsupported format and how to convert it, or empty for plain text.
+   * Returns the name of an unsupported format and advice on converting it, or empty if no such
+   * format is recognized.
    *
    * @param head the first bytes of the file
    */

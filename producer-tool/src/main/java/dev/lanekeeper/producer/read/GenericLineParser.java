@@ -14,8 +14,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Parses JSON objects as generic (non-ledger) records, whose body is the unchanged text. Not
- * thread-safe.
+ * Parses JSON objects as generic (non-ledger) records, using the original JSON text as the message
+ * body. Not thread-safe.
  */
 final class GenericLineParser implements JsonLinesRecordReader.LineParser {
   private final FieldMapping fields;

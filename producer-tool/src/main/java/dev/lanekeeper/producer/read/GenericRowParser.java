@@ -88,8 +88,8 @@ final class GenericRowParser implements CsvRowParser {
   }
 
   /**
-   * Returns the column names without surrounding white space. A name that an option refers to is
-   * returned as the option writes it, if they differ only in case or spacing.
+   * Returns the column names without surrounding white space. If a name differs only in case or
+   * spacing from a field name in a command-line option, the option's spelling is returned.
    */
   private List<String> normalizeColumns(Position position, List<String> names) {
     Set<String> normalized = names.stream().map(Field::normalize).collect(Collectors.toSet());

@@ -11,7 +11,9 @@ import java.util.Optional;
 
 /** The formats of ledger files that can be read. */
 public enum InputFormat {
-  /** RFC 4180 with a header, or as spreadsheets write it: {@link CsvDialect}. */
+  /**
+   * CSV with a header, in the form of RFC 4180 or a spreadsheet variant; see {@link CsvDialect}.
+   */
   CSV {
     @Override
     RecordReader read(ReadingContext context, Reader reader) {
@@ -46,7 +48,10 @@ public enum InputFormat {
       return (position, line) -> records.parse(position, JsonObjectParser.parse(line));
     }
   },
-  /** A JSON array of records or CloudEvents, or a single object, in any layout. */
+  /**
+   * A JSON array of records or CloudEvents, or a single object, with any line breaks and
+   * indentation.
+   */
   JSON {
     @Override
     RecordReader read(ReadingContext context, Reader reader) {

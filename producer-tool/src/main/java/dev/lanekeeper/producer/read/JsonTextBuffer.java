@@ -7,8 +7,8 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.TokenStreamLocation;
 
 /**
- * Buffers the text that a JSON parser reads. This limits the length of a record, and lets an object
- * be sent exactly as the file has it. Not thread-safe.
+ * Buffers the text that a JSON parser reads. The buffer enforces the maximum record length, and
+ * provides each object's original text for sending. Not thread-safe.
  */
 final class JsonTextBuffer extends Reader {
   private final Reader source;

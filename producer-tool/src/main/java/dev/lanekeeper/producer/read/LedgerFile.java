@@ -35,16 +35,16 @@ public final class LedgerFile {
     this.foundInFolder = foundInFolder;
   }
 
-  /** Creates a file that was found in a folder, and may therefore not be a ledger. */
+  /** Creates an instance for a file that was found in a folder, and so might not be a ledger. */
   static LedgerFile inFolder(Path path, ReadingRules rules) {
     return new LedgerFile(new Source.OnDisk(path), path, rules, true);
   }
 
   /**
-   * Creates a file with a display name.
+   * Creates an instance with a display name.
    *
    * @param path the location of the content
-   * @param name the name in errors; its extension decides the format unless the {@link
+   * @param name the name in error messages; its extension decides the format unless the {@link
    *     ReadingRules} specify one
    */
   public LedgerFile(Path path, Path name, ReadingRules rules) {
@@ -55,12 +55,12 @@ public final class LedgerFile {
     this(path, path, rules);
   }
 
-  /** Creates a UTF-8 file whose extension decides its format. */
+  /** Creates an instance for a UTF-8 file whose extension decides its format. */
   public LedgerFile(Path path) {
     this(path, ReadingRules.DEFAULT);
   }
 
-  /** Creates a file for the temporary copy of standard input. */
+  /** Creates an instance for the temporary copy of standard input. */
   static LedgerFile ofStandardInput(Spool input, ReadingRules rules) {
     return new LedgerFile(input, Path.of("standard input"), rules, false);
   }
@@ -70,7 +70,7 @@ public final class LedgerFile {
     return source instanceof Source.OnDisk file ? Optional.of(file.path()) : Optional.empty();
   }
 
-  /** Returns the name that errors use. */
+  /** Returns the file's name for error messages. */
   public Path name() {
     return name;
   }
@@ -155,7 +155,8 @@ public final class LedgerFile {
   }
 
   /**
-   * Returns why an entry of a folder is not read; empty if it is read, or was named by the user.
+   * Returns the reason to skip a file that was found in a folder. Returns empty if the file can be
+   * read, or if the user named it explicitly.
    */
   public Optional<String> reasonToSkip() {
     if (!foundInFolder) {
@@ -182,9 +183,12 @@ public final class LedgerFile {
     }
   }
 
-  /** Returns the other number formats in which all amounts of the file are valid. */
+  /**
+   * Returns the number formats, other than the configured one, in which all amounts of the file are
+   * valid.
+   */
   private List<NumberFormat> numberFormats() {
-    List<NumberFormat> fitting =
+    List<NumberFormat> validFormats =
         Arrays.stream(NumberFormat.values())
             .filter(format -> format != rules.values().numbers())
             .filter(
@@ -192,7 +196,7 @@ public final class LedgerFile {
                     new LedgerFile(source, name, rules.with(format), foundInFolder)
                         .hasValidAmounts())
             .toList();
-    return fitting.stream().filter(format -> !format.isRedundantIn(fitting)).toList();
+    return validFormats.stream().filter(format -> !format.isRedundantIn(validFormats)).toList();
   }
 
   private boolean hasValidAmounts() {

@@ -10,14 +10,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Finds the files that a command line names. Stateless. */
+/** Finds the files for the paths on the command line. Stateless. */
 public final class LedgerFiles {
   private static final Path STANDARD_INPUT = Path.of("-");
 
   private LedgerFiles() {}
 
   /**
-   * Resolves paths to files. A folder expands to its entries that look like data, in natural order.
+   * Resolves paths to files. A folder expands to its entries that look like data, sorted by name.
    * For {@code -}, standard input is first copied to a temporary file, because every file is read
    * twice.
    *
@@ -27,7 +27,7 @@ public final class LedgerFiles {
     List<LedgerFile> files = new ArrayList<>();
     for (Path path : paths) {
       if (path.equals(STANDARD_INPUT)) {
-        files.add(spooled(rules, input));
+        files.add(spoolStandardInput(rules, input));
       } else if (Files.isDirectory(path)) {
         files.addAll(inFolder(path, rules));
       } else {
@@ -56,7 +56,7 @@ public final class LedgerFiles {
     }
   }
 
-  private static LedgerFile spooled(ReadingRules rules, InputStream input) {
+  private static LedgerFile spoolStandardInput(ReadingRules rules, InputStream input) {
     if (rules.format().isEmpty()) {
       throw new ProgramException(
           ExitCode.USAGE, "-: the format of standard input is unknown; add --input-format");

@@ -62,9 +62,9 @@ final class LedgerRowParser implements CsvRowParser {
       String name = names.get(i);
       Optional<Field> field = Field.of(name);
       if (field.isEmpty()) {
-        FieldNames.Resolution meaning = fieldNames.resolveInexact(position, name);
-        meaning.problem().ifPresent(problems::add);
-        field = meaning.field();
+        FieldNames.Resolution resolution = fieldNames.resolveInexact(position, name);
+        resolution.problem().ifPresent(problems::add);
+        field = resolution.field();
       }
       if (field.isPresent() && !seen.add(field.get())) {
         problems.add("column '" + name + "' appears twice; leave one out");

@@ -3,8 +3,8 @@ package dev.lanekeeper.producer.read;
 import java.nio.ByteBuffer;
 
 /**
- * Guesses the encoding of text that is not UTF-8. The guess only appears in errors, because
- * decoding with a wrong one would silently change characters. Stateless.
+ * Guesses the encoding of text that is not UTF-8. The guess is only used in error messages, because
+ * decoding with a wrong encoding would silently change characters. Stateless.
  */
 final class ProbableEncoding {
   /**
@@ -19,7 +19,7 @@ final class ProbableEncoding {
    * Guesses from the runs of non-ASCII bytes. Single bytes suggest accented letters, pairs suggest
    * Chinese, Japanese or Korean, and runs of any length suggest Cyrillic words.
    *
-   * @param text the bytes from the first one that is not UTF-8
+   * @param text the input, starting at the first byte that is invalid in UTF-8
    */
   static String of(ByteBuffer text) {
     int singleByteRuns = 0;
@@ -58,7 +58,8 @@ final class ProbableEncoding {
     // Runs of non-ASCII bytes with an odd length suggest a single-byte encoding. A few also occur
     // in GBK, where the second byte of some rare characters is in the ASCII range.
     if (4 * oddRuns > runs || 2 * lowerCaseBytes > totalBytes) {
-      // The bytes of lower-case Cyrillic letters are rare in Chinese.
+      // Bytes from 0xE0 upward are lower-case Cyrillic letters in windows-1251, and are rare in
+      // Chinese text.
       return "windows-1251";
     }
     return beyondHangul > 0 || pairs < MIN_KOREAN_SAMPLE ? "GBK" : "EUC-KR";

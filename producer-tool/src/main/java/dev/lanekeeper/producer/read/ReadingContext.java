@@ -10,9 +10,9 @@ import java.util.function.Supplier;
 /**
  * The state shared by the readers of one file.
  *
- * @param name the file's name in errors
- * @param numberFormats finds the other number formats in which all amounts of the file are valid,
- *     so that an error can suggest them
+ * @param name the file's name in error messages
+ * @param numberFormats finds the number formats, other than the configured one, in which all
+ *     amounts of the file are valid, so that an error message can suggest them
  * @param notes collects notes about input in a nonstandard notation
  */
 record ReadingContext(

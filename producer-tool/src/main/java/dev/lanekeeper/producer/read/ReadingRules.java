@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param newestFirst whether to read files backwards; empty to refuse files that begin with the
  *     newest record
  * @param strict whether input in a nonstandard notation is refused
- * @param earlierSequences the last sequence of each message group in earlier runs
+ * @param earlierSequences the last sequence number of each message group in earlier runs
  */
 public record ReadingRules(
     Charset encoding,

@@ -5,7 +5,9 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Reads the records of one file in file order, holding one at a time. Not thread-safe. */
+/**
+ * Reads the records of one file in file order, keeping only one record in memory. Not thread-safe.
+ */
 public interface RecordReader extends Closeable {
 
   /**

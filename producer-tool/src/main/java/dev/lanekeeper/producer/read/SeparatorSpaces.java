@@ -28,8 +28,8 @@ final class SeparatorSpaces implements FieldModifier {
   }
 
   /**
-   * Returns whether only some separators of the last row had a space, which may then be part of an
-   * id.
+   * Returns whether only some separators of the last row were followed by a space. In that case, a
+   * removed space may have been part of a value, such as an id.
    */
   boolean isUneven() {
     return sawSpace && sawMissingSpace;

@@ -24,7 +24,7 @@ final class Spool implements Source {
     this.state = state;
   }
 
-  /** Copies a stream to its end. */
+  /** Copies the whole stream to a temporary file. */
   static Spool of(InputStream input) throws IOException {
     Path path = Files.createTempFile("lanekeeper-ledger", ".spool");
     FileChannel file =

@@ -84,7 +84,7 @@ final class StrictGzipStream extends InputStream {
     if ((flags & RESERVED) != 0) {
       throw new ZipException("no gzip member begins at byte " + memberOffset);
     }
-    skipBytes(6); // Time, extra flags and operating system.
+    skipBytes(6); // The header fields for time, extra flags and operating system.
     if ((flags & EXTRA) != 0) {
       skipBytes(readLittleEndian(2));
     }

@@ -73,7 +73,10 @@ final class StrictReader extends Reader {
     return reader;
   }
 
-  /** Detects UTF-16 without a byte order mark, which would pass as UTF-8 with many zero bytes. */
+  /**
+   * Detects UTF-16 without a byte order mark, which would otherwise be accepted as UTF-8 with many
+   * NUL characters.
+   */
   private static Optional<String> detectUtf16(ByteBuffer bytes) {
     if (bytes.limit() < 4 || (bytes.get(0) == 0) == (bytes.get(1) == 0)) {
       return Optional.empty();

@@ -12,9 +12,8 @@ import dev.lanekeeper.program.send.SendPolicy;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends checked files as ledger messages. They share one message group, so they are sent one at a
- * time. A ledger message contains a batch of records (operations on orders). Single-use and not
- * thread-safe.
+ * Sends validated files as ledger messages, which each contain a batch of records. The messages
+ * share one message group, so they are sent one at a time. Single-use and not thread-safe.
  */
 public final class BatchSender {
   private final GroupDispatcher<PendingMessage> dispatcher;
@@ -44,20 +43,20 @@ public final class BatchSender {
   public static SendResult send(
       CheckResult check, MessageSender sender, String ledger, int maxRecords, int maxBodyBytes) {
     check.requireBodiesFit(maxBodyBytes - BatchMessage.OVERHEAD_BYTES);
-    // Progress is not saved for a rerun, because the worker deduplicates the records by their own
-    // keys.
-    GroupDispatcher<PendingMessage> grouped =
+    // Progress is not saved. A rerun sends everything again, and the worker discards the repeated
+    // records by their dedup keys.
+    GroupDispatcher<PendingMessage> dispatcher =
         new GroupDispatcher<>(
             sender, SendPolicy.of(1).awaitingFailover(), (pending, stored) -> {}, () -> false);
-    BatchSender dispatcher = new BatchSender(grouped, ledger, maxRecords, maxBodyBytes);
+    BatchSender batchSender = new BatchSender(dispatcher, ledger, maxRecords, maxBodyBytes);
     try {
-      if (CheckedRecords.forEach(check.files(), dispatcher::accept)) {
-        dispatcher.flush();
+      if (CheckedRecords.forEach(check.files(), batchSender::accept)) {
+        batchSender.flush();
       }
     } finally {
-      grouped.finish();
+      dispatcher.finish();
     }
-    return new SendResult(grouped.confirmed(), 0, SendResult.Failure.allOf(grouped));
+    return new SendResult(dispatcher.confirmed(), 0, SendResult.Failure.allOf(dispatcher));
   }
 
   private boolean accept(Position position, FileRecord fileRecord, long sequence) {

@@ -2,9 +2,9 @@ package dev.lanekeeper.producer.send;
 
 import dev.lanekeeper.api.Receipt;
 
-/** Records the broker's confirmations. Not thread-safe. */
+/** Tracks which messages the broker has confirmed as stored. Not thread-safe. */
 public interface Confirmations {
-  /** Discards all confirmations. */
+  /** An implementation that records nothing. */
   Confirmations NONE = (message, stored) -> {};
 
   /**

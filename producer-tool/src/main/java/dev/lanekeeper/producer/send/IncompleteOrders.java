@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 
-/** Determines how far each incomplete order was sent. Single-use and not thread-safe. */
+/**
+ * Finds the orders that were not sent completely, and how many of their records remain. Single-use
+ * and not thread-safe.
+ */
 public final class IncompleteOrders {
   private final List<CheckedFile> files;
   private final Confirmations confirmations;
@@ -24,15 +27,16 @@ public final class IncompleteOrders {
   /**
    * An order with records that the broker has not confirmed. Immutable.
    *
-   * @param lastConfirmed the sequence up to which all records are confirmed; empty if the first is
-   *     not
-   * @param unconfirmed the number of unconfirmed records, including skipped ones
+   * @param lastConfirmed the sequence number up to which all records are confirmed; empty if the
+   *     first record is unconfirmed
+   * @param unconfirmed the number of unconfirmed records, including those that were skipped because
+   *     of an invalid record
    * @param skippedFrom the first skipped sequence; empty if no record is skipped
    */
   public record IncompleteOrder(
       String orderId, OptionalLong lastConfirmed, long unconfirmed, OptionalLong skippedFrom) {}
 
-  /** The progress of one order. A sequence of 0 means none. */
+  /** The sending progress of one order. Its sequence numbers are 0 until they are first set. */
   private static final class OrderProgress {
     private long sequence;
     private boolean isSorted = true;

@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * Sends checked files. An order's next record is sent only after the previous one is confirmed, so
- * the broker stores them in order. Records confirmed in an earlier run are skipped. Single-use and
- * not thread-safe.
+ * Sends the records of validated files. An order's next record is sent only after the broker has
+ * confirmed the previous one, so the broker stores them in order. Records confirmed in an earlier
+ * run are skipped. Single-use and not thread-safe.
  */
 public final class LedgerSender {
   private final GroupDispatcher<PendingMessage> dispatcher;
@@ -44,7 +44,7 @@ public final class LedgerSender {
       Confirmations confirmations,
       Progress progress,
       BooleanSupplier stopRequested) {
-    GroupDispatcher<PendingMessage> grouped =
+    GroupDispatcher<PendingMessage> dispatcher =
         new GroupDispatcher<>(
             sender,
             policy,
@@ -53,31 +53,31 @@ public final class LedgerSender {
               progress.step();
             },
             stopRequested);
-    LedgerSender dispatcher = new LedgerSender(grouped, confirmations, progress);
+    LedgerSender ledgerSender = new LedgerSender(dispatcher, confirmations, progress);
     Optional<ProgramException> abortCause = Optional.empty();
     try {
-      CheckedRecords.forEach(files, dispatcher.receiver());
+      CheckedRecords.forEach(files, ledgerSender.receiver());
     } catch (ProgramException failure) {
       abortCause = Optional.of(failure);
     } catch (RuntimeException fault) {
-      drain(grouped, abortCause);
+      drain(dispatcher, abortCause);
       throw fault;
     }
-    abortCause = drain(grouped, abortCause);
+    abortCause = drain(dispatcher, abortCause);
     return new SendResult(
-        grouped.confirmed(),
-        dispatcher.confirmedBefore,
-        SendResult.Failure.allOf(grouped),
+        dispatcher.confirmed(),
+        ledgerSender.confirmedBefore,
+        SendResult.Failure.allOf(dispatcher),
         abortCause);
   }
 
   /** Waits for all messages in flight despite further errors, and returns the first error. */
   private static Optional<ProgramException> drain(
-      GroupDispatcher<PendingMessage> grouped, Optional<ProgramException> earlierCause) {
+      GroupDispatcher<PendingMessage> dispatcher, Optional<ProgramException> earlierCause) {
     Optional<ProgramException> abortCause = earlierCause;
-    while (grouped.hasMessagesInFlight() && !Thread.currentThread().isInterrupted()) {
+    while (dispatcher.hasMessagesInFlight() && !Thread.currentThread().isInterrupted()) {
       try {
-        grouped.finish();
+        dispatcher.finish();
       } catch (ProgramException failure) {
         abortCause = abortCause.isPresent() ? abortCause : Optional.of(failure);
       }

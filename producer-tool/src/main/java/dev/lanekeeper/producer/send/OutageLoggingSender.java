@@ -19,14 +19,14 @@ public final class OutageLoggingSender implements MessageSender {
   private final MessageSender sender;
   private final ClientStart start;
   private final LongSupplier nanoTime;
-  private long nextLine;
+  private long nextLogNanos;
 
   /** Wraps a sender, which the caller still has to close. */
   public OutageLoggingSender(MessageSender sender, ClientStart start, LongSupplier nanoTime) {
     this.sender = sender;
     this.start = start;
     this.nanoTime = nanoTime;
-    this.nextLine = nanoTime.getAsLong();
+    this.nextLogNanos = nanoTime.getAsLong();
   }
 
   @Override
@@ -43,8 +43,8 @@ public final class OutageLoggingSender implements MessageSender {
 
   private synchronized void report(Throwable failure) {
     long now = nanoTime.getAsLong();
-    if (now - nextLine >= 0) {
-      nextLine = now + LOG_INTERVAL.toNanos();
+    if (now - nextLogNanos >= 0) {
+      nextLogNanos = now + LOG_INTERVAL.toNanos();
       log.warn(
           "sending failed; waiting for a failover: {}",
           SendFailures.explain(start, failure).getMessage());

@@ -2,7 +2,7 @@ package dev.lanekeeper.producer.send;
 
 /** Displays the progress of sending. */
 public interface Progress extends AutoCloseable {
-  /** Shows nothing. */
+  /** An implementation that displays nothing. */
   Progress NONE = () -> {};
 
   /** Counts one confirmed record. */

@@ -12,9 +12,9 @@ public final class SendFailures {
   private SendFailures() {}
 
   /**
-   * Converts a send failure into an error for the user. While the client starts, a timeout points
-   * to the proxy. During a send, a broker behind the proxy can cause it too, so the error names
-   * both.
+   * Converts a send failure into an error for the user. The error for a timeout names both the
+   * RocketMQ proxy and the brokers, because either can be the cause. (At client startup, a timeout
+   * indicates a problem with the proxy.)
    */
   public static ProgramException explain(ClientStart start, Throwable failure) {
     if (ClientFailure.of(failure) != ClientFailure.TIMED_OUT) {

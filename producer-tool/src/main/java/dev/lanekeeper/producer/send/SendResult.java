@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param sent the number of records confirmed in this run
  * @param confirmedBefore the number of records confirmed in earlier runs
  * @param failures the failed records in the order of failure, at most one per order
- * @param abortCause another error that aborted sending, such as a full disk
+ * @param abortCause an error other than a failed record that aborted sending, such as a full disk
  */
 public record SendResult(
     long sent,
@@ -29,7 +29,7 @@ public record SendResult(
   }
 
   /**
-   * Returns this result.
+   * Returns this result unless sending was aborted.
    *
    * @throws ProgramException if an error such as a full disk aborted sending
    */

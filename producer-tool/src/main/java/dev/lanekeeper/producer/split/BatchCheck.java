@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The checks for a ledger message in addition to those for a file. A ledger message contains a
- * batch of records (operations on orders). Stateless.
+ * The checks that a ledger message, which contains a batch of records, must pass in addition to
+ * those for a ledger file. Stateless.
  */
 final class BatchCheck {
   private static final int MAX_REPORTED_PROBLEMS = 20;
@@ -16,9 +16,10 @@ final class BatchCheck {
   private BatchCheck() {}
 
   /**
-   * Returns the problems of a body that is otherwise a valid ledger. Each record needs a sequence,
-   * because an order spans ledger messages and only their author can count its records. Each must
-   * also fit into a message, because a refused record would leave the rest unsent.
+   * Returns the problems of a body that is otherwise a valid ledger. Each record needs a sequence
+   * number: an order can span several ledger messages, so only their producer can number its
+   * records. Each record must also fit into a message, because sending would stop at a record that
+   * the broker rejects.
    *
    * @param maxBodyBytes the broker's maximum body size
    */

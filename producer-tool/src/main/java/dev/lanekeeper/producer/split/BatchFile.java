@@ -15,10 +15,10 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The body of a ledger message as a temporary file, so it is checked and sent like any ledger file.
- * The folder may be shared, so the file has a random name and, where supported, owner-only
- * permissions. It is deleted on close unless it is kept for correction. A ledger message contains a
- * batch of records (operations on orders). Not thread-safe.
+ * A temporary file with the body of a message that contains a batch of ledger records, so that the
+ * body can be checked and sent like any ledger file. The folder may be shared, so the file has a
+ * random name and, where supported, owner-only permissions. It is deleted on close unless it is
+ * kept for the user to correct. Not thread-safe.
  */
 final class BatchFile implements AutoCloseable {
   private static final String PREFIX = "ledger-message-";
@@ -81,8 +81,8 @@ final class BatchFile implements AutoCloseable {
 
   /**
    * Keeps the body in a file named after the message id, and returns its path. An existing file is
-   * never overwritten, because it may contain corrections or belong to another user. If its content
-   * differs, the body keeps its temporary name.
+   * never overwritten, because it may contain corrections or belong to another user. If the
+   * existing file has different content, the temporary file is kept instead.
    */
   Path keep() {
     try {

@@ -5,10 +5,10 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * A ledger message: a batch of operations of many orders. Immutable; callers must not modify the
- * body array.
+ * A ledger message: a batch of records that can belong to many orders. Immutable; callers must not
+ * modify the body array.
  *
- * @param messageGroup the name of the ledger, whose messages are split in order
+ * @param messageGroup the name of the ledger, so that its messages are received in order
  * @param contentType the declared media type, if any
  * @param damaged whether the body does not match its checksum
  */
@@ -38,7 +38,7 @@ public record LedgerBatch(
     };
   }
 
-  /** Returns the message's name in errors and log lines. */
+  /** Returns the message's name for error messages and log lines. */
   @Override
   public String toString() {
     return "ledger message " + messageId;

@@ -24,15 +24,15 @@ import org.apache.rocketmq.client.apis.message.MessageView;
 import org.apache.rocketmq.client.java.impl.consumer.OrderedSimpleConsumer;
 
 /**
- * Receives ledger messages, one at a time. A ledger message contains a batch of records (operations
- * on orders). Not thread-safe.
+ * Receives ledger messages, which each contain a batch of records, one message at a time. Not
+ * thread-safe.
  */
 public final class LedgerConsumer implements AutoCloseable {
 
   /** The long-polling time of a receive call, which is the minimum that proxies allow. */
   private static final Duration POLL_TIMEOUT = Duration.ofSeconds(5);
 
-  /** The extra time after which an overdue receive call counts as hung. */
+  /** The extra time after which an overdue receive call is considered hung. */
   private static final Duration HANG_MARGIN = Duration.ofSeconds(30);
 
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);

@@ -18,10 +18,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A received ledger message, which can be acknowledged or returned. A failed acknowledgement is
- * retried as long as the broker reserves the message for this process. After that the broker
- * redelivers the message, and the worker deduplicates its records. A ledger message contains a
- * batch of records (operations on orders). Not thread-safe.
+ * A received message with a batch of ledger records. It can be acknowledged or returned to the
+ * broker. A failed acknowledgement is retried as long as the broker reserves the message for this
+ * process. After that the broker redelivers the message, and the worker deduplicates its records.
+ * Not thread-safe.
  */
 public final class LedgerDelivery {
   private static final Logger log = LoggerFactory.getLogger(LedgerDelivery.class);
@@ -55,12 +55,12 @@ public final class LedgerDelivery {
         view.getMessageId().toString(),
         view.getMessageGroup().orElse(""),
         Optional.ofNullable(view.getProperties().get(MessageAttributes.CONTENT_TYPE)),
-        // A SimpleConsumer delivers a corrupted body without reporting an error.
+        // RocketMQ's SimpleConsumer delivers a corrupted body without reporting an error.
         view instanceof MessageViewImpl impl && impl.isCorrupted(),
         body);
   }
 
-  /** Acknowledges the message, and returns whether the broker accepted that. */
+  /** Acknowledges the message, and returns whether the broker accepted the acknowledgement. */
   public boolean acknowledge() throws InterruptedException {
     release();
     for (int attempt = 1; attempt <= MAX_ACKNOWLEDGE_ATTEMPTS && lease.isValid(); attempt++) {

@@ -22,13 +22,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks a whole ledger message, then sends each operation in the message group of its order. Dedup
- * keys and sequences are the same on every delivery. During a broker outage, sending waits and then
- * resumes. A ledger message contains a batch of records (operations on orders). Not thread-safe.
+ * Splits a ledger message, which contains a batch of records. Validates all records, then sends
+ * each as a separate message in the message group of its order. Dedup keys and sequence numbers are
+ * the same on every delivery. During a broker outage, sending waits and then resumes. Not
+ * thread-safe.
  *
- * <p>Two processes can safely split the same message. Each sends an operation only after the
- * previous one is stored, so the first stored copy always follows its predecessor. The inbox
- * discards the second copy (worker/design.md, G1, G2).
+ * <p>Two processes can safely split the same message. Each process sends a record only after the
+ * broker has stored the order's previous record, so the first copies of the records are in order.
+ * The worker discards the second copies as duplicates.
  */
 public final class LedgerSplit {
   private static final Logger log = LoggerFactory.getLogger(LedgerSplit.class);
@@ -41,8 +42,8 @@ public final class LedgerSplit {
 
   /**
    * @param maxBodyBytes the broker's maximum body size
-   * @param folder the folder for temporary and refused bodies
-   * @param backoff waits during a broker outage
+   * @param folder the folder for temporary files and for the bodies of invalid messages
+   * @param backoff delays the retries during a broker outage
    */
   public LedgerSplit(
       MessageSender sender, SendPolicy policy, int maxBodyBytes, Path folder, Backoff backoff) {
@@ -54,7 +55,7 @@ public final class LedgerSplit {
   }
 
   /**
-   * Sends the operations of a ledger message if all of them are valid.
+   * Sends the records of a ledger message if all of them are valid.
    *
    * @throws dev.lanekeeper.program.ProgramException if the body cannot be written to the folder
    */
@@ -88,8 +89,8 @@ public final class LedgerSplit {
   }
 
   private SplitOutcome send(CheckResult check) throws InterruptedException {
-    // Confirmations are tracked in memory, without a checkpoint file. After a crash, all
-    // operations are sent again, and the worker deduplicates them.
+    // The broker's confirmations are tracked only in memory. After a crash, all records are sent
+    // again, and the worker deduplicates them.
     SentOperations sent = new SentOperations(new BitSet());
     while (true) {
       SendResult result =

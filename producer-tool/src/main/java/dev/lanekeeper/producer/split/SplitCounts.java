@@ -4,10 +4,11 @@ package dev.lanekeeper.producer.split;
  * The totals of one run of {@code split}, which receives batches of ledger operations and sends
  * each operation as a message of its own. Immutable.
  *
- * @param ledgerMessages messages whose operations were all confirmed
- * @param operations the operations of those messages
- * @param leftOutMessages messages that were acknowledged without being split
- * @param unorderedMessages messages that the broker delivered unordered
+ * @param ledgerMessages the number of batches for which the broker has confirmed every operation
+ * @param operations the number of operations in those batches
+ * @param leftOutMessages the number of batches that were acknowledged without being split
+ * @param unorderedMessages the number of batches that the broker delivered without its ordering
+ *     guarantee
  */
 public record SplitCounts(
     long ledgerMessages, long operations, long leftOutMessages, long unorderedMessages) {

@@ -14,11 +14,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Receives and splits ledger messages one at a time. A message is acknowledged only after all its
- * operations are confirmed, so any earlier failure causes a redelivery (worker/design.md, G3). The
- * loop ends on a stop request, when idle, or at a message that cannot be split. A ledger message
- * contains a batch of operations on orders; splitting sends each operation as a message of its own.
- * Not thread-safe.
+ * Receives ledger messages, which each contain a batch of records, and splits them into one message
+ * per record. A ledger message is acknowledged only after the broker has confirmed all its records,
+ * so any earlier failure causes a redelivery. The loop ends on a stop request, when idle, or at a
+ * message that cannot be split. Not thread-safe.
  */
 public final class SplitLoop {
   private static final Logger log = LoggerFactory.getLogger(SplitLoop.class);
@@ -61,8 +60,8 @@ public final class SplitLoop {
   /**
    * The ledger message that ended the loop.
    *
-   * @param saved the file with its body, if it was delivered unordered and the broker will not
-   *     deliver it again
+   * @param saved the file with the message's body; present if the broker delivered the message
+   *     without its ordering guarantee, in which case it is not redelivered
    */
   public record Termination(LedgerBatch batch, SplitOutcome outcome, Optional<Path> saved) {}
 
@@ -81,7 +80,7 @@ public final class SplitLoop {
         if (end.isPresent()) {
           return end;
         }
-        notIdleFor(Duration.ZERO);
+        postponeIdleTimeout(Duration.ZERO);
       } else if (untilIdle.isPresent()
           && nanoTime.getAsLong() - idleSince > untilIdle.get().toNanos()) {
         log.info("no ledger message for {}: stopping", DurationText.of(untilIdle.get()));
@@ -98,10 +97,10 @@ public final class SplitLoop {
       return delivery;
     } catch (ExecutionException failure) {
       receiveBackoff.awaitRetry(failure.getCause() == null ? failure : failure.getCause());
-      // The broker may have served the failed receive call, which locks a queue for the invisible
-      // time (the delay before a redelivery). Until then, empty responses do not show that the
-      // topic is idle.
-      notIdleFor(consumer.invisibleTime());
+      // The broker may have assigned a message to the failed receive call. That message blocks its
+      // queue until it is redelivered. Until then, empty responses do not prove that the topic is
+      // idle.
+      postponeIdleTimeout(consumer.invisibleTime());
       return Optional.empty();
     }
   }
@@ -149,12 +148,12 @@ public final class SplitLoop {
     delivery.handle().ifPresent(unordered::finished);
     boolean acknowledged = delivery.acknowledge();
     if (!acknowledged) {
-      notIdleFor(consumer.invisibleTime());
+      postponeIdleTimeout(consumer.invisibleTime());
     }
     return acknowledged;
   }
 
-  private void notIdleFor(Duration duration) {
+  private void postponeIdleTimeout(Duration duration) {
     long until = nanoTime.getAsLong() + duration.toNanos();
     if (until - idleSince > 0) {
       idleSince = until;

@@ -5,12 +5,12 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The result of splitting a ledger message. A ledger message contains a batch of operations on
- * orders; splitting sends each operation as a message of its own.
+ * The result of splitting a ledger message, which contains a batch of records, into one message per
+ * record.
  */
 public sealed interface SplitOutcome {
 
-  /** All operations are confirmed, so the ledger message can be acknowledged. */
+  /** The broker has confirmed all records, so the ledger message can be acknowledged. */
   record Confirmed(long operations, long orders) implements SplitOutcome {}
 
   /**
@@ -25,12 +25,15 @@ public sealed interface SplitOutcome {
     }
   }
 
-  /** The message was delivered unordered, and earlier messages of its queue may be missing. */
+  /**
+   * The broker delivered the message without its ordering guarantee, and earlier messages of its
+   * queue may not have been split yet.
+   */
   record OutOfTurn() implements SplitOutcome {}
 
-  /** A stop was requested before all operations were sent. */
+  /** A stop was requested before all records were sent. */
   record Stopped(long confirmed) implements SplitOutcome {}
 
-  /** An operation failed with an error that retries cannot fix. */
+  /** Sending a record failed with an error that retries cannot fix. */
   record Failed(SendResult result) implements SplitOutcome {}
 }

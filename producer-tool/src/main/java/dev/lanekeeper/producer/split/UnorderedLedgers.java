@@ -32,7 +32,7 @@ public final class UnorderedLedgers {
   private final String prefix;
   private final Map<String, Long> nextOffsets = new HashMap<>();
 
-  /** Uses a folder that commands of other consumer groups may share. */
+  /** Creates an instance that saves to a folder, which other consumer groups may share. */
   public UnorderedLedgers(Path folder, String consumerGroup) {
     this.folder = folder;
     this.prefix = PREFIX + URLEncoder.encode(consumerGroup, UTF_8) + ".";
@@ -44,7 +44,7 @@ public final class UnorderedLedgers {
         && handle.queueOffset() <= nextOffsets.getOrDefault(queue(handle), 0L);
   }
 
-  /** Records that a message, ordered or not, is finished. */
+  /** Records that a message has been processed, whether or not its delivery was ordered. */
   void finished(ReceiptHandle handle) {
     if (!handle.fromRetryTopic()) {
       nextOffsets.put(queue(handle), handle.queueOffset() + 1);
@@ -97,7 +97,10 @@ public final class UnorderedLedgers {
     }
   }
 
-  /** Excludes files with a further extension, such as the progress file of a replay. */
+  /**
+   * Returns whether a file is a saved body. Files with a second extension are not, such as the
+   * checkpoint file that the command {@code replay} writes next to its input.
+   */
   private boolean isBody(Path file) {
     return file.getFileName().toString().substring(prefix.length()).matches("[^.]+\\.[^.]+");
   }

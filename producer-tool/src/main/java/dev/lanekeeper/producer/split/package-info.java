@@ -1,6 +1,6 @@
 /**
- * The ledger processor of the Sequential Convoy: ledger messages, each a batch of operations over
- * many orders, become one message for each operation.
+ * Splits ledger messages, which each contain a batch of records of many orders, into one message
+ * per record.
  */
 @NullMarked
 package dev.lanekeeper.producer.split;
