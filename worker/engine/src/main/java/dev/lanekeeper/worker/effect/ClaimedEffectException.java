@@ -26,8 +26,8 @@ public final class ClaimedEffectException extends EnvironmentException {
   }
 
   /**
-   * Returns the exception for a process that stalled after claiming, so that its call could overlap
-   * with another process's call.
+   * Returns the exception for a claim that this process made too long ago. The claim could expire
+   * during the call, and another process could then call at the same time.
    */
   static ClaimedEffectException late(Duration since) {
     return new ClaimedEffectException(

@@ -18,8 +18,9 @@ import java.util.function.LongSupplier;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * Calls an external service, and records a failure immediately. The caller must have committed a
- * claim: the exclusive, time-limited right to make this call. Thread-safe.
+ * Makes a handler's call to an external service. If the call fails, records the failure in the
+ * database at once. The caller must have committed a claim: the exclusive, time-limited right to
+ * make this call. Thread-safe.
  */
 final class EffectCall {
   /** The extra time that a claim allows for starting the call and recording its result. */
@@ -54,7 +55,7 @@ final class EffectCall {
    *     remains unknown even if this call fails
    * @throws ClaimedEffectException if so much of the claim's time has passed that it could expire
    *     during the call; the service is not called
-   * @throws Exception what the handler threw; whether it had an effect is recorded by then
+   * @throws Exception the handler's exception, after the outcome of the call has been recorded
    */
   EffectResult make(
       EffectHandler handler, Message message, long epoch, long claimedAt, boolean mayHaveHappened)
@@ -75,7 +76,8 @@ final class EffectCall {
       return new EffectResult(
           message, EffectResult.Source.CALL, epoch, result.map(HandlerResults::storable));
     } catch (InterruptedException interrupted) {
-      // The interrupt flag stays cleared, because H2 would close its file during the next write.
+      // Do not restore the interrupt flag: H2 closes its database file if an interrupted thread
+      // writes to it.
       Exception failure = new EnvironmentException("the call was interrupted", null, interrupted);
       recordFailure(message, epoch, failure, false);
       throw failure;
@@ -118,7 +120,8 @@ final class EffectCall {
         listeners.notifyListeners(listener -> listener.effect(message, EffectOutcome.CLAIM_LOST));
       }
     } catch (RuntimeException unavailable) {
-      failure.addSuppressed(unavailable); // The outcome is unknown once the claim expires.
+      // The outcome stays unrecorded, and counts as unknown once the claim expires.
+      failure.addSuppressed(unavailable);
     }
   }
 }

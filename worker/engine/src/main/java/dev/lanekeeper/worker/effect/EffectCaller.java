@@ -68,7 +68,7 @@ public final class EffectCaller {
   }
 
   /**
-   * An attempt to claim an effect. Immutable.
+   * The result and the time of a request to claim an effect. Immutable.
    *
    * @param at a moment before the claim began, by this process's monotonic clock, in nanoseconds
    */
@@ -83,13 +83,13 @@ public final class EffectCaller {
     return new ClaimAttempt(effects.begin(handle, message, owner, claimDuration(message)), at);
   }
 
-  /** Claims an effect again. */
+  /** Claims an effect for a repeated call, and returns the new epoch if successful. */
   public interface Claim {
     OptionalLong in(Handle handle);
   }
 
   /**
-   * Claims an effect again in a transaction in which its message is still the next of its group.
+   * Runs a {@link Claim} in a transaction, provided that the message is still next in its group.
    */
   public interface IfStillNext {
     OptionalLong claim(Claim again);
@@ -98,9 +98,9 @@ public final class EffectCaller {
   /**
    * Performs the effect, or determines that it has already happened. No transaction may be open.
    *
-   * @throws ClaimedEffectException if another process has a live claim
-   * @throws UnknownEffectException if an operator has to decide
-   * @throws Exception what the handler threw; whether there was an effect is recorded by then
+   * @throws ClaimedEffectException if another process has an unexpired claim
+   * @throws UnknownEffectException if the outcome is unknown and an operator must resolve it
+   * @throws Exception the handler's exception, after the outcome of the call has been recorded
    */
   public EffectResult make(Message message, ClaimAttempt claim, IfStillNext ifStillNext)
       throws Exception {

@@ -6,7 +6,7 @@ import java.time.Duration;
 /** Receives events about handler runs and external calls. Implementations are thread-safe. */
 public interface EffectListener {
 
-  /** Called when a call outside the database has ended. */
+  /** Called with the outcome of a handler's call to an external service. */
   default void effect(Message message, EffectOutcome outcome) {}
 
   default void handlerStarted() {}

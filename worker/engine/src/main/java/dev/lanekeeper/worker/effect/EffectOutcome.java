@@ -2,7 +2,10 @@ package dev.lanekeeper.worker.effect;
 
 import java.util.Locale;
 
-/** The outcome of a call outside the database. */
+/**
+ * The outcome of a handler's call to an external service. Before calling, a process takes a
+ * <em>claim</em>: the exclusive, time-limited right to make the call.
+ */
 public enum EffectOutcome {
   /** The call had its effect. */
   HAPPENED,
@@ -10,10 +13,7 @@ public enum EffectOutcome {
   DID_NOT_HAPPEN,
   /** The call may or may not have had its effect. */
   UNKNOWN,
-  /**
-   * The call returned after its claim (the exclusive, time-limited right to make it) had expired
-   * and the outcome had been decided elsewhere.
-   */
+  /** The call ended after its claim had expired and another process had taken over. */
   CLAIM_LOST,
   /** Another process's claim expired without a result, so the outcome is unknown. */
   TAKEN_OVER,

@@ -33,9 +33,10 @@ public final class EffectRecords {
   }
 
   /**
-   * Checks that no call is running, before an unfinished attempt is counted as a crash.
+   * Checks that no process is still making the message's call. Only then may an unfinished attempt
+   * be counted as a crash.
    *
-   * @throws ClaimedEffectException if a process has a live claim
+   * @throws ClaimedEffectException if a process has an unexpired claim
    */
   public void requireUnclaimed(Handle handle, IncomingMessage message) {
     Optional<Duration> left =
@@ -46,8 +47,9 @@ public final class EffectRecords {
   }
 
   /**
-   * Returns the reason for giving up on a message. An effect with an unknown outcome takes
-   * precedence over a failure, because an operator must resolve it first.
+   * Returns the reason to record when a message is given up. If the message failed and the outcome
+   * of its effect is unknown, returns {@link Reason#UNKNOWN_EFFECT}, because an operator must
+   * resolve the effect first.
    */
   public Reason reason(Handle handle, IncomingMessage message, Reason reason) {
     boolean isFailure = reason == Reason.ATTEMPTS || reason == Reason.REJECTED;
@@ -84,14 +86,15 @@ public final class EffectRecords {
   }
 
   /**
-   * Records an effect after the last attempt. If recording fails, adds that exception to {@code
-   * failure} as a suppressed exception.
+   * Records a completed effect after the message's last attempt has failed. If recording fails,
+   * adds that exception to {@code failure} as a suppressed exception.
    */
   public void keep(Optional<EffectResult> unrecorded, Throwable failure) {
     try {
       unrecorded.ifPresent(this::keep);
     } catch (RuntimeException unavailable) {
-      failure.addSuppressed(unavailable); // The outcome is unknown once the claim expires.
+      // The outcome stays unrecorded, and counts as unknown once the claim expires.
+      failure.addSuppressed(unavailable);
     }
   }
 }

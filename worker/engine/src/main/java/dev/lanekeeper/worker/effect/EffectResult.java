@@ -31,10 +31,11 @@ public record EffectResult(Message message, Source source, long epoch, Optional<
   }
 
   /**
-   * Records the effect as done. Idempotent, because an earlier commit with an unknown outcome may
-   * have succeeded.
+   * Records the effect as done. Idempotent, because an earlier commit may have succeeded although
+   * it reported an error.
    *
-   * @return false if another process has resolved the effect; dependent changes must not commit
+   * @return false if another process has changed the effect's state; changes that rely on this
+   *     result must then be rolled back
    */
   boolean record(Handle handle) {
     return switch (source) {

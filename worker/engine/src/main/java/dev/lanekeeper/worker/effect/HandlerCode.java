@@ -5,7 +5,7 @@ import dev.lanekeeper.worker.failure.AbandonedAttemptError;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 
-/** Runs code of a handler. */
+/** Utility methods for running a handler's code. */
 public final class HandlerCode {
   private HandlerCode() {}
 
@@ -39,12 +39,12 @@ public final class HandlerCode {
   public static <T> T timed(Listeners<? extends EffectListener> listeners, Callable<T> code)
       throws Exception {
     listeners.notifyListeners(EffectListener::handlerStarted);
-    long began = System.nanoTime();
+    long startedAt = System.nanoTime();
     try {
       return code.call();
     } finally {
-      Duration took = Duration.ofNanos(System.nanoTime() - began);
-      listeners.notifyListeners(listener -> listener.handlerEnded(took));
+      Duration duration = Duration.ofNanos(System.nanoTime() - startedAt);
+      listeners.notifyListeners(listener -> listener.handlerEnded(duration));
     }
   }
 }

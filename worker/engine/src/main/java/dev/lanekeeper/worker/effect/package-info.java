@@ -1,4 +1,7 @@
-/** Effects outside the database: claimed, made and settled once (worker/docs/effects.md). */
+/**
+ * Makes a handler's calls to external services, called effects, and records their outcomes
+ * (worker/docs/effects.md).
+ */
 @NullMarked
 package dev.lanekeeper.worker.effect;
 

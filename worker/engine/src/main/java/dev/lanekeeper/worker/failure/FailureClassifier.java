@@ -30,7 +30,7 @@ public final class FailureClassifier {
     ENVIRONMENT,
     /** The message can never succeed. */
     REJECTED,
-    /** One attempt is used up. */
+    /** The attempt counts toward the message's limit. */
     FAILED
   }
 
@@ -44,8 +44,8 @@ public final class FailureClassifier {
   private static final String ROLLBACK_CLASS = "40";
 
   /**
-   * The SQL state class of errors that an application's trigger or routine raises. MariaDB's driver
-   * reports them as transient.
+   * The SQL state class of errors that an application's trigger or routine raises. They count as
+   * failures of the message, although MariaDB's driver reports them as transient.
    */
   private static final String RAISED_CLASS = "45";
 
@@ -82,7 +82,10 @@ public final class FailureClassifier {
     return false;
   }
 
-  /** Returns whether all connections were in use. HikariCP adds a cause if connecting failed. */
+  /**
+   * Returns whether the pool timed out because all connections were in use. HikariCP throws the
+   * same exception if it cannot connect, but then with a cause.
+   */
   private static boolean isExhaustedPool(SQLException failure) {
     return failure instanceof SQLTransientConnectionException && failure.getCause() == null;
   }
@@ -134,7 +137,10 @@ public final class FailureClassifier {
     return SqlFailures.isConnectionFailure(failure);
   }
 
-  /** Returns whether a statement was too large. The drivers have no common code for this. */
+  /**
+   * Returns whether a statement exceeded {@code max_allowed_packet}. Checks the error text, because
+   * the drivers have no common error code for this.
+   */
   public boolean isPacketTooLarge(Throwable failure) {
     return sqlCauses(failure)
         .anyMatch(sql -> String.valueOf(sql.getMessage()).contains("max_allowed_packet"));

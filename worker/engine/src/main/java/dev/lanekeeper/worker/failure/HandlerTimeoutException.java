@@ -1,6 +1,8 @@
 package dev.lanekeeper.worker.failure;
 
-/** The failure of an attempt whose handler did not return. It has the handler's stack trace. */
+/**
+ * Signals that a handler did not return in time. Carries the stack trace of the handler's thread.
+ */
 public final class HandlerTimeoutException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -48,12 +48,12 @@ public final class RetryPolicy {
     return attempts >= maxAttempts;
   }
 
-  /** Returns the delay after the given number of consecutive failures, starting at 1. */
+  /** Returns the delay after the given number of consecutive failures (1 or more). */
   public Duration delayAfter(int failures) {
     return Duration.ofMillis(intervals.apply(failures));
   }
 
-  /** Clamps a delay that a handler requested. Adds no jitter, because the value is deliberate. */
+  /** Limits a delay that a handler requested to the allowed range, without adding jitter. */
   public Duration bounded(Duration requested) {
     if (requested.compareTo(maxRequestedDelay) > 0) {
       return maxRequestedDelay;

@@ -10,7 +10,10 @@ import java.util.Set;
 public final class UnusableTablesException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** Classes of SQL states that a message can cause: data, constraints, limits. */
+  /**
+   * The SQL state classes of errors that a message can cause: invalid data, constraint violations
+   * and exceeded limits.
+   */
   private static final Set<String> MESSAGE_ERROR_CLASSES = Set.of("22", "23", "54");
 
   private UnusableTablesException(SQLException cause) {

@@ -10,12 +10,12 @@ import java.util.List;
  */
 public interface OrderListener {
   /**
-   * Called when the broker has delivered a batch without locking its queues, so that later messages
-   * can overtake it.
+   * Called when the broker has delivered a batch without its ordering guarantee, so that later
+   * messages of the same queue can overtake the batch.
    */
   void deliveredUnordered(List<Entry> batch);
 
-  /** Called after each failed attempt to store such a batch. */
+  /** Called after each failed attempt to store an unordered batch in the database. */
   void storeFailed(List<Entry> batch, Throwable cause);
 
   /** Called when the consumer group was paused because the order cannot be restored. */

@@ -27,9 +27,9 @@ import org.slf4j.LoggerFactory;
  * Stores unordered deliveries (messages that the broker delivered without its ordering guarantee),
  * and keeps ordered ones from overtaking them. {@link UnorderedReplay} applies the stored messages.
  *
- * <p>An ordered batch that continues this worker's previous one needs no database access. After a
- * jump in the offsets, one query checks whether the skipped messages were delivered unordered.
- * Thread-safe.
+ * <p>An ordered batch whose offsets directly follow this worker's previous batch needs no database
+ * access. After a jump in the offsets, one query checks whether the skipped messages were delivered
+ * unordered. Thread-safe.
  */
 public final class QueueOrder {
   private static final Logger log = LoggerFactory.getLogger(QueueOrder.class);
@@ -137,7 +137,8 @@ public final class QueueOrder {
   private boolean tryStore(List<Entry> batch) {
     List<QueueKey> queues = batch.stream().map(Entry::queue).distinct().sorted(LOCK_ORDER).toList();
     try {
-      // A short transaction comes first, to warn the other workers as early as possible.
+      // Mark the queues as unordered in a separate, short transaction, so that other workers see
+      // the mark as early as possible.
       database
           .jdbi()
           .useTransaction(
@@ -162,7 +163,7 @@ public final class QueueOrder {
     }
   }
 
-  /** Returns how many unordered deliveries wait in the database, as last seen. */
+  /** Returns how many unordered deliveries wait in the database. The count may be outdated. */
   public int storedCount() {
     return storedCount.get();
   }
@@ -191,7 +192,10 @@ public final class QueueOrder {
     }
   }
 
-  /** Reads the positions that all workers have published. */
+  /**
+   * Reads the queue positions that the workers have written, and updates the count of stored
+   * messages.
+   */
   List<Position> refresh() {
     int before = storedCount();
     List<Position> recorded = database.reading().withHandle(positions::read);

@@ -26,8 +26,8 @@ import org.jdbi.v3.core.Jdbi;
  * Restores the order of messages that were stored because the broker delivered them without its
  * ordering guarantee. Submits them to their lanes in the order of their offsets, and removes them
  * once they are settled, that is, once their results are committed. Pauses the consumer group if an
- * offset stays missing, or if a stored message was overtaken. A run never waits for a handler. One
- * thread runs it every {@link #INTERVAL}.
+ * offset stays missing, or if a stored message was overtaken. One thread runs this task every
+ * {@link #INTERVAL}; the task never waits for a handler.
  */
 public final class UnorderedReplay implements Runnable {
   public static final Duration INTERVAL = Duration.ofMillis(100);
@@ -36,8 +36,8 @@ public final class UnorderedReplay implements Runnable {
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
   /**
-   * The time that other workers get to publish their positions (the next expected offset of each
-   * queue) and to store their batches.
+   * How long to wait before processing stored messages, so that other workers can store their own
+   * unordered batches and write each queue's position (its next expected offset).
    */
   private static final Duration GRACE_PERIOD = Duration.ofSeconds(2);
 
@@ -64,7 +64,8 @@ public final class UnorderedReplay implements Runnable {
   private record Submission(Ready message, CompletableFuture<Outcome> outcome) {}
 
   /**
-   * How long a queue has had stored messages, in values of the monotonic clock.
+   * The waiting times of a queue that has stored messages. Times are readings of the monotonic
+   * clock.
    *
    * @param advancedAt when the queue reached {@code nextOffset}
    */
@@ -115,7 +116,7 @@ public final class UnorderedReplay implements Runnable {
     lastPoll = nanoTime.getAsLong();
   }
 
-  /** Records the progress of a worker that stops. */
+  /** Writes this worker's progress to the database when the worker stops. */
   public void finish() {
     removeSettled();
     order.publish();
@@ -179,9 +180,9 @@ public final class UnorderedReplay implements Runnable {
     long nextOffset = wait.nextOffset();
     for (Entry entry : stored) {
       boolean isNext = entry.offset() == nextOffset && !entry.queue().isRetryTopic();
-      // If earlier offsets are missing, wait briefly for them even if this message is exempt from
-      // ordering. Processing it now would delete its row without advancing the queue's position,
-      // so its own offset would later appear to be missing too.
+      // If earlier offsets are missing, wait briefly for them, even if this message could safely be
+      // processed out of order. Processing it now would delete its row without advancing the
+      // queue's position, so its own offset would later appear to be missing too.
       boolean gapMayClose =
           entry.offset() > nextOffset && !hasElapsed(GRACE_PERIOD, wait.advancedAt());
       if (isNext || entry.status() == Status.RELEASED) {
@@ -211,8 +212,9 @@ public final class UnorderedReplay implements Runnable {
   }
 
   /**
-   * Pauses the consumer group because the order of a queue cannot be restored. The same stored
-   * messages cause only one pause, because the workers must run again to repair the order.
+   * Pauses the consumer group because the order of a queue cannot be restored. Stored messages that
+   * have caused a pause do not cause another, because the workers must be able to run after an
+   * operator resumes the consumer group.
    */
   private void pause(Entry head, long nextOffset) {
     String reason =

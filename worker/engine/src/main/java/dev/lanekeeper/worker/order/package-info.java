@@ -1,4 +1,7 @@
-/** Restores the order of a queue from its offsets when the broker delivers without order. */
+/**
+ * Restores the order of a queue from its offsets if the broker delivers messages without its
+ * ordering guarantee.
+ */
 @NullMarked
 package dev.lanekeeper.worker.order;
 

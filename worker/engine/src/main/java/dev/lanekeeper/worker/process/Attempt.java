@@ -5,6 +5,6 @@ import dev.lanekeeper.worker.store.IncomingMessage;
 /**
  * One run of the handler for a message.
  *
- * @param number counts the attempts of this message, from 1
+ * @param number the number of this attempt, starting at 1
  */
 record Attempt(IncomingMessage message, ProcessingState state, int number) {}

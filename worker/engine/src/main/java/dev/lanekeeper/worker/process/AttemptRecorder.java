@@ -18,9 +18,10 @@ import org.jdbi.v3.core.Jdbi;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records attempts in the database (ops/adr/0003). An attempt is recorded before it starts if a
- * crash may have happened, counted when it fails, and released (taken back, so that it does not
- * count) if the environment caused the failure, as in a database outage. Thread-safe.
+ * Records attempts in the database (ops/adr/0003). A failed attempt is recorded afterwards. If the
+ * message may have crashed a worker before, its attempt is recorded in advance, so that another
+ * crash counts too. Such a record is <em>released</em> (undone) if the environment causes the
+ * failure, as in a database outage. Thread-safe.
  */
 final class AttemptRecorder {
   private static final Duration RECHECK_INTERVAL = Duration.ofMillis(50);
@@ -35,8 +36,8 @@ final class AttemptRecorder {
 
   /**
    * The running message that is suspected of having crashed a worker, because its recorded attempt
-   * never ended. Suspects run one at a time, so that a second crash costs only the guilty message
-   * an attempt. No guarantee depends on this field.
+   * never ended. Suspects run one at a time, so that another crash is counted only against the
+   * message that caused it. Correctness does not depend on this field.
    */
   private final AtomicReference<@Nullable ProcessingState> suspect = new AtomicReference<>();
 
@@ -69,7 +70,8 @@ final class AttemptRecorder {
     AttemptCounter.RecordedAttempts known = candidate.attempts().read(handle);
     boolean mayHaveCrashed = known.started() > state.used();
     if (known.attemptOwner().is(self) && mayHaveCrashed) {
-      // Reuse the recorded attempt: its commit was in doubt, or its release is still pending.
+      // Reuse the attempt that this process has already recorded: either the commit of that record
+      // succeeded despite an error, or the attempt has not been released yet.
       pendingWrites.cancel(candidate.incoming().message().dedupKey());
       state.recorded(candidate, known.started());
       return Optional.empty();
@@ -124,7 +126,7 @@ final class AttemptRecorder {
         + known.lastError().map(error -> "\nbefore that: " + error).orElse("");
   }
 
-  /** Lets the next suspect run, if this message was the current one. */
+  /** Lets the next suspect run, if this message was the running suspect. */
   void ended(ProcessingState state) {
     suspect.compareAndSet(state, null);
   }

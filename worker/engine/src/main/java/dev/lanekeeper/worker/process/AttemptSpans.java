@@ -13,8 +13,8 @@ import io.opentelemetry.context.Scope;
 import java.util.function.Supplier;
 
 /**
- * Puts a span around each attempt on a message, and writes the outcome into it. The span is the
- * current one while the handler runs. Thread-safe.
+ * Creates a tracing span for each attempt, and records the attempt's outcome in it. The span is
+ * current while the handler runs. Thread-safe.
  */
 final class AttemptSpans {
   private static final AttributeKey<String> FATE = stringKey("lanekeeper.fate");

@@ -10,8 +10,8 @@ import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
 /**
- * A message that may be next in its group. Implementations contain what differs between delivered
- * messages, held messages and dead letters. Methods with a handle run in a transaction that has
+ * A message that may be next in its group. There are implementations for delivered messages, held
+ * messages and dead letters. Methods that take a {@link Handle} run in a transaction that has
  * locked the group's row.
  */
 interface Candidate {
@@ -25,21 +25,25 @@ interface Candidate {
 
   AttemptCounter attempts();
 
-  /** Returns whether the first failure is final, because an operator waits for the result. */
+  /**
+   * Returns whether the message gets no retries, as in a redrive, where an operator waits for the
+   * result.
+   */
   default boolean getsOneAttempt() {
     return false;
   }
 
-  /** Returns the step after the commit at which tests can inject a fault. */
+  /** Returns the fault injection point, for tests, that is reached after this message's commit. */
   default Step settledStep() {
     return Step.COMMITTED;
   }
 
   /**
-   * Settles the message (records its fate, such as duplicate or held) or skips it, if it is not
-   * next in its group.
+   * Checks whether the message is next in its group. If not, settles it (records its fate, such as
+   * duplicate or held) or skips it.
    *
-   * @return empty if it is next: its handler may run in this transaction
+   * @return the outcome, or empty if the message is next and its handler may run in this
+   *     transaction
    */
   Optional<Outcome> settleUnlessNext(Handle handle, MessageGroup group);
 

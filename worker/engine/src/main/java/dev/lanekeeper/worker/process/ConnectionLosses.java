@@ -11,11 +11,11 @@ import org.jdbi.v3.core.JdbiException;
 
 /**
  * Distinguishes an unavailable database from a message whose processing causes its connection to be
- * closed. MariaDB and MySQL report an idle timeout, a long update and a large packet only by
- * closing the connection. Thread-safe.
+ * closed. With MariaDB and MySQL, a closed connection is the only sign of an idle timeout, an
+ * update that ran too long, or an oversized packet. Thread-safe.
  */
 final class ConnectionLosses {
-  /** An upper estimate of what a statement contains besides the body. */
+  /** An upper bound for the size of an SQL statement without the message body. */
   private static final int STATEMENT_OVERHEAD_BYTES = 32 * 1024;
 
   private final FailureClassifier classifier = new FailureClassifier();
@@ -29,8 +29,8 @@ final class ConnectionLosses {
 
   /**
    * Returns a {@link LostConnectionException} if the failure is a lost connection and the database
-   * answers, otherwise the failure itself. If the message is too large for the database, records
-   * this in {@code state}.
+   * is still reachable, otherwise the failure itself. If the message is too large for the database,
+   * records this in {@code state}.
    */
   Throwable explain(RawMessage message, ProcessingState state, Throwable failure) {
     boolean isLost =

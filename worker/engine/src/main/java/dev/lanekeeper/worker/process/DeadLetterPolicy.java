@@ -56,9 +56,10 @@ final class DeadLetterPolicy implements FailurePolicy {
           removeFromHeldCount(handle, message, group); // Keep the inbox row of the earlier message.
           yield new Outcome.GivenUp(Fate.CONFLICT, reason, group.heldCount() > 0);
         }
-        yield passed(handle, message, group, Fate.CONFLICT, reason, attempts);
+        yield settleAndAdvance(handle, message, group, Fate.CONFLICT, reason, attempts);
       }
-      // The message belongs to another group, so this group and the dedup key stay unchanged.
+      // The message belongs to another group, so do not advance this group, and do not record the
+      // dedup key in the inbox.
       case MISROUTED -> {
         removeFromHeldCount(handle, message, group);
         yield new Outcome.GivenUp(Fate.REJECTED, reason, group.heldCount() > 0);
@@ -74,9 +75,9 @@ final class DeadLetterPolicy implements FailurePolicy {
         yield new Outcome.GivenUp(Fate.REJECTED, reason, false);
       }
       case ATTEMPTS, PARTLY_APPLIED, REORDERED, UNKNOWN_EFFECT ->
-          passed(handle, message, group, Fate.DEAD_LETTERED, reason, attempts);
+          settleAndAdvance(handle, message, group, Fate.DEAD_LETTERED, reason, attempts);
       case REJECTED, EARLY, BEHIND, REPLACED ->
-          passed(handle, message, group, Fate.REJECTED, reason, attempts);
+          settleAndAdvance(handle, message, group, Fate.REJECTED, reason, attempts);
     };
   }
 
@@ -95,7 +96,7 @@ final class DeadLetterPolicy implements FailurePolicy {
     return new Outcome.GivenUp(Fate.CONFLICT, Reason.CONFLICT, false);
   }
 
-  private Outcome.GivenUp passed(
+  private Outcome.GivenUp settleAndAdvance(
       Handle handle,
       IncomingMessage message,
       MessageGroup group,

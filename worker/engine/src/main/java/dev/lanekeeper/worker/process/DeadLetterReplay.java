@@ -41,7 +41,7 @@ public final class DeadLetterReplay {
   /**
    * Applies one dead letter.
    *
-   * @param record runs in the transaction that applies the message
+   * @param record a callback that runs in the transaction that applies the message
    * @return false, without any change, if the message is no longer a dead letter or another message
    *     was applied with its dedup key
    * @throws Exception if the handler fails; the transaction is rolled back

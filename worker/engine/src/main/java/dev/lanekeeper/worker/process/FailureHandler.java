@@ -98,15 +98,16 @@ final class FailureHandler {
           ? FailureClassifier.Kind.FAILED
           : kind;
     }
-    resetCutOffs(state, failure);
+    resetTimeoutStreak(state, failure);
     return kind;
   }
 
   /**
-   * Resets the message's count of consecutive timeouts, except after a lock timeout: on MySQL, an
-   * update abandoned by an earlier attempt still holds its locks.
+   * Resets the message's count of consecutive timeouts, unless the failure is lock contention. On
+   * MySQL, an update that timed out in an earlier attempt can still hold its locks, so the
+   * contention may result from that timeout.
    */
-  private void resetCutOffs(ProcessingState state, Throwable failure) {
+  private void resetTimeoutStreak(ProcessingState state, Throwable failure) {
     if (!classifier.isCausedBy(EnvironmentFailure.CONTENTION, failure)) {
       state.timeoutStreak().reset();
     }
@@ -144,17 +145,17 @@ final class FailureHandler {
     return failure instanceof ConflictingMessageException ? Reason.CONFLICT : Reason.REJECTED;
   }
 
-  /** Returns the retry for a message whose result could not be recorded. */
+  /** Returns the outcome that schedules a retry of a message whose result could not be recorded. */
   Outcome undecided(Candidate message, ProcessingState state, Throwable failure) {
     return undecided(state, explainConnectionLoss(message, state, failure));
   }
 
   /**
-   * Returns the retry after one of the worker's own statements failed. The failure does not count
-   * as an attempt.
+   * Returns the outcome that schedules a retry after one of the worker's own statements failed. The
+   * failure does not count as an attempt.
    */
   Outcome undecided(ProcessingState state, Throwable failure) {
-    resetCutOffs(state, failure);
+    resetTimeoutStreak(state, failure);
     listeners.notifyListeners(
         listener ->
             listener.failed(

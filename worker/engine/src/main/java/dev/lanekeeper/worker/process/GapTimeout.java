@@ -21,9 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Parks groups that have waited too long for a missing sequence number. Only the time in which a
- * worker was receiving counts, since a missing message can come only then. If {@code
- * --sequence-rule} was changed to allow gaps, waiting groups continue instead. Thread-safe.
+ * Parks groups that have waited too long for a missing sequence number. The timeout runs only while
+ * a worker is receiving from the broker, because the missing message cannot arrive otherwise. If
+ * {@code --sequence-rule} was changed to allow gaps, waiting groups continue instead. Thread-safe.
  */
 public final class GapTimeout {
   private static final Logger log = LoggerFactory.getLogger(GapTimeout.class);
@@ -46,7 +46,10 @@ public final class GapTimeout {
     this.groups = groups;
   }
 
-  /** Records that this worker is receiving. Call it every two seconds while a group waits. */
+  /**
+   * Records that this worker is receiving from the broker. Must be called every two seconds while
+   * any group waits for a missing message.
+   */
   public void confirmReceiving() {
     jdbi.useHandle(handle -> periods.confirm(handle, rules.consumerGroup()));
   }
@@ -88,7 +91,10 @@ public final class GapTimeout {
         .orElse(List.of());
   }
 
-  /** Leaves a locked group for the next run, so that it does not delay the others. */
+  /**
+   * Applies the change to a group. If the group's row is locked, skips the group until the next
+   * check, so that it does not delay the others.
+   */
   private void unlessLocked(GroupKey key, Consumer<GroupKey> change) {
     try {
       change.accept(key);

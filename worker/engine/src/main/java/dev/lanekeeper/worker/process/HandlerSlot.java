@@ -3,13 +3,13 @@ package dev.lanekeeper.worker.process;
 /** The resources of a running attempt: its thread, and its permit to use a database connection. */
 public interface HandlerSlot {
 
-  /** The slot of an attempt outside the lanes, such as a redrive. */
+  /** The slot for attempts that do not run in a lane, as in a redrive. Its methods do nothing. */
   HandlerSlot NONE = new HandlerSlot() {};
 
-  /** Lets another attempt use the connection while this one calls another service. */
+  /** Releases the connection permit while the handler calls an external service. */
   default void releaseConnection() {}
 
-  /** Waits for a connection after the call. */
+  /** Waits for a connection permit after the external call has ended. */
   default void acquireConnection() {}
 
   /**

@@ -28,7 +28,7 @@ public final class HandlerWatchdog {
   private static final Logger log = LoggerFactory.getLogger(HandlerWatchdog.class);
 
   /** The number of unresponsive handler threads at which the process must be restarted. */
-  private static final int MAX_LOST_THREADS = 16;
+  private static final int MAX_STUCK_THREADS = 16;
 
   private static final int PROBE_TIMEOUT_SECONDS = 1;
 
@@ -60,7 +60,9 @@ public final class HandlerWatchdog {
     this.nanoTime = nanoTime;
   }
 
-  /** Runs code of a handler; see {@link RunningHandler} for the parameters. */
+  /**
+   * Runs a handler's code and monitors its duration. See {@link RunningHandler} for the parameters.
+   */
   <T> T watch(
       Attempt attempt,
       Optional<Duration> externalCallTime,
@@ -123,7 +125,8 @@ public final class HandlerWatchdog {
 
   /**
    * Returns whether the group's row can be locked, which proves that the handler's transaction has
-   * ended. A query on the handler's own connection would restart its idle timeout.
+   * ended. Uses a separate connection, because a query on the handler's connection would restart
+   * that connection's idle timeout.
    */
   private boolean isUnlocked(GroupKey key) {
     try {
@@ -156,6 +159,6 @@ public final class HandlerWatchdog {
    * Returns whether the number of threads that are stuck in timed-out handlers requires a restart.
    */
   public boolean hasLostTooManyThreads() {
-    return running.stream().filter(RunningHandler::hasTimedOut).count() >= MAX_LOST_THREADS;
+    return running.stream().filter(RunningHandler::hasTimedOut).count() >= MAX_STUCK_THREADS;
   }
 }

@@ -25,11 +25,13 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * Processes held messages in order. A worker drains groups that are no longer blocked: it processes
- * their held messages with the same retries as for delivered messages. An operator redrives parked
- * groups: each message gets one attempt, and the group stays parked until the transaction that
- * applies its last held message, so that no new message overtakes the held ones. Thread-safe;
- * several processes may also run it concurrently.
+ * Processes held messages in order. Thread-safe; several processes may also run it concurrently.
+ *
+ * <p>A worker <em>drains</em> a group that is no longer blocked: it processes the group's held
+ * messages with the same retries as for delivered messages.
+ *
+ * <p>An operator <em>redrives</em> a parked group: each message gets one attempt. The group stays
+ * parked until its last held message is applied, so that no new message overtakes the held ones.
  */
 public final class HeldMessageProcessor {
   private final HeldMessages heldMessages = new HeldMessages();
@@ -90,8 +92,8 @@ public final class HeldMessageProcessor {
   /**
    * Makes one attempt on the next held message of an open or waiting group.
    *
-   * @param state the state of that message; use a new one once a message is settled, that is, its
-   *     fate is committed
+   * @param state the processing state of that message; pass a new instance once the message's fate
+   *     is committed
    */
   public Outcome drainNext(GroupKey key, ProcessingState state) {
     Optional<Held> next;
@@ -123,8 +125,8 @@ public final class HeldMessageProcessor {
 
   /**
    * Moves messages that were held because their message group could not be determined into the
-   * groups that the current settings assign. A worker calls this before it receives, so that new
-   * messages cannot overtake them.
+   * groups that the current settings assign. A worker calls this before it starts receiving from
+   * the broker, so that new messages cannot overtake them.
    */
   public void regroupParkedQueues() {
     rekeying.regroupParkedQueues(consumerGroup);
@@ -202,7 +204,10 @@ public final class HeldMessageProcessor {
       return purpose.step;
     }
 
-    /** Also checks whether another process has settled or started the message since it was read. */
+    /**
+     * Checks that the message is still next, and that no other process has processed it or started
+     * an attempt since it was read.
+     */
     @Override
     public Optional<Outcome> settleUnlessNext(Handle handle, MessageGroup group) {
       boolean isStillNext =
@@ -230,7 +235,10 @@ public final class HeldMessageProcessor {
       return transaction.applyHeld(handle, incoming, group, row, attempt);
     }
 
-    /** Keeps a redriven message at its position, with the new reason. */
+    /**
+     * Gives up on the message. In a redrive, the message stays held at its position, with the new
+     * failure reason.
+     */
     @Override
     public Outcome giveUp(
         Handle handle, MessageGroup group, Reason reason, int attempts, String error) {

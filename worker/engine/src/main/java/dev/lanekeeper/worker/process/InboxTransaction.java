@@ -29,9 +29,9 @@ import java.util.OptionalLong;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Takes a message through the full checks, as opposed to the shortcut for messages that are new and
- * in order. Under the group's row lock, it looks up earlier records of the message, checks the
- * order, and settles messages that need no handler. To settle a message is to record its fate.
+ * The general procedure for recording a message, which covers the cases that the optimized {@code
+ * FastPath} refuses. Under the group's row lock, it looks up earlier records of the message, checks
+ * the order, and settles messages that need no handler. To settle a message is to record its fate.
  * Thread-safe.
  */
 final class InboxTransaction {
@@ -70,10 +70,14 @@ final class InboxTransaction {
     this.faults = faults;
   }
 
-  /** Settles a delivered message that is not next. Returns empty if its handler may run. */
+  /**
+   * Settles a delivered message that is not next in its group. Returns empty if the message is next
+   * and its handler may run.
+   */
   Optional<Outcome> settleUnlessNext(Handle handle, IncomingMessage message, MessageGroup row) {
-    // With --first-sequence any, the first message to arrive sets the start of a consecutive
-    // sequence. Held messages arrived earlier, so this one must not set it if there are any.
+    // With --first-sequence any, the first message to arrive determines the group's first sequence
+    // number. If the group has held messages, they arrived earlier, so this message must not
+    // determine that number.
     boolean mayStart =
         row.heldCount() == 0
             || rules.sequences().first() != FirstSequence.ANY
@@ -125,7 +129,7 @@ final class InboxTransaction {
                         : reorderCheck.parkIfOvertaken(handle, message, group));
   }
 
-  /** Decides where a group's sequence starts, if this message is its first with a number. */
+  /** Sets the group's first sequence number, if this is the group's first numbered message. */
   MessageGroup startSequence(Handle handle, IncomingMessage message, MessageGroup group) {
     OptionalLong sequence = message.message().sequence();
     OptionalLong first =
@@ -146,9 +150,9 @@ final class InboxTransaction {
   }
 
   /**
-   * Settles a stale message and stores its body. If sequence numbers only have to rise, a newer
-   * version has superseded the message, so it is skipped. If they must be consecutive, every event
-   * counts, so the message becomes a dead letter that an operator can replay.
+   * Settles a stale message and stores its body. If sequence numbers may have gaps, a newer message
+   * has superseded this one, so it is skipped. If they must be consecutive, no event may be
+   * skipped, so the message becomes a dead letter that an operator can replay.
    */
   private Outcome stale(Handle handle, IncomingMessage message, MessageGroup group) {
     Fate fate = message.decoded().isIgnored() ? Fate.IGNORED : Fate.STALE;
@@ -175,7 +179,7 @@ final class InboxTransaction {
         .ifPresent(position -> heldMessages.remove(handle, message.key(), position));
   }
 
-  /** Finds the inbox row with the message's dedup key, or otherwise with its sequence. */
+  /** Finds the inbox row with the message's dedup key, or else with its sequence number. */
   Optional<KnownMessage> settledBefore(
       Handle handle, IncomingMessage incoming, MessageGroup group) {
     Message message = incoming.message();
@@ -265,14 +269,17 @@ final class InboxTransaction {
   /**
    * Records the next message of a group as applied. Its handler must run in this transaction.
    *
-   * @return the outcome, once the handler has run and the transaction is committed
+   * @return the outcome, which is valid only after the handler has run and the transaction has
+   *     committed
    */
   Outcome apply(Handle handle, IncomingMessage message, MessageGroup group, int attempt) {
     reorderCheck.applied(handle, message, group);
     return recordApplied(handle, message, group, attempt);
   }
 
-  /** Like {@link #apply}, for a held message, whose row it removes. */
+  /**
+   * Records a held message as applied, like {@link #apply}, and removes it from the held messages.
+   */
   Outcome applyHeld(
       Handle handle, IncomingMessage message, MessageGroup group, HeldRow row, int attempt) {
     reorderCheck.appliedHeld(handle, message, group, row);

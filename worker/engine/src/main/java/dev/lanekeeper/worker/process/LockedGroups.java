@@ -21,7 +21,7 @@ import org.jdbi.v3.core.Jdbi;
  * after a change of state is committed. Thread-safe.
  */
 final class LockedGroups {
-  /** The author of changes that no operator made. */
+  /** The author name that is recorded for changes made by a worker rather than an operator. */
   static final String WORKER = "worker";
 
   private final Jdbi jdbi;
@@ -49,7 +49,7 @@ final class LockedGroups {
         transaction -> work.with(transaction.handle(), groups.lock(transaction.handle(), key)));
   }
 
-  /** Runs the work in a new transaction that has locked the group's row for this message. */
+  /** Runs the work in a new transaction that has locked the row of the message's group. */
   <T, E extends Exception> T inTransaction(Candidate message, Work<T, E> work) throws E {
     return MessageTransaction.call(
         jdbi, transaction -> work.with(transaction.handle(), lock(transaction.handle(), message)));
@@ -71,15 +71,13 @@ final class LockedGroups {
     if (message.incoming().deferredPosition() == incoming.deferredPosition()) {
       throw new BehindDeferredException();
     }
-    // The message's position among the deferred messages changed during the query, which may have
-    // mistaken the message's own new row for a predecessor. Retry with the new position.
+    // The message was itself deferred, or its deferred position changed, while the query ran. The
+    // query may have mistaken the message's own row for a predecessor, so retry with the new
+    // position.
     return lock(handle, message);
   }
 
-  /**
-   * Sets the group's last sequence number that is settled, that is, whose message has a final
-   * result.
-   */
+  /** Sets the group's highest sequence number whose message is settled (has a final result). */
   void advance(Handle handle, GroupKey key, long lastSequence) {
     groups.advance(handle, key, lastSequence);
   }
@@ -99,7 +97,7 @@ final class LockedGroups {
         .ifPresent(
             sequence -> groups.advance(handle, key, Math.max(group.lastSequence(), sequence)));
     if (message.endsGroup()) {
-      // Messages that are held after the last one of the sequence become dead letters.
+      // This message ends the group, so the remaining held messages become dead letters.
       heldMessages
           .refuse(handle, key, message.heldPosition())
           .forEach(position -> inbox.settleDead(handle, key, position, Fate.REJECTED));

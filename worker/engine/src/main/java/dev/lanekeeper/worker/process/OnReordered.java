@@ -1,10 +1,13 @@
 package dev.lanekeeper.worker.process;
 
-/** What happens to a message that a later one of its group has overtaken in another queue. */
+/**
+ * The policy for a message that was overtaken: a later message of its group, sent to another queue,
+ * was applied first.
+ */
 public enum OnReordered {
-  /** The message is reported, and applied late. */
+  /** The worker reports the message, and applies it out of order. */
   APPLY,
 
-  /** The message is reported, and its group waits for an operator. */
+  /** The worker reports the message, and parks its group. */
   PARK
 }

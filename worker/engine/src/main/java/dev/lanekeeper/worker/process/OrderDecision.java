@@ -13,8 +13,8 @@ import java.util.OptionalLong;
  * The position of a message in the order of its group, computed from rows that were read under the
  * group's lock. Immutable.
  *
- * @param known the recorded message that it repeats or contradicts
- * @param reason why it is early or late
+ * @param known the recorded message that this message duplicates or conflicts with
+ * @param reason the reason for {@link Order#EARLY} or {@link Order#LATE}
  */
 record OrderDecision(Order order, Optional<KnownMessage> known, Optional<Reason> reason) {
 
@@ -24,7 +24,8 @@ record OrderDecision(Order order, Optional<KnownMessage> known, Optional<Reason>
     /** The message is already recorded with the same content. */
     DUPLICATE,
     /**
-     * A duplicate whose sequence number the group still expects, as after a move to another topic.
+     * The message is a duplicate, but its group still expects its sequence number. This can happen
+     * if the event was first consumed from another topic.
      */
     DUPLICATE_IN_ORDER,
     /** The dedup key or sequence number is already recorded with different content. */
@@ -38,10 +39,10 @@ record OrderDecision(Order order, Optional<KnownMessage> known, Optional<Reason>
   }
 
   /**
-   * Decides the order. Known messages are checked before the state of the group, because a
-   * redelivered message would otherwise be held twice.
+   * Classifies a message. Checks for duplicates and conflicts before looking at the group's state,
+   * because a redelivered message would otherwise be held twice.
    *
-   * @param settled the inbox row with the message's dedup key, or failing that with its sequence
+   * @param settled the inbox row with the message's dedup key, or else with its sequence number
    * @param held the held messages and dead letters with its dedup key
    */
   static OrderDecision of(

@@ -28,7 +28,7 @@ public sealed interface Outcome {
   sealed interface Settled extends Outcome {
     Fate fate();
 
-    /** Returns whether a held message of the group may be next. */
+    /** Returns whether the group may now have a held message that is ready to be processed. */
     default boolean moreMayFollow() {
       return false;
     }
@@ -81,7 +81,10 @@ public sealed interface Outcome {
     }
   }
 
-  /** Another process has just recorded an attempt, and may be about to run it. */
+  /**
+   * Signals that another process has just recorded an attempt on the message, and may be about to
+   * run it.
+   */
   final class TriedElsewhereException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

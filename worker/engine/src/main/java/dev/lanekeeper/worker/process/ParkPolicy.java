@@ -17,9 +17,9 @@ import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Parks the group: the message is held, and later ones are held behind it, so the order is kept and
- * the broker's queue is free for other groups (worker/design.md, G2 and G4). Nothing is skipped
- * until an operator says so. Thread-safe.
+ * Parks the group of a message that cannot be applied. The message and its successors are held,
+ * which keeps their order and frees the broker's queue for other groups (worker/design.md, G2 and
+ * G4). Only an operator can skip a message. Thread-safe.
  */
 final class ParkPolicy implements FailurePolicy {
   private final HeldMessages heldMessages = new HeldMessages();
@@ -58,12 +58,12 @@ final class ParkPolicy implements FailurePolicy {
     heldMessages.keep(handle, message, HeldStatus.HELD, reason, attempts, Optional.of(error));
     history.record(handle, message, event(reason), reason.label(), attempts, error);
     new Attempts(message.message()).forget(handle);
-    boolean moves = group.state() == GroupState.OPEN || group.state() == GroupState.WAITING;
+    boolean isActive = group.state() == GroupState.OPEN || group.state() == GroupState.WAITING;
     groups.change(
         handle,
         message.key(),
         group,
-        moves ? GroupState.PARKED : group.state(),
+        isActive ? GroupState.PARKED : group.state(),
         group.heldCount() + 1 - message.heldBefore(),
         Optional.of(reason.label()));
     handle.afterCommit(

@@ -20,9 +20,10 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * Parks the groups of messages whose handlers committed inside their transaction. Such a commit
- * includes the inbox rows, which then wrongly record the messages as applied. A retry could repeat
- * the committed part, so an operator decides, whatever {@code --on-exhausted} says. Thread-safe.
+ * Parks the group of a message whose handler committed the worker's transaction itself. Such a
+ * commit includes the inbox row, which then wrongly records the message as applied. A retry could
+ * repeat the committed changes, so an operator must decide, regardless of {@code --on-exhausted}.
+ * Thread-safe.
  */
 final class PartialCommits {
   private final Inbox inbox = new Inbox();
@@ -39,9 +40,8 @@ final class PartialCommits {
   }
 
   /**
-   * Registers the attempts of a transaction that was rolled back without proof that its handlers
-   * had not committed. They remain registered until the database has been checked for such a
-   * commit, even across an outage.
+   * Registers the attempts of a failed transaction in which a handler may have committed. They stay
+   * registered, even during a database outage, until the inbox has been checked for such a commit.
    */
   void suspect(List<Attempt> attempts, Throwable failure) {
     attempts.stream()

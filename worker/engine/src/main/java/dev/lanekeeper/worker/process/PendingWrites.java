@@ -7,10 +7,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Corrections that must reach the database even after their message has left this process, such as
- * taking back an attempt that was recorded but must not count. They are repeated until they
- * succeed, so that an outage does not use up a message's attempts. Every write must be idempotent.
- * Thread-safe.
+ * Database writes that are retried until they succeed, even after this process has stopped working
+ * on their message. An example is undoing a recorded attempt that must not count, so that an outage
+ * does not use up the message's attempts. Every write must be idempotent. Thread-safe.
  */
 public final class PendingWrites {
   private static final Logger log = LoggerFactory.getLogger(PendingWrites.class);

@@ -51,18 +51,21 @@ public interface ProcessListener extends EffectListener {
   default void groupFull(GroupKey key) {}
 
   /**
-   * Called when another copy of a recorded message arrives. Its producer sent it twice, or uses one
-   * id for several equal events.
+   * Called when a duplicate arrives with a new RocketMQ message id. The producer either sent the
+   * event twice, or uses one event id for several identical events.
    */
   default void resent(Message message) {}
 
   /**
-   * Called after a message that a later one of its group had overtaken was applied, or has parked
-   * its group.
+   * Called after an overtaken message was applied or its group was parked. A message is overtaken
+   * if a later message of its group was applied first.
    */
   default void reordered(Message message, String explanation) {}
 
-  /** Called when the handler failed while it received the stored result of a duplicate. */
+  /**
+   * Called when the handler's {@code repeated} callback throws. That callback receives the stored
+   * result when a duplicate arrives.
+   */
   default void repeatedFailed(Message message, Throwable cause) {}
 
   /**
@@ -75,11 +78,11 @@ public interface ProcessListener extends EffectListener {
   /**
    * Called once for an attempt whose handler runs for too long.
    *
-   * @param stack has the handler's stack trace
+   * @param stack an exception with the handler's stack trace
    */
   default void handlerHangs(RawMessage raw, Throwable stack) {}
 
-  /** Called when this number of messages was deferred. */
+  /** Called after messages were deferred, with their count. */
   default void deferred(int messages) {}
 
   /** Called when messages block their queue because they cannot be deferred. */

@@ -29,7 +29,7 @@ import org.jdbi.v3.core.Jdbi;
  * @param watchdog detects handlers that hang
  * @param deadLetters replays dead letters for operators
  * @param gapTimeout parks groups that wait too long
- * @param pendingWrites writes that are retried until the database accepts them
+ * @param pendingWrites retries writes until the database accepts them
  */
 public record Processing(
     MessageProcessor processor,
@@ -45,7 +45,7 @@ public record Processing(
    * The settings of message processing.
    *
    * @param maxHeld the maximum number of held messages in one group
-   * @param messagesPerTransaction how many messages share a transaction at most; 1 when none do
+   * @param messagesPerTransaction the maximum number of messages in one transaction
    * @param gapTimeout how long a group waits for a missing message before it is parked
    * @param inboxBody what is kept of the content of applied messages
    */

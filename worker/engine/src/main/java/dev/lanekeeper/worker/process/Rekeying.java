@@ -21,11 +21,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Assigns keys (message group, dedup key and sequence number) to held messages that had none, once
- * changed settings make the keys readable. A message without a group waits in a group named after
- * its queue. From there it moves to its own group, where the workers process it. Each message takes
- * one transaction, in the order of arrival, so another process can continue after a crash.
- * Thread-safe.
+ * Assigns keys (message group, dedup key and sequence number) to held messages whose keys could not
+ * be extracted until the settings were changed. Thread-safe.
+ *
+ * <p>A message without a group is held in a placeholder group that is named after its queue.
+ * Rekeying moves it to its real group, where the workers process it. Messages are rekeyed in order
+ * of arrival, each in its own transaction, so another process can continue after a crash.
  */
 final class Rekeying {
   private static final Logger log = LoggerFactory.getLogger(Rekeying.class);
@@ -46,8 +47,8 @@ final class Rekeying {
   }
 
   /**
-   * Rekeys each parked group that is named after a queue and whose first message now belongs to
-   * another group.
+   * Rekeys each parked placeholder group whose first message belongs to another group under the
+   * current settings.
    */
   void regroupParkedQueues(String consumerGroup) {
     for (GroupKey key : jdbi.withHandle(handle -> heldKeys.parkedQueues(handle, consumerGroup))) {
@@ -62,13 +63,13 @@ final class Rekeying {
   }
 
   /**
-   * Rekeys the held messages of a group if its next message gets new keys.
+   * Rekeys the held messages of a group if the current settings give its next message new keys.
    *
    * @return whether the group's held messages may have changed
    */
   boolean rekey(GroupKey key, HeldRow head) {
-    // A handler that derives the group from the body rejects every message in a queue's group as
-    // being in the wrong group. Such messages need a group key although they could be decoded.
+    // A handler that derives the group from the body rejects every message in a placeholder group
+    // as being in the wrong group. Such messages must be rekeyed although they could be decoded.
     boolean lacksGroupKeys =
         head.message().raw().isGroupedByQueue()
             && jdbi.withHandle(handle -> groupRows.read(handle, key))

@@ -15,7 +15,7 @@ import org.jdbi.v3.core.Handle;
 
 /**
  * Reports messages that were overtaken: their group moved to another queue, and a later message was
- * applied first. The optimized SQL for the common case refuses such messages, so they always reach
+ * applied first. The optimized {@code FastPath} does not apply such messages, so they always reach
  * this check. A group stores the {@link Origin} (queue and send time) of its newest message, so
  * that every late message is reported, not only the first. Callers hold the group's lock.
  * Thread-safe.
@@ -55,7 +55,10 @@ final class ReorderCheck {
     return Optional.of(parked);
   }
 
-  /** Reports a message that this transaction applies late, or else records its origin. */
+  /**
+   * Reports a message that this transaction applies, if it was overtaken. Otherwise stores its
+   * origin in the group's row.
+   */
   void applied(Handle handle, IncomingMessage message, MessageGroup group) {
     if (isOvertaken(message, group)) {
       report(handle, message, group);
@@ -65,9 +68,9 @@ final class ReorderCheck {
   }
 
   /**
-   * Like {@link #applied}, for a held message. If that message had parked its group, it was already
-   * reported, and the operator's decision to apply it also covers the group's other overtaken
-   * messages.
+   * Does the same as {@link #applied} for a held message, unless its group was parked because this
+   * message was overtaken. Such a message has already been reported, and the operator's decision to
+   * apply it is extended to the group's other overtaken messages.
    */
   void appliedHeld(Handle handle, IncomingMessage message, MessageGroup group, HeldRow row) {
     boolean hasParkedGroup =

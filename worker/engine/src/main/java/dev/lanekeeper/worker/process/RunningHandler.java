@@ -22,9 +22,10 @@ final class RunningHandler {
   private volatile @Nullable HandlerTimeoutException timeout;
 
   /**
-   * Creates the record of a call in the current thread.
+   * Creates an instance for a handler call that runs in the current thread.
    *
-   * @param externalCallTime how long a call to another service may take; empty in a transaction
+   * @param externalCallTime how long the handler's call to another service may take; empty if the
+   *     handler runs in a transaction
    * @param abort ends the handler's transaction
    */
   RunningHandler(
@@ -94,7 +95,8 @@ final class RunningHandler {
   }
 
   /**
-   * Ends the call in the handler's thread. Throws after a timeout, whatever the handler returned.
+   * Marks the call as finished; must run in the handler's thread. Throws if the call has timed out,
+   * even if the handler returned normally.
    */
   synchronized void finish() {
     returned = true;

@@ -1,9 +1,10 @@
 package dev.lanekeeper.worker.process;
 
 /**
- * Counts the consecutive timeouts and lost connections of one message. A single one can come from a
- * slow database or a frozen process. Above a threshold, each counts as an attempt, so that a
- * handler that is always too slow fails like one that throws. Not thread-safe.
+ * Counts the consecutive timeouts and lost connections of one message. A single timeout can result
+ * from a slow database or a frozen process, and does not count as a failed attempt. Once a
+ * threshold is reached, each timeout does count, so that a handler that is always too slow fails
+ * like one that throws. Not thread-safe.
  */
 final class TimeoutStreak {
   /** The threshold if other messages are settled (their results committed) between the timeouts. */

@@ -1,4 +1,6 @@
-/** Processes a message to its outcome: attempts, the handler and the failure policies. */
+/**
+ * Processes messages: checks their order, runs the handler, counts attempts and handles failures.
+ */
 @NullMarked
 package dev.lanekeeper.worker.process;
 

@@ -14,7 +14,7 @@ public interface AttemptCounter {
    * The recorded attempts of a message.
    *
    * @param started how many attempts were started
-   * @param lastError how the last one that ended failed
+   * @param lastError the error of the last failed attempt
    * @param attemptOwner the process that started the last attempt, unless that attempt has ended
    */
   record RecordedAttempts(int started, Optional<String> lastError, AttemptOwner attemptOwner) {}

@@ -7,8 +7,8 @@ import java.util.Optional;
 
 /**
  * The process that has recorded the start of an attempt, but not its end. A live process locks the
- * message group within milliseconds of that record, so an old record for an unlocked group
- * indicates a crash. Immutable.
+ * message group within milliseconds of recording the start. If the start is not recent and the
+ * group is unlocked, the process has probably crashed. Immutable.
  *
  * @param process the id of that process; empty if the last attempt has ended
  * @param recent whether the attempt began within the last {@value #RECENT_SECONDS} seconds, by the
@@ -16,7 +16,10 @@ import java.util.Optional;
  */
 public record AttemptOwner(Optional<String> process, boolean recent) {
 
-  /** Covers the default timeouts for getting a connection and a lock. */
+  /**
+   * How long an attempt counts as recent. Allows for the default timeouts for getting a connection
+   * and a lock.
+   */
   static final int RECENT_SECONDS = 10;
 
   public static final AttemptOwner NONE = new AttemptOwner(Optional.empty(), false);

@@ -9,8 +9,9 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.SqlStatement;
 
 /**
- * Counts the attempts of a message from the broker until it is settled, that is, until its result
- * is committed. A row exists only after a failure or a possible crash (ops/adr/0003). Immutable.
+ * Counts the attempts of a message from the broker, in the {@code attempt} table, until the message
+ * is settled (its result is committed). A row exists only after a failure or a possible crash
+ * (ops/adr/0003). Immutable.
  */
 public record Attempts(Message message) implements AttemptCounter {
   private static final String READ =
@@ -60,7 +61,7 @@ public record Attempts(Message message) implements AttemptCounter {
          and started_by = :started_by
       """;
 
-  private static final String FORGET =
+  private static final String DELETE =
       """
       delete from attempt
        where consumer_group = :consumer_group and source = :source and event_id = :event_id
@@ -101,7 +102,7 @@ public record Attempts(Message message) implements AttemptCounter {
    * Deletes the attempt counter of a settled message, whose inbox row keeps the number of attempts.
    */
   public void forget(Handle handle) {
-    bind(handle.createUpdate(FORGET)).execute();
+    bind(handle.createUpdate(DELETE)).execute();
   }
 
   /** Updates or inserts the row, unless another process has settled the message. */

@@ -7,9 +7,10 @@ import java.util.Optional;
  * The result of trying to claim an effect, that is, to obtain the exclusive, time-limited right to
  * call another service for a message. Immutable.
  *
- * @param epoch the fencing token with which the caller records its result; 0 if it must not call
+ * @param epoch the fencing token with which the caller records its result; 0 if the effect is done
+ *     or claimed by another process
  * @param result the stored result, if the call has already succeeded
- * @param claimLeft how long another process may still be calling
+ * @param claimLeft the remaining time of another process's claim
  */
 public record ClaimResult(
     Status status, long epoch, Optional<String> result, Optional<Duration> claimLeft) {

@@ -36,7 +36,7 @@ public final class Columns {
         .bind("event_id", dedupKey.id());
   }
 
-  /** Binds the key of the inbox row, and the attempt that writes it. */
+  /** Binds the key of the inbox row, and the id of the attempt that writes the row. */
   static <S extends SqlStatement<S>> S bindAttempt(S statement, IncomingMessage incoming) {
     Message message = incoming.message();
     return bindKey(statement, message.consumerGroup(), message.dedupKey())

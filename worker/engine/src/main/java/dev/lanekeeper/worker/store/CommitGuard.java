@@ -18,7 +18,7 @@ public interface CommitGuard {
     return handle.getConfig(Config.class).guard;
   }
 
-  /** Guards all handles that are opened from now on. */
+  /** Installs this guard for all handles that are opened from now on. */
   default void installIn(Jdbi jdbi) {
     jdbi.getConfig(Config.class).guard = Optional.of(this);
   }

@@ -76,7 +76,8 @@ public final class ConsumerGroups {
   }
 
   /**
-   * Skips from value to value in the primary key, because {@code distinct} would read every row.
+   * Returns the distinct values of a primary key column, with one index lookup for each value. A
+   * {@code select distinct} would read every row.
    */
   private static List<String> distinctValues(Supplier<Query> nextValue) {
     Function<String, Optional<String>> after =

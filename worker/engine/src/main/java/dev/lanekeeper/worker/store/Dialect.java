@@ -12,8 +12,8 @@ import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The statements and error codes that differ between databases, with one implementation for each.
- * Connections are made by the program's {@code Connector}. Stateless and thread-safe.
+ * The statements and error codes that differ between databases, with one implementation for each. A
+ * dialect does not open connections. Stateless and thread-safe.
  */
 public interface Dialect {
 
@@ -29,8 +29,8 @@ public interface Dialect {
   static Dialect of(Handle handle) {
     try {
       return of(DatabaseProduct.ofUrl(handle.getConnection().getMetaData().getURL()).orElseThrow());
-    } catch (SQLException refusal) {
-      throw new IllegalStateException("the connection does not say where it leads", refusal);
+    } catch (SQLException failure) {
+      throw new IllegalStateException("the connection does not say where it leads", failure);
     }
   }
 
@@ -42,8 +42,8 @@ public interface Dialect {
   FastPath fastPath(SequencePolicy sequences);
 
   /**
-   * Returns the database's current time. {@code current_timestamp} can be the start of the
-   * transaction, which may have waited for locks since.
+   * Returns the database's current time. In some databases, {@code current_timestamp} is the start
+   * time of the transaction, which is outdated after a wait for a lock.
    */
   Instant now(Handle handle);
 
@@ -55,7 +55,7 @@ public interface Dialect {
     return OptionalLong.empty();
   }
 
-  /** Returns whether transactions wait for one another, whatever they write. */
+  /** Returns whether the database runs only one write transaction at a time. */
   default boolean hasOneTransactionAtATime() {
     return false;
   }
@@ -74,28 +74,31 @@ public interface Dialect {
     return OptionalLong.empty();
   }
 
-  /** Describes the location of the tables for log lines and errors. */
+  /** Describes the database and schema that contain the tables, for log lines and errors. */
   String describeLocation(Handle handle);
 
   /**
    * Returns the schema in which tables are created, if there is one.
    *
-   * @param asked the configured schema, or null for the user's default
+   * @param configuredSchema the configured schema, or null for the user's default
    */
-  Optional<String> schema(Handle handle, @Nullable String asked);
+  Optional<String> schema(Handle handle, @Nullable String configuredSchema);
 
-  /** Returns the statement that allows the user to create tables, if that right is missing. */
-  default Optional<String> missingGrant(Handle handle, @Nullable String asked) {
+  /**
+   * Returns the statement that allows the database user to create tables, if that privilege is
+   * missing.
+   */
+  default Optional<String> missingGrant(Handle handle, @Nullable String configuredSchema) {
     return Optional.empty();
   }
 
-  /** Returns whether the user lacks a right for the statement. */
+  /** Returns whether a statement failed because the database user lacks a privilege. */
   default boolean isPermissionDenied(SQLException failure) {
     return false;
   }
 
   /** Returns the statements that give the user access to tables of another owner. */
-  default Optional<String> grants(Handle handle, @Nullable String asked) {
+  default Optional<String> grants(Handle handle, @Nullable String configuredSchema) {
     return Optional.empty();
   }
 
@@ -112,16 +115,23 @@ public interface Dialect {
   }
 
   /** Returns the other schemas that contain the migration history table, as SQL identifiers. */
-  default List<String> otherSchemas(Handle handle, @Nullable String asked, String history) {
+  default List<String> otherSchemas(
+      Handle handle, @Nullable String configuredSchema, String history) {
     return List.of();
   }
 
-  /** Returns a query for the server's session id; empty if the database cannot have a pooler. */
+  /**
+   * Returns a query for the server's session id; empty if the database cannot run behind a
+   * connection pooler such as PgBouncer.
+   */
   default Optional<String> sessionQuery() {
     return Optional.empty();
   }
 
-  /** Returns the session settings with which a worker must not run. Needs an open transaction. */
+  /**
+   * Returns a problem for each session setting that is unsafe for a worker. Requires an open
+   * transaction.
+   */
   default List<Problem> sessionProblems(Handle handle) {
     return List.of();
   }
@@ -131,7 +141,7 @@ public interface Dialect {
     return Optional.empty();
   }
 
-  /** Describes what a commit guarantees. */
+  /** Describes the durability of a commit, for the output of the {@code doctor} command. */
   String durability();
 
   /** Returns the server settings that weaken the durability of commits. */
@@ -147,7 +157,7 @@ public interface Dialect {
   /**
    * A finding about the database, for its administrator.
    *
-   * @param what what was found
+   * @param what a description of the problem
    * @param reason why it matters
    * @param remedy the command or option that fixes it
    */

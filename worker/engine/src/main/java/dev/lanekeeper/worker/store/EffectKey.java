@@ -14,7 +14,10 @@ import java.util.List;
 /** Identifies an effect: a call to another service that is made for one message. Immutable. */
 public record EffectKey(String consumerGroup, DedupKey dedupKey) {
 
-  /** The name of the effect in rows and keys. The format allows several names for one message. */
+  /**
+   * The effect's name in the {@code effect} table and in the idempotency key. It is constant,
+   * although the table would allow several named effects for one message.
+   */
   static final String NAME = "call";
 
   public static EffectKey of(Message message) {
@@ -23,8 +26,9 @@ public record EffectKey(String consumerGroup, DedupKey dedupKey) {
 
   /**
    * Returns the key by which the called service recognizes a repeated call. It is the same for
-   * every attempt, process and redelivery: the SHA-256 of the parts in hexadecimal. Each part has a
-   * length prefix, because joined parts would be ambiguous.
+   * every attempt, process and redelivery: the hexadecimal SHA-256 of the consumer group, the dedup
+   * key and the effect's name. Each part has a length prefix, because plain concatenation would be
+   * ambiguous.
    */
   public IdempotencyKey idempotencyKey() {
     try {

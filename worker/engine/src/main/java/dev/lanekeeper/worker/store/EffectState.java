@@ -19,7 +19,7 @@ public enum EffectState {
     this.label = label;
   }
 
-  /** Returns the value in the database and in output. */
+  /** Returns the label that represents this state in the database and in command output. */
   public String label() {
     return label;
   }

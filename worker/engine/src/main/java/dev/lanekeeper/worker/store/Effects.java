@@ -61,16 +61,16 @@ public final class Effects {
       """;
 
   /**
-   * Finds the row of an effect. While the caller holds the group's lock, only the claimant can
-   * change it.
+   * Finds the row of an effect. While the caller holds the group's lock, only the process that has
+   * the claim can change the row.
    */
   public Optional<Effect> find(Handle handle, EffectKey key) {
     return query(handle, FIND, key);
   }
 
   /**
-   * Returns whether the effect is recorded as done under this epoch, and therefore by that claim's
-   * owner.
+   * Returns whether the effect is recorded as done under the given epoch, which means that the
+   * holder of that epoch recorded it.
    */
   public boolean isDone(Handle handle, EffectKey key, long epoch) {
     return find(handle, key)
@@ -133,7 +133,8 @@ public final class Effects {
   }
 
   /**
-   * Records that an unknown effect happened, as the handler or an operator has found out.
+   * Records that an effect whose outcome was unknown did happen, as determined by the handler or an
+   * operator.
    *
    * @return false if another process has resolved the effect
    */
@@ -143,7 +144,8 @@ public final class Effects {
   }
 
   /**
-   * Records that an unknown effect did not happen, so that the next attempt calls again.
+   * Records that an effect whose outcome was unknown did not happen, so that the next attempt calls
+   * again.
    *
    * @return false if another process has resolved the effect
    */

@@ -6,7 +6,7 @@ import org.jdbi.v3.core.Handle;
 /**
  * The optimization for the common case: records a new message that is next in a group that is not
  * blocked, in as few round trips as the database allows. It locks and advances the group's row, and
- * writes the inbox row. The conformance tests cover all implementations.
+ * writes the inbox row.
  */
 public interface FastPath {
 
@@ -21,10 +21,10 @@ public interface FastPath {
   boolean enter(Handle handle, IncomingMessage incoming, int attempt);
 
   /**
-   * Tries the fast path for several messages, in this order.
+   * Tries the fast path for several messages, in list order.
    *
-   * @return the refused messages, or at least the first one. Unless the list is empty, the caller
-   *     must roll back
+   * @return an empty list if all messages are recorded. Otherwise some or all of the messages that
+   *     could not be recorded, and the caller must roll back
    */
   List<IncomingMessage> enterAll(Handle handle, List<IncomingMessage> messages, int attempt);
 }

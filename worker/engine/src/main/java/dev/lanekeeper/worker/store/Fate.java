@@ -12,7 +12,7 @@ public enum Fate {
   DEAD_LETTERED,
   /** A new event whose group had already passed its sequence number. The inbox keeps its body. */
   STALE,
-  /** A message of a type that the consumer group does not want. */
+  /** A message whose type is listed in {@code --ignore-types}. */
   IGNORED;
 
   private final String label = name().toLowerCase(Locale.ROOT).replace('_', '-');

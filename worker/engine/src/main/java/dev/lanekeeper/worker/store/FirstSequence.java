@@ -5,10 +5,13 @@ package dev.lanekeeper.worker.store;
  * gaps.
  */
 public enum FirstSequence {
-  /** Sequence 0. Later messages wait for it. */
+  /** A group starts at 0. Messages with higher numbers wait for that message. */
   ZERO,
-  /** Sequence 1. Later messages wait for it. */
+  /** A group starts at 1. Messages with higher numbers wait for that message. */
   ONE,
-  /** The first number that arrives, for topics whose first messages are gone. */
+  /**
+   * A group starts at the first number that arrives. Intended for topics whose oldest messages have
+   * been deleted.
+   */
   ANY
 }

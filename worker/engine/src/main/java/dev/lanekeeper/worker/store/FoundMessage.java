@@ -11,9 +11,9 @@ import java.util.OptionalLong;
 /**
  * A stored message that a search has found, without its content. Immutable.
  *
- * @param position the position of the row among those of its group; 0 in the inbox
- * @param state a fate, a held status, {@code deferred}, or {@code replaced} for the original of a
- *     corrected message
+ * @param position the position among the group's held or deferred messages; 0 for an inbox row
+ * @param state the label of a {@link Fate} or {@link HeldStatus}, {@code deferred}, or {@code
+ *     replaced} for the original of a message whose payload an operator has corrected
  * @param type the event type; empty if it is unknown
  * @param keys the RocketMQ keys; empty if they are not stored
  * @param storedAt when the message was recorded in the inbox, held or deferred
@@ -33,8 +33,8 @@ public record FoundMessage(
     Instant storedAt) {
 
   /**
-   * The tables that a message can pass through. Reading them in this order misses no message that
-   * moves.
+   * The tables that a message can pass through. A search reads them in this order, so that it does
+   * not miss a message that moves to the next table in the meantime.
    */
   public enum Table {
     DEFERRED,
@@ -45,7 +45,7 @@ public record FoundMessage(
   /**
    * The large columns of a message. Callers must not modify the array.
    *
-   * @param payload empty if only its fingerprint is stored
+   * @param payload the message body; empty if only its hash is stored
    * @param result the value that the handler returned
    */
   public record Content(

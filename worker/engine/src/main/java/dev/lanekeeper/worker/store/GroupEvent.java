@@ -2,7 +2,7 @@ package dev.lanekeeper.worker.store;
 
 import java.util.Locale;
 
-/** The kinds of events in a group's history. A message that is applied at once causes none. */
+/** The kinds of events in a group's history. A message that is applied normally causes no event. */
 public enum GroupEvent {
   /** An attempt failed, and another one follows. */
   FAILED(true),
@@ -12,7 +12,7 @@ public enum GroupEvent {
   HELD(true),
   /** A message arrived whose dedup key or sequence is already recorded with different content. */
   CONFLICT(false),
-  /** A message came after a later one of its group, from another queue. */
+  /** A message arrived after a later message of its group, sent to another queue, was applied. */
   REORDERED(false),
 
   /** The group was parked. */
@@ -32,7 +32,9 @@ public enum GroupEvent {
     return label;
   }
 
-  /** Returns whether equal events that follow one another are counted in one row. */
+  /**
+   * Returns whether consecutive identical events of this kind share one history row with a counter.
+   */
   boolean isAggregated() {
     return isAggregated;
   }

@@ -5,9 +5,9 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.Update;
 
 /**
- * Records unusual events of message groups, in the transaction that causes them. Equal events
- * within an hour share a row, and a group keeps its last {@value #MAX_ROWS} rows. Stateless and
- * thread-safe.
+ * Records unusual events of message groups, in the transaction that causes them. Some events share
+ * a row if they repeat within an hour, and a group keeps its last {@value #MAX_ROWS} rows.
+ * Stateless and thread-safe.
  */
 public final class GroupHistory {
   static final int MAX_ROWS = 500;
@@ -50,7 +50,7 @@ public final class GroupHistory {
          :attempts, :error, 1, current_timestamp, current_timestamp)
       """;
 
-  private static final String FORGET_OLDEST =
+  private static final String DELETE_OLDEST =
       "delete from group_history\n"
           + OF_GROUP
           + "   and number <= (select number\n"
@@ -77,7 +77,7 @@ public final class GroupHistory {
             && bind(handle.createUpdate(COUNT), message, event, why, attempts, error).execute() > 0;
     if (!counted) {
       bind(handle.createUpdate(INSERT), message, event, why, attempts, error).execute();
-      forgetOldest(handle, message.key());
+      deleteOldest(handle, message.key());
     }
   }
 
@@ -92,11 +92,11 @@ public final class GroupHistory {
         .bind("attempts", 0)
         .bind("error", "")
         .execute();
-    forgetOldest(handle, key);
+    deleteOldest(handle, key);
   }
 
-  private static void forgetOldest(Handle handle, GroupKey key) {
-    Columns.bindGroup(handle.createUpdate(FORGET_OLDEST), key).bind("most", MAX_ROWS).execute();
+  private static void deleteOldest(Handle handle, GroupKey key) {
+    Columns.bindGroup(handle.createUpdate(DELETE_OLDEST), key).bind("most", MAX_ROWS).execute();
   }
 
   private static Update bind(

@@ -2,7 +2,7 @@ package dev.lanekeeper.worker.store;
 
 import dev.lanekeeper.api.Message;
 
-/** Names one message group of one topic, as one consumer group sees it. Immutable. */
+/** Identifies a message group by consumer group, topic and name. Immutable. */
 public record GroupKey(String consumerGroup, String topic, String name) {
 
   public static GroupKey of(Message message) {

@@ -6,13 +6,13 @@ import java.util.Locale;
 public enum GroupState {
   /** Messages are processed. */
   OPEN,
-  /** There is a gap: a later sequence is held until its predecessors arrive. */
+  /** A sequence number is missing; later messages are held until the missing message arrives. */
   WAITING,
   /** The group's next message cannot be applied; all later messages are held. */
   PARKED,
   /** An operator paused the group; all its messages are held. */
   PAUSED,
-  /** The last message of its sequence was applied; later ones are refused. */
+  /** The group's final message was applied; later messages become dead letters. */
   ENDED;
 
   private final String label = name().toLowerCase(Locale.ROOT);

@@ -8,10 +8,16 @@ import java.util.OptionalLong;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
-/** The embedded H2, in its PostgreSQL mode; one transaction writes at a time (ops/adr/0008). */
+/**
+ * The SQL dialect of the embedded H2 database, which runs in PostgreSQL mode and has one write
+ * transaction at a time (ops/adr/0008).
+ */
 final class H2Dialect implements Dialect {
 
-  /** H2 has no clock function in PostgreSQL mode, so this reads the start of the statement. */
+  /**
+   * Selects the start time of the statement, because H2 has no function for the current time in
+   * PostgreSQL mode.
+   */
   private static final String NOW =
       """
       select executing_statement_start
@@ -19,7 +25,10 @@ final class H2Dialect implements Dialect {
        where session_id = session_id()
       """;
 
-  /** The size of the whole file, because H2 would read a table completely to measure it. */
+  /**
+   * Selects the size of the whole database file, because H2 would scan the entire inbox table to
+   * compute that table's size.
+   */
   private static final String FILE_SIZE =
       """
       select cast(setting_value as bigint)
@@ -27,7 +36,7 @@ final class H2Dialect implements Dialect {
        where setting_name = 'info.FILE_SIZE'
       """;
 
-  private static final String TAKEN =
+  private static final String CONFLICTING_NAMES =
       """
       select 'table "' || lower(table_name) || '"'
         from information_schema.tables
@@ -96,13 +105,13 @@ final class H2Dialect implements Dialect {
   }
 
   @Override
-  public Optional<String> schema(Handle handle, @Nullable String asked) {
+  public Optional<String> schema(Handle handle, @Nullable String configuredSchema) {
     return handle.createQuery("select current_schema").mapTo(String.class).findOne();
   }
 
   @Override
   public String conflictingNamesQuery() {
-    return TAKEN;
+    return CONFLICTING_NAMES;
   }
 
   @Override

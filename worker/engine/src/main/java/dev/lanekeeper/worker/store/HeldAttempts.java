@@ -6,8 +6,9 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.Update;
 
 /**
- * Counts the attempts of a held message in its own row. Every attempt is recorded before it starts:
- * held messages are rare, and the broker will not deliver them again. Immutable.
+ * Counts the attempts of a held message in its own row. Every attempt is recorded before it starts,
+ * because the broker does not redeliver held messages, so no delivery count would reveal a crash.
+ * The extra write is acceptable because held messages are rare. Immutable.
  *
  * @param row the message, as it was read under the lock on its group's row
  */

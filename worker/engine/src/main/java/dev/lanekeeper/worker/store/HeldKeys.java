@@ -83,8 +83,8 @@ public final class HeldKeys {
   private final MessageGroups groups = new MessageGroups();
 
   /**
-   * Returns the parked groups that each collect the messages of one queue that were sent without a
-   * group.
+   * Returns the parked placeholder groups. A placeholder group is named after a queue, and holds
+   * that queue's messages that have no message group.
    */
   public List<GroupKey> parkedQueues(Handle handle, String consumerGroup) {
     return handle

@@ -13,8 +13,8 @@ import java.util.OptionalLong;
  * process it later. Immutable.
  *
  * @param reason why the message is stored
- * @param isConsecutive whether its sequence number decides when it is next. Otherwise its position
- *     among the held messages decides
+ * @param isConsecutive true if the message is processed in the order of consecutive sequence
+ *     numbers; false if in the order in which it was held
  * @param fingerprint the hash of the payload, 64 hexadecimal digits
  * @param attempts how often the handler was started for it
  * @param lastError the last error, for operators

@@ -11,9 +11,9 @@ import java.util.OptionalLong;
 import org.jdbi.v3.core.Handle;
 
 /**
- * The rows of held messages and dead letters. Each row has a position, which numbers the rows of
- * its group. Every writer holds the lock on the group's row, so two writers cannot allocate the
- * same position. Stateless and thread-safe.
+ * The table of held messages and dead letters. The rows of each group are numbered; this number is
+ * the row's position. Every writer holds the lock on the group's row, so two writers cannot
+ * allocate the same position. Stateless and thread-safe.
  */
 public final class HeldMessages {
 
@@ -51,8 +51,8 @@ public final class HeldMessages {
       """;
 
   /**
-   * Searches one group only, so that a copy that was sent to the wrong group does not block a
-   * resend to the correct one.
+   * Finds rows by dedup key within one group only, so that a copy that was sent to the wrong group
+   * does not block a resend to the correct one.
    */
   private static final String FIND =
       """
@@ -65,8 +65,8 @@ public final class HeldMessages {
       """;
 
   /**
-   * Selects the next held message. Messages without a sequence come first, because they were held
-   * while the whole group was blocked.
+   * Selects the next held message. Messages without a consecutive sequence number come first,
+   * because they wait for no predecessor, only for the group to be unblocked.
    */
   private static final String NEXT =
       String.format(
@@ -173,7 +173,10 @@ public final class HeldMessages {
     add(handle, incoming.key(), status, message, incoming.sinceDelivery().get());
   }
 
-  /** Finds the held messages and dead letters with a dedup key. Conflicts give more than one. */
+  /**
+   * Finds the held messages and dead letters with a dedup key. There can be several if messages
+   * with different content share the key.
+   */
   public List<HeldMessage> find(Handle handle, GroupKey key, DedupKey dedupKey) {
     return Columns.bindGroup(handle.createQuery(FIND), key)
         .bind("source", dedupKey.source())
@@ -193,7 +196,7 @@ public final class HeldMessages {
   /**
    * Turns the held messages of a group into dead letters, except the one at this position.
    *
-   * @return their positions
+   * @return the positions of the new dead letters
    */
   public List<Long> refuse(Handle handle, GroupKey key, OptionalLong exceptPosition) {
     List<Long> positions =
@@ -219,7 +222,7 @@ public final class HeldMessages {
         .execute();
   }
 
-  /** Removes a held message, or a dead letter, that was applied. */
+  /** Deletes the row of a held message or dead letter. */
   public void remove(Handle handle, GroupKey key, long position) {
     Columns.bindGroup(handle.createUpdate(REMOVE), key).bind("position", position).execute();
   }

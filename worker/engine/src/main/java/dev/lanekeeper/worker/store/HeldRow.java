@@ -48,7 +48,10 @@ public record HeldRow(
     return new HeldRow(row.getLong("position"), message(row), receivedAt(row), AttemptOwner.NONE);
   }
 
-  /** Rows of earlier versions have only the time from which they were held. */
+  /**
+   * Returns the delivery time. For rows of earlier Lanekeeper versions, which lack it, returns the
+   * time at which the message was held.
+   */
   private static Instant receivedAt(ResultSet row) throws SQLException {
     Timestamp received = row.getTimestamp("received_at");
     return (received == null ? row.getTimestamp("held_at") : received).toInstant();
@@ -71,7 +74,7 @@ public record HeldRow(
     OptionalLong consecutive = Columns.optionalLong(row, "sequence");
     OptionalLong sequence =
         consecutive.isPresent() ? consecutive : Columns.optionalLong(row, "rising_sequence");
-    // Earlier versions stored no format.
+    // Earlier Lanekeeper versions did not store the message format, so infer it for their rows.
     MessageFormat inferred =
         dedupKey.equals(raw.copyKey()) && sequence.isEmpty()
             ? MessageFormat.UNDECODABLE

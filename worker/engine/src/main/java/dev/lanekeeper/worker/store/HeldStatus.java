@@ -8,7 +8,7 @@ public enum HeldStatus {
   HELD,
   /** The group continued without the message, which an operator can replay. */
   DEAD,
-  /** A dead letter that an operator has closed. It is deleted after --inbox-retention. */
+  /** An operator has discarded the dead letter. It is deleted after {@code --inbox-retention}. */
   DISCARDED;
 
   private final String label = name().toLowerCase(Locale.ROOT);

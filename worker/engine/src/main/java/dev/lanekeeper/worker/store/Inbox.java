@@ -77,7 +77,7 @@ public final class Inbox {
       on conflict do nothing
       """;
 
-  private static final String FORGET =
+  private static final String DELETE =
       """
       delete from inbox
        where consumer_group = :consumer_group and source = :source and event_id = :event_id
@@ -134,8 +134,8 @@ public final class Inbox {
   }
 
   /**
-   * Records that a group skipped a missing sequence number. If that message arrives later, it is
-   * refused instead of being treated as a duplicate.
+   * Records that a group skipped a missing sequence number. If that message arrives later, it
+   * becomes a dead letter instead of being treated as a duplicate.
    */
   public void skipGap(Handle handle, GroupKey key, long sequence) {
     Columns.bindGroup(handle.createUpdate(SKIP_GAP), key)
@@ -154,12 +154,13 @@ public final class Inbox {
   }
 
   /**
-   * Replaces the row of a dead letter with an applied one. It inserts a new row, because the order
-   * of rows shows the order of application.
+   * Replaces the inbox row of a dead letter with a row whose fate is applied. Deletes and inserts
+   * instead of updating, because the insertion order of rows shows the order in which messages were
+   * applied.
    */
   public void replaceWithApplied(Handle handle, IncomingMessage incoming, int attempts) {
     Message message = incoming.message();
-    Columns.bindKey(handle.createUpdate(FORGET), message.consumerGroup(), message.dedupKey())
+    Columns.bindKey(handle.createUpdate(DELETE), message.consumerGroup(), message.dedupKey())
         .execute();
     settle(handle, incoming, Fate.APPLIED, attempts);
   }

@@ -15,7 +15,8 @@ import java.util.function.Supplier;
  * A decoded message on its way into the inbox. Immutable.
  *
  * @param sinceDelivery returns how long ago the broker delivered the message, if it was not held.
- *     It is evaluated when a row is written, because a handler or a call may have run in between
+ *     It is evaluated when a row is written, so that it includes the time of any handler or
+ *     external call that ran before
  * @param heldPosition its place among the held messages of its group, if it was held
  * @param receivedAt when the broker delivered it, if it was held
  * @param keepsBody whether its inbox row has its body
@@ -84,14 +85,17 @@ public record IncomingMessage(
   }
 
   /**
-   * Returns the hash of the body's canonical JSON form if the inbox must store it, because it does
-   * not keep the body.
+   * Returns the hash of the body's canonical JSON form, or empty if the inbox keeps the body
+   * itself.
    */
   Optional<String> storedJsonFingerprint() {
     return keepsBody ? Optional.empty() : decoded.jsonFingerprint();
   }
 
-  /** Returns the RocketMQ keys that fit into the inbox, unless they repeat the event id. */
+  /**
+   * Returns as many of the message's RocketMQ keys as fit into the inbox column, or empty if they
+   * equal the event id.
+   */
   Optional<String> searchableKeys() {
     String keys = raw().keys().replace('\0', ' ');
     int end =
@@ -135,7 +139,7 @@ public record IncomingMessage(
     return endsGroup() ? GroupState.ENDED : GroupState.OPEN;
   }
 
-  /** Returns the message in the form in which it is held. */
+  /** Converts this message to a {@link HeldMessage}. */
   HeldMessage hold(Reason reason, int attempts, Optional<String> error) {
     return new HeldMessage(
         reason,

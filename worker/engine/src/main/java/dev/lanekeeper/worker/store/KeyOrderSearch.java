@@ -51,8 +51,8 @@ final class KeyOrderSearch {
   }
 
   /**
-   * Returns the dedup key under which the inbox has the same event, if any. Runs no query unless
-   * the keys are unsorted.
+   * Returns the dedup key under which the inbox has the same event, if any. Runs a query only if
+   * the event id consists of several keys that were left in the producer's order.
    */
   static Optional<DedupKey> find(Handle handle, IncomingMessage incoming) {
     if (!incoming.decoded().hasUnsortedKeys()) {
@@ -73,7 +73,7 @@ final class KeyOrderSearch {
     }
     return keys.stream()
         .distinct()
-        .filter(key -> hasIdAfter(prefix + key))
+        .filter(key -> hasIdWithPrefix(prefix + key))
         .flatMap(key -> search(prefix + key + " ", without(keys, key)).stream())
         .findFirst();
   }
@@ -82,7 +82,7 @@ final class KeyOrderSearch {
    * Returns whether the inbox has an id that starts with the given keys and a space. The prefix
    * search is a range that ends at "!", the character after the space in byte order.
    */
-  private boolean hasIdAfter(String keys) {
+  private boolean hasIdWithPrefix(String keys) {
     return query(FIND_IN_RANGE)
         .bind("lowest", keys + " ")
         .bind("highest", keys + "!")

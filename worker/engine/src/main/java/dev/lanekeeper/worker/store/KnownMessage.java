@@ -13,7 +13,8 @@ import java.util.function.Supplier;
  *
  * @param type its type; empty in rows that were written before types were recorded
  * @param jsonFingerprint computes the hash of its canonical JSON form, if that is available
- * @param fate its result; {@link Fate#HELD} even if it has since become a dead letter
+ * @param fate its fate; always {@link Fate#HELD} if it was read from the table of held messages,
+ *     even for a dead letter
  * @param result what the handler returned when it was applied
  */
 public record KnownMessage(
@@ -96,13 +97,14 @@ public record KnownMessage(
   }
 
   private boolean hasTypeOf(IncomingMessage incoming) {
-    // The type of a redelivered copy can only differ because --type-key was changed.
+    // Ignore the type of a redelivered message: it can differ only if --type-key, the option that
+    // extracts the type, was changed.
     return type.isEmpty()
         || !isAnotherCopy(incoming)
         || type.get().equals(incoming.decoded().recordedType());
   }
 
-  /** Explains what the arriving message contradicts, and what is probably wrong. */
+  /** Describes how the arriving message conflicts with this one, and the likely cause. */
   public String difference(IncomingMessage incoming) {
     String where = fate == Fate.HELD ? "held" : "settled";
     if (!hasKeyOf(incoming)) {

@@ -11,10 +11,10 @@ import java.util.OptionalLong;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
-/** MariaDB and MySQL, where a schema and a database are the same. */
+/** The SQL dialect of MariaDB and MySQL, in which a schema is the same as a database. */
 final class MariaDbDialect implements Dialect {
 
-  private static final String TAKEN =
+  private static final String CONFLICTING_NAMES =
       """
       select concat('table "', table_name, '"')
         from information_schema.tables
@@ -50,13 +50,16 @@ final class MariaDbDialect implements Dialect {
       """;
 
   /**
-   * Finds statement-based binary logging. Also works without {@code binlog_format}, which MySQL is
-   * about to remove, leaving only row-based logging.
+   * Returns a row if the binary log is statement-based. Does not fail if the variable {@code
+   * binlog_format} is absent, because MySQL plans to remove it and keep only row-based logging.
    */
   private static final String STATEMENT_LOG =
       "show variables where variable_name = 'binlog_format' and value = 'STATEMENT'";
 
-  /** Also looks half a year ahead, for zones that equal UTC only in winter. */
+  /**
+   * Selects the server's time zone unless it is UTC. Also checks a date six months ahead, to detect
+   * zones that equal UTC only in winter.
+   */
   private static final String SERVER_ZONE_UNLESS_UTC =
       """
       select if(@@global.time_zone = 'SYSTEM', @@system_time_zone, @@global.time_zone)
@@ -66,7 +69,7 @@ final class MariaDbDialect implements Dialect {
        where convert_tz(moment, '+00:00', @@global.time_zone) <> moment
       """;
 
-  private static final String FREE_CONNECTIONS = "show global status like 'Threads_connected'";
+  private static final String USED_CONNECTIONS = "show global status like 'Threads_connected'";
 
   @Override
   public FastPath fastPath(SequencePolicy sequences) {
@@ -88,7 +91,10 @@ final class MariaDbDialect implements Dialect {
     return handle.createQuery("select current_timestamp").mapTo(Timestamp.class).one().toInstant();
   }
 
-  /** See https://mariadb.com/kb/en/mariadb-error-codes/; most have no SQL state of their own. */
+  /**
+   * See https://mariadb.com/kb/en/mariadb-error-codes/; most of these errors have no specific SQL
+   * state.
+   */
   @Override
   public Optional<EnvironmentFailure> environmentFailure(SQLException failure) {
     return switch (failure.getErrorCode()) {
@@ -126,10 +132,10 @@ final class MariaDbDialect implements Dialect {
   }
 
   @Override
-  public Optional<String> schema(Handle handle, @Nullable String asked) {
+  public Optional<String> schema(Handle handle, @Nullable String configuredSchema) {
     return handle
         .createQuery("select coalesce(:schema, database())")
-        .bind("schema", asked)
+        .bind("schema", configuredSchema)
         .mapTo(String.class)
         .findOne();
   }
@@ -141,20 +147,25 @@ final class MariaDbDialect implements Dialect {
   }
 
   @Override
-  public Optional<String> grants(Handle handle, @Nullable String asked) {
-    return handle.createQuery(GRANTS).bind("schema", asked).mapTo(String.class).findOne();
+  public Optional<String> grants(Handle handle, @Nullable String configuredSchema) {
+    return handle
+        .createQuery(GRANTS)
+        .bind("schema", configuredSchema)
+        .mapTo(String.class)
+        .findOne();
   }
 
   @Override
   public String conflictingNamesQuery() {
-    return TAKEN;
+    return CONFLICTING_NAMES;
   }
 
   @Override
-  public List<String> otherSchemas(Handle handle, @Nullable String asked, String history) {
+  public List<String> otherSchemas(
+      Handle handle, @Nullable String configuredSchema, String history) {
     return handle
         .createQuery(OTHER_SCHEMAS)
-        .bind("schema", asked)
+        .bind("schema", configuredSchema)
         .bind("history", history)
         .mapTo(String.class)
         .list();
@@ -247,9 +258,10 @@ final class MariaDbDialect implements Dialect {
   @Override
   public List<Problem> connectionProblems(Handle handle, int poolSize) {
     long used =
-        handle.createQuery(FREE_CONNECTIONS).map((row, context) -> row.getLong("Value")).one();
+        handle.createQuery(USED_CONNECTIONS).map((row, context) -> row.getLong("Value")).one();
     long free =
-        Long.parseLong(text(handle, "@@max_connections")) - used + 1; // Includes this connection.
+        // Count this connection as free, because it belongs to the pool.
+        Long.parseLong(text(handle, "@@max_connections")) - used + 1;
     return Problem.ofConnections(
         free, poolSize, "set global max_connections = N, or a smaller --concurrency");
   }

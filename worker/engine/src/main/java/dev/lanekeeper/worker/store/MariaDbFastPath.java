@@ -17,11 +17,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Records a new message that is next in its group. For an existing group, sends the update of the
  * group's row and the inbox insert in one batch, which MariaDB's driver pipelines. MySQL's driver
- * waits for each response. Such a batch takes no parameters, so values are literals, and texts from
- * messages are encoded in hexadecimal.
+ * waits for each response. A JDBC batch of different statements cannot have parameters, so values
+ * are inlined as literals, with strings encoded in hexadecimal.
  */
 final class MariaDbFastPath implements FastPath {
-  /** A larger body is sent as a parameter, which takes half the space of a hexadecimal literal. */
+  /**
+   * The maximum size of a message body that is inlined. A larger body is sent as a parameter, which
+   * takes half the space of a hexadecimal literal.
+   */
   private static final int MAX_LITERAL_BYTES = 16 * 1024;
 
   private static final String INSERT_INBOX =
@@ -44,7 +47,7 @@ final class MariaDbFastPath implements FastPath {
 
   MariaDbFastPath(SequencePolicy sequences) {
     this.sequences = sequences;
-    // A literal replaces each parameter.
+    // Turn each :name parameter into a <name> placeholder, which is later replaced by a literal.
     this.advance = PlainFastPath.advanceSql(sequences).replaceAll(":(\\w+)", "<$1>");
     this.plain = new PlainFastPath(sequences);
   }
@@ -61,7 +64,9 @@ final class MariaDbFastPath implements FastPath {
         && (advanced.get() || opens(handle, incoming, attempt));
   }
 
-  /** Creates the group if this message may start one. Its inbox row is already written. */
+  /**
+   * Creates the group if this message may start one. The message's inbox row is already written.
+   */
   private boolean opens(Handle handle, IncomingMessage incoming, int attempt) {
     return sequences.opens(incoming.message())
         && PlainFastPath.createGroups(handle, List.of(incoming), attempt);

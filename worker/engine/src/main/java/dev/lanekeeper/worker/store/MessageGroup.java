@@ -8,8 +8,8 @@ import java.util.OptionalLong;
  * transaction that read it holds the row's lock.
  *
  * @param firstSequence the number with which the group started, if that is recorded
- * @param lastSequence the highest sequence number with a final result; initially 0, and -1 while
- *     the group waits for 0
+ * @param lastSequence the highest sequence number with a final result; initially 0, or -1 while the
+ *     group waits for sequence number 0
  * @param heldCount the number of held messages
  * @param reason why the group needs an operator
  * @param origin the queue and send time of the newest applied message without a sequence number

@@ -177,8 +177,8 @@ public final class MessageGroups {
   }
 
   /** Adds a positive or negative number to the count of held messages. */
-  public void countHeld(Handle handle, GroupKey key, int more) {
-    Columns.bindGroup(handle.createUpdate(COUNT_HELD), key).bind("more", more).execute();
+  public void countHeld(Handle handle, GroupKey key, int delta) {
+    Columns.bindGroup(handle.createUpdate(COUNT_HELD), key).bind("more", delta).execute();
   }
 
   /**
@@ -189,7 +189,7 @@ public final class MessageGroups {
     Columns.bindGroup(handle.createUpdate(TAKE_POSITION), key).execute();
   }
 
-  /** Sets the state of a group, with its reason and author. */
+  /** Sets the state of a group, and records why and by whom it was changed. */
   public void change(
       Handle handle,
       GroupKey key,
@@ -210,7 +210,10 @@ public final class MessageGroups {
     return groups(handle.createQuery(GROUPS_TO_DRAIN), consumerGroup);
   }
 
-  /** Returns the groups that have waited longer than this time, by the database's clock. */
+  /**
+   * Returns the groups that have waited for a missing message longer than the given time, by the
+   * database's clock.
+   */
   public List<GroupKey> waitingLongerThan(Handle handle, String consumerGroup, Duration time) {
     Instant now =
         handle.createQuery(NOW).map((row, context) -> row.getTimestamp(1).toInstant()).one();

@@ -48,7 +48,10 @@ public final class MessageLookups {
 
   private static final String HAS_DEDUP_KEY = " and source = :source and event_id = :event_id";
 
-  /** RocketMQ separates the keys of a message with spaces. */
+  /**
+   * Matches the search text against the group, the ids, and each of the space-separated RocketMQ
+   * keys.
+   */
   private static final String MATCHES_TEXT =
       """
          and (message_group = :text or event_id = :text or message_id = :text
@@ -58,13 +61,19 @@ public final class MessageLookups {
   private static final String FIRST_ROWS = " fetch first :max_rows rows only";
   private static final String NEWEST_ROWS = " order by stored_at desc" + FIRST_ROWS;
 
-  /** The fate is a literal, because PostgreSQL's indexes on the time are partial. */
+  /**
+   * Restricts inbox rows to a fate and a period. The fate is inlined as a literal, so that
+   * PostgreSQL can use its partial indexes on {@code settled_at}.
+   */
   private static final String SETTLED_IN_RANGE =
       " and fate = <fate> and settled_at > :after and settled_at <= :until\n";
 
   private static final String IN_GROUP = " and topic = :topic and message_group = :text\n";
 
-  /** No index has the time of held messages, so a limit on rows bounds the cost. */
+  /**
+   * Searches the held messages. Their timestamps are not indexed, so the query limits the number of
+   * rows that it scans.
+   */
   private static final String AMONG_HELD =
       "select * from ("
           + HELD
@@ -87,7 +96,10 @@ public final class MessageLookups {
           + SETTLED_IN_RANGE
           + " order by settled_at desc offset :skipped rows fetch first 1 row only";
 
-  /** Sorts only the end of the group's index range, because a group can have millions of rows. */
+  /**
+   * Selects the newest inbox rows of a group. Sorts only the 2,000 rows with the highest sequence
+   * numbers by time, because a group can have millions of rows.
+   */
   private static final String OF_GROUP =
       "select * from ("
           + INBOX
@@ -160,7 +172,7 @@ public final class MessageLookups {
     return found;
   }
 
-  /** Returns the messages of the group with this name, and those with this dedup key. */
+  /** Returns the messages whose group name or extracted dedup key equals the search text. */
   public List<FoundMessage> byGroupOrKeyRule(String text) {
     List<FoundMessage> found = new ArrayList<>();
     for (String topic : new ConsumerGroups().topics(handle, consumerGroup)) {
@@ -185,13 +197,16 @@ public final class MessageLookups {
             .bind("after_text", text + "!"));
   }
 
-  /** Compares the text with at most {@code scanned} held messages and dead letters. */
+  /** Searches at most {@code scanned} held messages and dead letters for the text. */
   public List<FoundMessage> held(String text, TimeRange range, int scanned) {
     return list(
         FoundMessage.Table.HELD, bind(query(AMONG_HELD, text), range).bind("scanned", scanned));
   }
 
-  /** Compares the text with all deferred messages, whose number the workers limit. */
+  /**
+   * Searches all deferred messages for the text. The scan needs no limit, because workers defer
+   * only a limited number of messages.
+   */
   public List<FoundMessage> deferred(String text, TimeRange range) {
     return list(
         FoundMessage.Table.DEFERRED,
@@ -200,14 +215,12 @@ public final class MessageLookups {
             range));
   }
 
-  /** Returns whether there are more held messages and dead letters than this. */
+  /** Returns whether the number of held messages and dead letters exceeds {@code messages}. */
   public boolean holdsMoreThan(int messages) {
     return query(NTH_HELD).bind("skipped", messages).mapTo(Integer.class).findOne().isPresent();
   }
 
-  /**
-   * Compares the text with every message that was recorded in the inbox during the given period.
-   */
+  /** Searches the messages that were recorded in the inbox during the given period for the text. */
   public List<FoundMessage> settled(String text, TimeRange range) {
     String sql = INBOX + SETTLED_IN_RANGE + MATCHES_TEXT + NEWEST_ROWS;
     return INBOX_ONLY_FATES.stream()
@@ -216,7 +229,10 @@ public final class MessageLookups {
         .toList();
   }
 
-  /** Returns the latest part of a range that has at most this number of messages of each fate. */
+  /**
+   * Shortens a period by moving its start forward, until it contains at most {@code messages} inbox
+   * rows of each fate.
+   */
   public TimeRange narrow(TimeRange range, int messages) {
     TimeRange narrowed = range;
     for (Fate fate : INBOX_ONLY_FATES) {

@@ -8,24 +8,25 @@ import java.util.Optional;
 import org.jdbi.v3.core.statement.SqlStatement;
 
 /**
- * The queue of a message and its time of sending. Without sequence numbers, only these show that a
- * group has moved to another queue and lost its order. Immutable.
+ * The queue of a message and its time of sending. For messages without sequence numbers, these
+ * values are the only way to detect that a group's messages arrived out of order after the group
+ * moved to another queue. Immutable.
  *
  * @param millis the time of sending by the producer's clock, since the epoch
  */
 public record Origin(String queue, long millis) {
 
   /**
-   * Returns whether a later message from another queue was applied first. A queue keeps its own
-   * order, whatever the clocks say.
+   * Returns whether a later message from another queue was applied first. Messages of the same
+   * queue always count as ordered, regardless of their send times.
    */
   public boolean isOvertakenBy(Origin applied) {
     return !queue.equals(applied.queue) && millis < applied.millis;
   }
 
   /**
-   * Returns the SQL condition that a message is not overtaken by the origin stored in its group's
-   * row. The condition is true if either origin is unknown.
+   * Returns the SQL condition that a message was not overtaken, which compares its origin with the
+   * one in its group's row. The condition is true if either origin is unknown.
    */
   static String notOvertakenSql(String tablePrefix) {
     return String.format(

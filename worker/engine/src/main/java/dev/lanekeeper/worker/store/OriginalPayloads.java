@@ -17,7 +17,7 @@ public final class OriginalPayloads {
        fetch first 1 row only
       """;
 
-  /** Returns the payload with which a message arrived, if it has another one now. */
+  /** Returns the payload with which a message arrived, if an operator has since replaced it. */
   public Optional<byte[]> find(Handle handle, GroupKey key, HeldMessage message) {
     return Columns.bindGroup(handle.createQuery(FIRST_REPLACED), key)
         .bind("message_id", message.raw().messageId())

@@ -15,8 +15,8 @@ import org.jdbi.v3.core.statement.UnableToExecuteStatementException;
 /**
  * Records a new message that is next in its group, on databases without data-modifying common table
  * expressions. It needs two statements for an existing group and three for a new one, batched for
- * several messages. The group's row is locked first, so plain inserts suffice. With {@code on
- * duplicate key}, MariaDB would lock more than the row.
+ * several messages. It uses plain inserts, which suffice because the group's row is locked first.
+ * An insert with {@code on duplicate key} would make MariaDB lock more than the inserted row.
  */
 final class PlainFastPath implements FastPath {
   /** The SQL state class of integrity constraint violations. */
@@ -135,7 +135,7 @@ final class PlainFastPath implements FastPath {
         && created.get() == messages.size();
   }
 
-  /** Returns how many rows each message changed. */
+  /** Executes the statement for each message, and returns the update counts. */
   private static int[] execute(
       Handle handle, String sql, List<IncomingMessage> messages, int attempt) {
     if (messages.isEmpty()) {

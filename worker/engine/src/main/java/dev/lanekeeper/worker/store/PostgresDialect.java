@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PostgresDialect implements Dialect {
 
-  private static final String PLACE =
+  private static final String LOCATION =
       """
       select 'in schema "' || current_schema() || '" of database "' || current_database() || '"'
       """;
@@ -49,10 +49,11 @@ final class PostgresDialect implements Dialect {
       """;
 
   /**
-   * Tables share their names with indexes, sequences and types. A single statement reads all of
-   * them from one snapshot.
+   * Finds existing objects with the names that Lanekeeper needs. Tables share one namespace with
+   * indexes, sequences and types. A single statement reads all of them, so that they come from one
+   * snapshot.
    */
-  private static final String TAKEN =
+  private static final String CONFLICTING_NAMES =
       """
       with place as (
         select oid
@@ -137,11 +138,12 @@ final class PostgresDialect implements Dialect {
   }
 
   /**
-   * Recognizes "cached plan must not change result type" by its routine, because servers translate
-   * the text. The driver then prepares the statements of this connection again.
+   * Returns whether the failure is "cached plan must not change result type". Checks the name of
+   * the server routine that raised it, because the text may be translated. After this error, the
+   * driver prepares the connection's statements again.
    */
   private static boolean isStalePlan(SQLException failure) {
-    // The driver is the application's choice, so its classes may be absent.
+    // Use reflection, because the application chooses the driver, whose classes may be absent.
     try {
       Object error = failure.getClass().getMethod("getServerErrorMessage").invoke(failure);
       return error != null
@@ -158,17 +160,17 @@ final class PostgresDialect implements Dialect {
 
   @Override
   public String describeLocation(Handle handle) {
-    return handle.createQuery(PLACE).mapTo(String.class).one();
+    return handle.createQuery(LOCATION).mapTo(String.class).one();
   }
 
   @Override
-  public Optional<String> schema(Handle handle, @Nullable String asked) {
-    return text(handle, SCHEMA, asked);
+  public Optional<String> schema(Handle handle, @Nullable String configuredSchema) {
+    return text(handle, SCHEMA, configuredSchema);
   }
 
   @Override
-  public Optional<String> missingGrant(Handle handle, @Nullable String asked) {
-    return text(handle, MISSING_GRANT, asked);
+  public Optional<String> missingGrant(Handle handle, @Nullable String configuredSchema) {
+    return text(handle, MISSING_GRANT, configuredSchema);
   }
 
   @Override
@@ -177,20 +179,21 @@ final class PostgresDialect implements Dialect {
   }
 
   @Override
-  public Optional<String> grants(Handle handle, @Nullable String asked) {
-    return text(handle, GRANTS, asked);
+  public Optional<String> grants(Handle handle, @Nullable String configuredSchema) {
+    return text(handle, GRANTS, configuredSchema);
   }
 
   @Override
   public String conflictingNamesQuery() {
-    return TAKEN;
+    return CONFLICTING_NAMES;
   }
 
   @Override
-  public List<String> otherSchemas(Handle handle, @Nullable String asked, String history) {
+  public List<String> otherSchemas(
+      Handle handle, @Nullable String configuredSchema, String history) {
     return handle
         .createQuery(OTHER_SCHEMAS)
-        .bind("schema", asked)
+        .bind("schema", configuredSchema)
         .bind("history", history)
         .mapTo(String.class)
         .list();

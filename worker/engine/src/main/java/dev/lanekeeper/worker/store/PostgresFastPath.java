@@ -10,12 +10,13 @@ import org.jdbi.v3.core.statement.Update;
 
 /**
  * Records a new message that is next in its group, with one statement that advances the group's row
- * and writes the inbox row. The statement's parts see one snapshot, but do not depend on it: an
- * {@code update} waits for the row's lock and evaluates its newest version, as {@code on conflict
- * do update} does, and {@code on conflict do nothing} sees rows that the snapshot does not
- * (https://www.postgresql.org/docs/current/transaction-iso.html#XACT-READ-COMMITTED). A group that
- * does not exist yet is created only by its first message; later messages use a cheaper statement
- * that looks up the group's row only once.
+ * and writes the inbox row. Only a message that may start a group uses an upsert; later messages
+ * use a cheaper update.
+ *
+ * <p>The statement is safe under concurrency although all its parts use one snapshot: {@code
+ * update} and {@code on conflict do update} wait for the row's lock and then evaluate its newest
+ * version, and {@code on conflict do nothing} also detects rows that are not in the snapshot
+ * (https://www.postgresql.org/docs/current/transaction-iso.html#XACT-READ-COMMITTED).
  */
 final class PostgresFastPath implements FastPath {
 
@@ -34,7 +35,7 @@ final class PostgresFastPath implements FastPath {
       on conflict do nothing
       """;
 
-  /** For a message that may start a group: creates the group or advances it. */
+  /** The statement for a message that may start a group. Creates the group or advances it. */
   private static final String ENTER_FIRST =
       """
       with advanced as (
@@ -56,7 +57,7 @@ final class PostgresFastPath implements FastPath {
       """
           + INSERT_INBOX;
 
-  /** For a message whose group must already exist. */
+  /** The statement for a message whose group must already exist. */
   private static final String ENTER_NEXT =
       """
       with advanced as (

@@ -12,8 +12,9 @@ import org.jdbi.v3.core.statement.Update;
  */
 public record QueuePositions(String consumerGroup, String topic) {
   /**
-   * Selects the state of each queue. An unordered delivery counts as recent for 30 s, which exceeds
-   * the 20 s for which a proxy caches the settings of a consumer group.
+   * Selects the state of each queue. An unordered delivery counts as recent for 30 s, so that this
+   * period outlasts the 20 s for which a RocketMQ proxy caches a consumer group's settings,
+   * including whether it is ordered.
    */
   private static final String READ =
       """

@@ -10,7 +10,7 @@ public enum Reason {
   BEHIND,
   /** The message used up its attempts. */
   ATTEMPTS,
-  /** The handler rejected the message, or it violates the message contract. */
+  /** The handler rejected the message, or the message could not be decoded. */
   REJECTED,
   /** The message's dedup key or sequence number is already recorded with different content. */
   CONFLICT,
@@ -24,7 +24,10 @@ public enum Reason {
 
   /** The message's group had ended. */
   ENDED,
-  /** Missing messages did not arrive within the gap timeout. Applies only to groups. */
+  /**
+   * A missing sequence number did not arrive in time, so the group was parked. Also used for the
+   * missing message if it arrives after an operator has skipped it.
+   */
   GAP,
   /** The message's sequence number is lower than the one with which its group started. */
   STALE,

@@ -32,7 +32,10 @@ public enum SearchIndex {
     return condition;
   }
 
-  /** Returns the indexes that a database has, whatever their names. */
+  /**
+   * Returns the optional indexes that exist in the database, recognized by column rather than by
+   * name.
+   */
   public static Set<SearchIndex> presentIn(Handle handle) {
     try {
       Collection<String> columns = leadingColumns(handle);

@@ -16,7 +16,9 @@ public record SequencePolicy(SequenceRule rule, FirstSequence first) {
   public static final SequencePolicy DEFAULT =
       new SequencePolicy(SequenceRule.CONSECUTIVE, FirstSequence.ONE);
 
-  /** Returns whether a message waits for missing numbers. */
+  /**
+   * Returns whether sequence numbers must have no gaps, so that a message waits for missing ones.
+   */
   public boolean isConsecutive() {
     return rule == SequenceRule.CONSECUTIVE;
   }
@@ -39,9 +41,9 @@ public record SequencePolicy(SequenceRule rule, FirstSequence first) {
   }
 
   /**
-   * Returns the starting number to record for an existing group that receives its first numbered
-   * message. Returns empty if the group has already started, or if its initial last sequence
-   * number, 0, needs no adjustment.
+   * Returns the first sequence number to record for an existing group that receives its first
+   * numbered message. Returns empty if the group's sequence has already started, or if the default
+   * (a last sequence number of 0) is already correct.
    */
   public OptionalLong start(MessageGroup group, long sequence) {
     if (group.hasStarted()) {
@@ -65,7 +67,7 @@ public record SequencePolicy(SequenceRule rule, FirstSequence first) {
   /**
    * Returns the SQL condition under which a row of {@code message_group} accepts {@code :sequence}.
    *
-   * @param row the row's alias with a dot, or an empty text
+   * @param row the table alias followed by a dot, or an empty string
    */
   String isNextSql(String row) {
     if (!isConsecutive()) {
@@ -88,7 +90,7 @@ public record SequencePolicy(SequenceRule rule, FirstSequence first) {
         && switch (rule) {
           case NONE -> false;
           case RISING -> true;
-          // Earlier versions did not record the first number.
+          // Earlier Lanekeeper versions did not record a group's first sequence number.
           case CONSECUTIVE ->
               sequence
                   < group.firstSequence().orElse(first == FirstSequence.ANY ? Long.MAX_VALUE : 1);

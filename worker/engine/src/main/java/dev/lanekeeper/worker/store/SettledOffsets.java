@@ -12,9 +12,12 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.PreparedBatch;
 
 /**
- * The queue offsets whose messages have a committed result. An applied message has its offset in
- * its inbox row. Every other transaction that allows an acknowledgement must call {@link #record}:
- * an acknowledged offset without a record counts as a lost commit. Thread-safe.
+ * Records the queue offsets of messages that have a committed result, so that workers can detect
+ * commits that the database has lost. Thread-safe.
+ *
+ * <p>The offset of an applied message is stored in its inbox row. Every other transaction after
+ * which a message is acknowledged must call {@link #record}, because an acknowledged offset without
+ * a record is treated as a lost commit.
  */
 public record SettledOffsets(String consumerGroup, String topic) {
 
@@ -33,8 +36,8 @@ public record SettledOffsets(String consumerGroup, String topic) {
       """;
 
   /**
-   * Reuses the inbox index that serves the deletion of expired rows, because another index would
-   * slow down every message.
+   * Selects the offsets of the messages that were applied in a period. Uses the index that exists
+   * for deleting expired inbox rows, because another index would slow down every insert.
    */
   private static final String SELECT_APPLIED =
       """

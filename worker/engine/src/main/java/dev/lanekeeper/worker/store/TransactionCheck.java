@@ -11,9 +11,10 @@ import org.jdbi.v3.core.transaction.TransactionException;
  */
 public enum TransactionCheck {
   /**
-   * For PostgreSQL, where {@code current_timestamp} is constant within a transaction. The inbox row
-   * is missing after a rollback, and has an earlier time after a commit. A savepoint would cost one
-   * more round trip, and a subtransaction.
+   * The check for PostgreSQL: compares the timestamp of the message's inbox row with {@code
+   * current_timestamp}, which is constant within a transaction. After a rollback the row is
+   * missing, and after a commit its timestamp is earlier. Using a savepoint instead would cost
+   * another round trip and a subtransaction.
    */
   INBOX_ROW {
     private static final String WRITTEN_BY_THIS_TRANSACTION =
@@ -32,7 +33,10 @@ public enum TransactionCheck {
     }
   },
 
-  /** For H2, which shows the tables that a transaction has updated. */
+  /**
+   * The check for H2: locks a table with an empty update, and later asks whether the lock is still
+   * held.
+   */
   TABLE_LOCK {
     private static final String GROUP_LOCKS =
         """
@@ -52,7 +56,9 @@ public enum TransactionCheck {
     }
   },
 
-  /** For MariaDB and MySQL, where every end of a transaction removes its savepoints. */
+  /**
+   * The check for MariaDB and MySQL: sets a savepoint, which disappears when the transaction ends.
+   */
   SAVEPOINT {
     private static final int ER_SP_DOES_NOT_EXIST = 1305;
 
@@ -66,7 +72,7 @@ public enum TransactionCheck {
       return execute(handle, "release savepoint lanekeeper_handler");
     }
 
-    /** Returns false if the savepoint does not exist. */
+    /** Executes a savepoint statement, and returns false if the savepoint does not exist. */
     private boolean execute(Handle handle, String sql) {
       try (Statement statement = handle.getConnection().createStatement()) {
         statement.execute(sql);
@@ -80,7 +86,7 @@ public enum TransactionCheck {
     }
   };
 
-  /** Marks the current transaction, before a handler runs. */
+  /** Marks the current transaction before a handler runs, so that it can be recognized later. */
   public void mark(Handle handle) {}
 
   /**

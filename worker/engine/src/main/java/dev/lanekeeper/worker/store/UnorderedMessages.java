@@ -50,7 +50,7 @@ public record UnorderedMessages(String consumerGroup, String topic) {
   public enum Status {
     /** The message waits for its predecessors. */
     WAITING,
-    /** The message still waits, and the consumer group was paused for it. */
+    /** The message still waits, and has caused the consumer group to be paused. */
     REPORTED,
     /** An operator allows the message to be applied without its predecessors. */
     RELEASED
@@ -77,7 +77,9 @@ public record UnorderedMessages(String consumerGroup, String topic) {
         .execute();
   }
 
-  /** Returns the messages with the lowest offsets, at most as many as one receive call would. */
+  /**
+   * Returns the messages with the lowest offsets, at most 32, like one receive call to the broker.
+   */
   public List<Entry> first(Handle handle, QueueKey queue) {
     return queue
         .bind(handle.createQuery(FIRST), consumerGroup, topic)
@@ -91,7 +93,10 @@ public record UnorderedMessages(String consumerGroup, String topic) {
         .list();
   }
 
-  /** Counts a delivery as the broker would, so that a message that crashes workers is detected. */
+  /**
+   * Increments the message's delivery count, as the broker would, so that a message that repeatedly
+   * crashes workers is detected.
+   */
   public void countDelivery(Handle handle, Entry entry) {
     update(handle, COUNT_DELIVERY, entry).execute();
   }

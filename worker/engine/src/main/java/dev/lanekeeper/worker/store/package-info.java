@@ -1,6 +1,6 @@
 /**
- * The tables that messages are written to: one class for each, and a dialect for each database.
- * Every statement belongs to the transaction of its caller.
+ * Database access for message processing: a class for each table, and a dialect for each database.
+ * Every statement runs in the caller's transaction.
  */
 @NullMarked
 package dev.lanekeeper.worker.store;

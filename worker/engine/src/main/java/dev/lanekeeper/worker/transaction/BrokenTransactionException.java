@@ -4,7 +4,10 @@ import dev.lanekeeper.worker.message.ErrorText;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 
-/** A handler has ended its transaction, or left it in a state in which it can only roll back. */
+/**
+ * Thrown if a handler has ended its transaction, or left it in a state in which it can only roll
+ * back.
+ */
 public final class BrokenTransactionException extends RuntimeException {
   private static final long serialVersionUID = 1L;
   private static final String INVALID_TRANSACTION_TERMINATION = "2D000";
@@ -27,7 +30,7 @@ public final class BrokenTransactionException extends RuntimeException {
         null);
   }
 
-  /** Returns the exception for a handler that continued after this failure. */
+  /** Returns the exception for a handler that caught the given SQL failure and continued. */
   static BrokenTransactionException after(SQLException failure) {
     String cause = ErrorText.brief(failure);
     return new BrokenTransactionException(

@@ -21,13 +21,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Owns begin, commit, rollback and the after-commit actions of a transaction that processes
- * messages. Not thread-safe: an instance exists only during {@link #call}.
+ * Begins, commits and rolls back a transaction that processes messages, and runs its after-commit
+ * actions. Not thread-safe: an instance exists only during {@link #call}.
  *
- * <p>A commit that returns normally does not prove that the work is stored. PostgreSQL answers it
- * with a rollback after a failed statement, and a handler may have replaced the transaction. {@link
- * #runHandlers} therefore asks the database whether the original transaction is still intact, which
- * needs no knowledge of the handler's statements.
+ * <p>A commit that returns normally does not prove that the work is stored. After a failed
+ * statement, PostgreSQL silently turns the commit into a rollback. A handler may also have ended
+ * the transaction and begun another. {@link #runHandlers} therefore asks the database whether the
+ * original transaction is still intact. This check works whatever statements the handler ran.
  */
 public final class MessageTransaction {
   private static final Logger log = LoggerFactory.getLogger(MessageTransaction.class);
@@ -101,7 +101,7 @@ public final class MessageTransaction {
    * @param first the first message of the transaction. Its inbox row must already be written,
    *     because the check may read it to recognize the transaction
    * @param onUnverified is called after the rollback if the handlers threw or the verification
-   *     failed. They may then have committed a part of their work
+   *     failed. The handlers may then have committed a part of their work
    * @throws BrokenTransactionException if the transaction has ended or can only roll back
    * @throws Exception what the handlers threw
    */
@@ -179,7 +179,10 @@ public final class MessageTransaction {
     }
   }
 
-  /** Turns auto-commit off before Jdbi begins, so that Jdbi never turns it on for a handler. */
+  /**
+   * Begins the transaction. Turns auto-commit off first, because Jdbi would otherwise turn it back
+   * on when a handler commits or rolls back.
+   */
   private void begin() {
     try {
       wasAutoCommit = connection.getAutoCommit();
@@ -190,7 +193,7 @@ public final class MessageTransaction {
     handle.begin().afterCommit(() -> committed = true);
   }
 
-  /** Commits, and runs the after-commit actions. Their failure does not change the result. */
+  /** Commits, and runs the after-commit actions. A failing action is only logged. */
   private void commit() {
     try {
       handle.commit();
@@ -224,7 +227,10 @@ public final class MessageTransaction {
     }
   }
 
-  /** The connection is closed, so the database rolls back by itself. */
+  /**
+   * Thrown if a rollback fails because the connection is closed. The database then rolls the
+   * transaction back by itself.
+   */
   private static final class RollbackFailedException extends TransactionException {
     private static final long serialVersionUID = 1L;
 

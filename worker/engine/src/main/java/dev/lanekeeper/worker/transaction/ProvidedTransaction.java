@@ -19,9 +19,10 @@ import org.jdbi.v3.core.transaction.TransactionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Presents one transaction of a {@link TransactionProvider} as a JDBC connection, so that {@link
- * MessageTransaction} has a single flow. Turning auto-commit off begins the transaction. Only the
- * thread that began it can end it; other threads may only abort the unwrapped connection.
+ * Adapts one transaction of a {@link TransactionProvider}, such as Spring's transaction manager, to
+ * a JDBC connection, so that {@link MessageTransaction} can treat it like a plain JDBC transaction.
+ * Turning auto-commit off begins the transaction. Only the thread that began it can end it; other
+ * threads may only abort the unwrapped connection.
  */
 public final class ProvidedTransaction implements InvocationHandler, TransactionProvider.Callbacks {
   private static final String NO_CONNECTION = "08003";
@@ -153,9 +154,9 @@ public final class ProvidedTransaction implements InvocationHandler, Transaction
   }
 
   /**
-   * Rolls the provider's transaction back. Like a JDBC driver, throws if the connection was lost
-   * during the commit. The engine relies on the failed rollback to recognize a message that loses
-   * its connection in every attempt.
+   * Rolls back the provider's transaction. Like a JDBC driver, throws if the connection was lost
+   * during the commit, because {@link MessageTransaction} detects a lost connection by the failed
+   * rollback.
    */
   private void rollback() throws SQLException {
     if (lostAtCommit) {
@@ -181,8 +182,8 @@ public final class ProvidedTransaction implements InvocationHandler, Transaction
       verification.run();
       verified = true;
     } catch (RuntimeException failure) {
-      // Keep the failure, because the provider now rolls back, and could throw an exception from
-      // that rollback in its place.
+      // Remember the failure. The provider now rolls back, and an exception from that rollback
+      // could hide it.
       verificationFailure = failure;
       throw failure;
     }
