@@ -20,8 +20,8 @@ public record Listeners<L>(List<L> all) {
   }
 
   /**
-   * Notifies each listener. Their exceptions are logged, and affect neither the caller nor the
-   * others.
+   * Notifies each listener. An exception from a listener is logged, and affects neither the caller
+   * nor the other listeners.
    */
   public void notifyListeners(Consumer<L> event) {
     for (L listener : all) {

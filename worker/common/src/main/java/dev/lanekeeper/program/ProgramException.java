@@ -13,15 +13,14 @@ public final class ProgramException extends RuntimeException {
   private final String message;
 
   /**
-   * @param message one plain line: what is wrong, and what to do about it; a line for each of
-   *     several problems
+   * @param message one line per problem, which says what is wrong and what to do about it
    */
   public ProgramException(ExitCode exitCode, String message) {
     this(exitCode, message, null);
   }
 
   /**
-   * @param message one plain line: what is wrong, and what to do about it
+   * @param message one line per problem, which says what is wrong and what to do about it
    * @param cause shown only with {@code --verbose}
    */
   public ProgramException(ExitCode exitCode, String message, @Nullable Throwable cause) {

@@ -8,7 +8,7 @@ import sun.misc.Signal;
 
 /**
  * A request to stop, from SIGTERM, SIGINT or the program itself. A second signal ends the process
- * at once. This class uses signal handlers because a shutdown hook would not see that signal.
+ * at once. This class uses signal handlers because a shutdown hook cannot detect the second signal.
  * Thread-safe.
  */
 public final class StopSignal {

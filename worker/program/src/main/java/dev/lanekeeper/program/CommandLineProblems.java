@@ -18,8 +18,9 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
 /**
- * All problems of a command line and its settings. Picocli stops at the first invalid setting, so
- * the line is parsed repeatedly without the settings that have already failed. Immutable.
+ * All problems with a command line and with the settings from the environment and the settings
+ * file. Picocli stops at the first invalid setting, so the line is parsed repeatedly without the
+ * settings that have already failed. Immutable.
  *
  * @param settingProblems settings with invalid values
  * @param argumentProblems problems with the arguments

@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** The options that every command has; a picocli mixin. Not modified after parsing. */
-@SuppressWarnings("UnusedVariable") // Picocli itself answers --help and --version.
+@SuppressWarnings("UnusedVariable") // Picocli itself handles --help and --version.
 @Command(
     abbreviateSynopsis = true,
     sortOptions = false,

@@ -13,7 +13,7 @@ public final class DistinctFiles {
    * Checks that two paths refer to different files, following links. Call this before opening
    * either for writing.
    *
-   * @param writtenLabel describes the output file in the error, such as by its option
+   * @param writtenLabel names the output file in the error message, for example by its option
    * @param otherLabel describes the other file
    * @throws ProgramException if both are the same file
    */
@@ -31,9 +31,9 @@ public final class DistinctFiles {
   }
 
   /**
-   * Checks that an output file is outside an input folder, where a later run would read it.
+   * Checks that an output file is not in an input folder, where a later run would read it as input.
    *
-   * @param writtenLabel describes the output file in the error, such as by its option
+   * @param writtenLabel names the output file in the error message, for example by its option
    * @param folderLabel describes the folder
    * @throws ProgramException if the file is the folder or is directly in it
    */

@@ -19,7 +19,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
 /**
- * Runs a command line and returns its exit code. Reads settings from flags, the environment and a
+ * Runs a command line and returns its exit code. Reads settings from options, the environment and a
  * file. Prints an expected failure as one line on standard error, with a stack trace only if {@code
  * --verbose} is set. Immutable, but runs must not overlap, because they share the streams.
  */
@@ -60,8 +60,8 @@ public final class Program {
     for (ParseResult each = parsed; each != null; each = each.subcommand()) {
       last = each;
       if (each.isUsageHelpRequested()) {
-        CommandLine asked = each.commandSpec().commandLine();
-        asked.getOut().print(HelpText.of(asked));
+        CommandLine helpCommand = each.commandSpec().commandLine();
+        helpCommand.getOut().print(HelpText.of(helpCommand));
         return ExitCode.OK.code();
       }
     }

@@ -7,7 +7,7 @@ import picocli.CommandLine;
 
 /**
  * Creates the subcommands of a program lazily. Building picocli's model of all commands takes
- * longer than most of them run, so only the requested command is built. Not thread-safe.
+ * longer than running most commands, so only the requested command is built. Not thread-safe.
  */
 public final class Subcommands {
   private final Map<String, Supplier<?>> commands = new LinkedHashMap<>();
@@ -28,11 +28,11 @@ public final class Subcommands {
    */
   public CommandLine of(Object program, String... arguments) {
     CommandLine line = new CommandLine(program);
-    Supplier<?> asked = arguments.length == 0 ? null : commands.get(arguments[0]);
-    if (asked == null) {
+    Supplier<?> requested = arguments.length == 0 ? null : commands.get(arguments[0]);
+    if (requested == null) {
       commands.forEach((name, command) -> line.addSubcommand(name, command.get()));
     } else {
-      line.addSubcommand(arguments[0], asked.get());
+      line.addSubcommand(arguments[0], requested.get());
     }
     return line;
   }

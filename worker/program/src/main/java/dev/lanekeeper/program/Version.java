@@ -4,7 +4,7 @@ import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.IVersionProvider;
 
-/** The version of the jar that holds the command, as its manifest names it. Immutable. */
+/** Provides the version from the manifest of the jar that contains the command. Immutable. */
 final class Version implements IVersionProvider {
   private final CommandLine root;
 

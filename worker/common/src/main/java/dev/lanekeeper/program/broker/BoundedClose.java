@@ -14,9 +14,9 @@ public final class BoundedClose {
   private BoundedClose() {}
 
   /**
-   * Closes the resource, and returns whether that ended within the limit. After the limit, closing
-   * continues in a daemon thread. A failure counts as closed, because the caller cannot recover
-   * from it.
+   * Closes the resource, and returns whether closing finished within the time limit. After the
+   * limit, closing continues in a daemon thread. An exception from {@code close} is ignored,
+   * because the caller cannot recover from it.
    */
   public static boolean close(AutoCloseable client, Duration limit) {
     FutureTask<Boolean> task =

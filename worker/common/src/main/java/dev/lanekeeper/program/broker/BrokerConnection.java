@@ -4,7 +4,7 @@ import java.time.Duration;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
 import org.apache.rocketmq.client.java.misc.MetadataUtils;
 
-/** How to reach RocketMQ's proxy. Implementations are thread-safe. */
+/** The settings for connecting to RocketMQ's proxy. Implementations are thread-safe. */
 public interface BrokerConnection {
   Endpoints endpoints();
 

@@ -29,9 +29,10 @@ import org.apache.rocketmq.shaded.com.google.protobuf.util.Durations;
 import org.apache.rocketmq.shaded.io.grpc.stub.StreamObserver;
 
 /**
- * Requests a topic's route and a group's settings from a proxy, as a starting client does, but
- * receives no messages. The client itself hides the group's FIFO flag ({@code
- * SimpleSubscriptionSettings}, 5.2.2). Every request has a deadline. Thread-safe.
+ * Requests a topic's route and a consumer group's settings from a proxy, as a starting client does,
+ * but receives no messages. The RocketMQ client cannot be used for this, because it does not expose
+ * the consumer group's FIFO flag ({@code SimpleSubscriptionSettings}, 5.2.2). Every request has a
+ * deadline. Thread-safe.
  */
 public final class BrokerProbe {
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
@@ -147,7 +148,8 @@ public final class BrokerProbe {
         } catch (Exception failure) {
           // The RocketMQ client declares "throws Exception", so no narrower type can be caught.
           if (retries == null) {
-            // The first attempt also loads the client, which takes long on a throttled processor.
+            // Start the retry period only now. The first attempt also loads the client's classes,
+            // which is slow on a throttled CPU.
             retries = new ConnectRetries(Endpoints.parse(address), RETRY_TIMEOUT, false);
           }
           if (!retries.awaitNextTry(failure)) {
@@ -196,7 +198,7 @@ public final class BrokerProbe {
     T send(RpcClient client) throws Exception;
   }
 
-  /** Runs callbacks in the connection's thread; they are short and never block. */
+  /** Runs gRPC callbacks in the connection's thread. The callbacks are short and never block. */
   private static final class DirectExecutor {
     static void run(Runnable task) {
       task.run();

@@ -65,9 +65,9 @@ public enum ClientFailure {
   }
 
   /**
-   * Returns whether the proxy reported an unknown consumer group. A proxy also does so while it
-   * reaches no broker, and for up to 40 s afterwards: it caches groups and broker addresses for 20
-   * s each ({@code ClusterMetadataService}, 5.5.0).
+   * Returns whether the proxy reported an unknown consumer group. A proxy also reports this for an
+   * existing group while it cannot reach any broker, and for up to 40 s afterwards, because it
+   * caches groups and broker addresses for 20 s each ({@code ClusterMetadataService}, 5.5.0).
    */
   public boolean isMissingGroup() {
     return this == CONSUMER_GROUP_NOT_FOUND || this == STREAM_COMPLETED;

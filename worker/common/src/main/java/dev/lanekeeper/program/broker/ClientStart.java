@@ -62,7 +62,8 @@ public record ClientStart(
   /**
    * Starts the client in a separate thread, because its cleanup after a failed start can hang. A
    * client that starts after the deadline is closed, or it would keep receiving. The start is
-   * retried if the proxy listens but times out, or does not know the consumer group.
+   * retried if the proxy accepts connections but times out, or if it does not know the consumer
+   * group.
    *
    * @param build creates and starts a client with {@link BrokerConnection#clientConfiguration}
    * @throws ProgramException if the client does not start in time

@@ -31,22 +31,23 @@ record ConfiguredBroker(Endpoints endpoints, ClientConfiguration clientConfigura
     }
   }
 
-  static ConfiguredBroker of(ClientConfiguration given) {
+  static ConfiguredBroker of(ClientConfiguration configuration) {
     ClientConfigurationBuilder copy =
         ClientConfiguration.newBuilder()
-            .setEndpoints(given.getEndpoints())
-            .setNamespace(given.getNamespace())
-            .enableSsl(given.isSslEnabled())
-            .setRequestTimeout(given.getRequestTimeout())
-            .enableVirtualThreads(given.isVirtualThreadsEnabled())
-            .setClientProperties(given.getClientProperties())
+            .setEndpoints(configuration.getEndpoints())
+            .setNamespace(configuration.getNamespace())
+            .enableSsl(configuration.isSslEnabled())
+            .setRequestTimeout(configuration.getRequestTimeout())
+            .enableVirtualThreads(configuration.isVirtualThreadsEnabled())
+            .setClientProperties(configuration.getClientProperties())
             // If the client retries its startup, the error of the retry hides the original cause
             // (rocketmq-clients#1133).
             .setMaxStartupAttempts(1);
-    given.getCredentialsProvider().ifPresent(copy::setCredentialProvider);
+    configuration.getCredentialsProvider().ifPresent(copy::setCredentialProvider);
     try {
       return new ConfiguredBroker(
-          Endpoints.parse(given.getEndpoints().replaceFirst("^https?://", "")), copy.build());
+          Endpoints.parse(configuration.getEndpoints().replaceFirst("^https?://", "")),
+          copy.build());
     } catch (IllegalArgumentException invalid) {
       throw new ProgramException(
           ExitCode.CONFIGURATION, "--endpoints: " + invalid.getMessage(), invalid);

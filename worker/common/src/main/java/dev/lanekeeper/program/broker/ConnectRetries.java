@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Decides whether to retry a request to a proxy. Transient failures are retried while the port
- * accepts connections, because the machine may only be busy. Other failures are final. Not
+ * Decides whether to retry a request to a proxy. Transient failures are retried while the proxy's
+ * port accepts connections, because the proxy may just be busy. Other failures are final. Not
  * thread-safe.
  */
 final class ConnectRetries {

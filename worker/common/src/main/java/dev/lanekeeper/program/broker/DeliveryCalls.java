@@ -5,8 +5,8 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.rocketmq.client.apis.message.MessageView;
 
 /**
- * The calls that a consumer can make for a received message. A result may never complete if the
- * client is closed meanwhile, so wait with {@link ClientCalls#await}. Thread-safe.
+ * The calls that a consumer can make for a received message. A returned future may never complete
+ * if the client is closed meanwhile, so wait with {@link ClientCalls#await}. Thread-safe.
  */
 public interface DeliveryCalls {
   /** Acknowledges the message. */

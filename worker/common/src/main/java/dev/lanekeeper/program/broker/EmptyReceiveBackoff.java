@@ -12,11 +12,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Detects a broker that answers empty receive calls at once instead of holding them as long polls.
- * Without a pause, a consumer would call it in a busy loop. Thread-safe.
+ * Makes a consumer pause if a broker returns empty responses immediately instead of long polling.
+ * Without the pause, the consumer would call that broker in a busy loop. Thread-safe.
  */
 public final class EmptyReceiveBackoff {
-  /** The server fault that is known to have this symptom. */
+  /** The server fault that is known to cause immediate empty responses. */
   public static final String KNOWN_CAUSE =
       "RocketMQ 5.3.3 delivers nothing through a separate proxy if the broker has"
           + " authorizationEnabled=true (apache/rocketmq#9518)";
@@ -28,7 +28,7 @@ public final class EmptyReceiveBackoff {
   private static final Duration MIN_LONG_POLL = Duration.ofMillis(500);
 
   /**
-   * The minimum duration of an empty receive call that proves that long polling works at a broker.
+   * An empty receive call that takes at least this long shows that long polling works at a broker.
    * Proxies hold a long poll for at least 5 s. A call that ends much sooner proves nothing: it may
    * be an immediate response that was delayed by a slow network or machine.
    */
@@ -36,16 +36,16 @@ public final class EmptyReceiveBackoff {
 
   private static final Duration PAUSE = Duration.ofSeconds(1);
   private static final Duration LOG_INTERVAL = Duration.ofMinutes(1);
-  private static final int TOLERATED_IN_A_ROW = 3;
+  private static final int MAX_EARLY_RETURNS = 3;
 
   private final LongSupplier nanoTime;
   private final Map<String, Long> earlyReturns = new HashMap<>();
   private final Set<String> workingBrokers = new HashSet<>();
-  private long nextLogLine;
+  private long nextLogNanos;
 
   public EmptyReceiveBackoff(LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
-    this.nextLogLine = nanoTime.getAsLong();
+    this.nextLogNanos = nanoTime.getAsLong();
   }
 
   /** Records a successful receive call, and returns how long its caller must pause. */
@@ -57,12 +57,12 @@ public final class EmptyReceiveBackoff {
       earlyReturns.remove(broker);
       return Duration.ZERO;
     }
-    if (earlyReturns.merge(broker, 1L, Long::sum) <= TOLERATED_IN_A_ROW) {
+    if (earlyReturns.merge(broker, 1L, Long::sum) <= MAX_EARLY_RETURNS) {
       return Duration.ZERO;
     }
     long now = nanoTime.getAsLong();
-    if (now - nextLogLine >= 0) {
-      nextLogLine = now + LOG_INTERVAL.toNanos();
+    if (now - nextLogNanos >= 0) {
+      nextLogNanos = now + LOG_INTERVAL.toNanos();
       log.warn(
           "broker {} returns empty receives at once instead of waiting for messages; pausing {}"
               + " after each. Check the long-polling settings of broker and proxy. {}",
@@ -79,7 +79,7 @@ public final class EmptyReceiveBackoff {
    * evidence that the topic is idle.
    */
   public synchronized void requireWorking(String broker) throws ClientException {
-    if (earlyReturns.getOrDefault(broker, 0L) > TOLERATED_IN_A_ROW
+    if (earlyReturns.getOrDefault(broker, 0L) > MAX_EARLY_RETURNS
         && !workingBrokers.contains(broker)) {
       throw new ClientException(
           "broker "

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 public record Endpoints(List<Address> addresses) {
   private static final Pattern ADDRESS =
       Pattern.compile("(\\[[0-9a-fA-F:.]+]|[^:\\[\\]]+):(\\d{1,5})");
-  private static final Duration CONNECT = Duration.ofSeconds(1);
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
   private static final Pattern IP = Pattern.compile("\\[.+]|\\d{1,3}(\\.\\d{1,3}){3}");
 
   public Endpoints {
@@ -22,8 +22,8 @@ public record Endpoints(List<Address> addresses) {
   }
 
   /**
-   * Parses the addresses of proxies. Several must be IP addresses, because the RocketMQ client
-   * resolves one host name at most.
+   * Parses the addresses of proxies. A list of several proxies must consist of IP addresses,
+   * because the RocketMQ client resolves one host name at most.
    *
    * @throws IllegalArgumentException if the text has another format
    */
@@ -91,7 +91,7 @@ public record Endpoints(List<Address> addresses) {
     boolean isListening() {
       try (Socket socket = new Socket()) {
         String bare = host.replaceAll("[\\[\\]]", "");
-        socket.connect(new InetSocketAddress(bare, port), (int) CONNECT.toMillis());
+        socket.connect(new InetSocketAddress(bare, port), (int) CONNECT_TIMEOUT.toMillis());
         return true;
       } catch (IOException unreachable) {
         return false;

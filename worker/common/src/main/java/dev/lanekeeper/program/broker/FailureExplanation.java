@@ -79,7 +79,10 @@ record FailureExplanation(ClientStart start) {
         .anyMatch(part -> ClientFailure.responseCode(part).isPresent());
   }
 
-  /** A proxy reports a broker's address only in the text of its error. */
+  /**
+   * Returns the error for a failed broker. The broker's address is parsed from the proxy's error
+   * message, which is the only place where it appears.
+   */
   private ProgramException brokerFailed(Throwable failure) {
     String reason = reason(failure);
     Matcher address = ADDRESS.matcher(reason);

@@ -12,12 +12,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The invisible time during which the broker reserves a message for this process. A SimpleConsumer
- * does not extend it, so this class does after each third of its length. An unanswered extension
- * does not delay the next one.
+ * does not extend that time, so this class extends it at intervals of a third of its length, even
+ * if the previous request is still unanswered.
  *
  * <p>The lease is measured from the return of the receive call, so it ends slightly earlier at the
- * broker. No guarantee depends on it: workers lock the group's row, and two {@code split} commands
- * that process the same message only send duplicates. Thread-safe.
+ * broker. Correctness does not depend on the lease. If two processes receive the same message,
+ * workers are serialized by the lock on the message group's row, and the producer tool's {@code
+ * split} command only sends duplicates. Thread-safe.
  */
 public final class Lease {
   private final Call call;
@@ -74,8 +75,8 @@ public final class Lease {
   }
 
   /**
-   * Stops extending the lease. The returned future completes with the last extension; until then,
-   * the receipt handle may change.
+   * Stops extending the lease. The returned future completes when the last extension request has
+   * finished; until then, the message's receipt handle may change.
    */
   public synchronized CompletableFuture<@Nullable Void> release() {
     released = true;
@@ -84,8 +85,8 @@ public final class Lease {
   }
 
   /**
-   * Ends the lease of a message that is returned to the broker without a result, so that no handler
-   * starts on it.
+   * Invalidates the lease of a message that is returned to the broker unprocessed, so that no
+   * handler starts to process the message.
    */
   public synchronized void end() {
     release();

@@ -13,8 +13,8 @@ public final class Mqadmin {
   private Mqadmin() {}
 
   /**
-   * Returns the command that creates a FIFO topic. Never advise it for a topic in use: it changes
-   * the number of queues, and the proxy then refuses messages without a group.
+   * Returns the command that creates a FIFO topic. Do not suggest it for a topic in use: the
+   * command changes the number of queues, and the proxy then refuses messages without a group.
    */
   public static String createTopic(String topic) {
     return "mqadmin updateTopic" + CLUSTER + " -t " + topic + " -r 16 -w 16 -a +message.type=FIFO";

@@ -5,22 +5,24 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * Validates names of topics and consumer groups before a server rejects them. The character % is
- * reserved for RocketMQ's internal names. Stateless.
+ * Validates names of topics and consumer groups before they are sent to a server. The character %
+ * is reserved for RocketMQ's internal names. Stateless.
  */
 public final class Names {
   private static final String NAME = "[a-zA-Z0-9_-]{1,%d}";
 
-  private static final int MAX_TOPIC = 127;
-  private static final int MAX_GROUP = 120;
+  private static final int MAX_TOPIC_LENGTH = 127;
+  private static final int MAX_GROUP_LENGTH = 120;
 
   /**
-   * The maximum combined length before 5.4.0. Those servers apply the limit for topics to {@code
-   * %RETRY%GROUP_TOPIC} (apache/rocketmq#9480).
+   * The maximum combined length of a topic name and a consumer group name before RocketMQ 5.4.0.
+   * Those servers apply the length limit for topics to the retry topic {@code %RETRY%GROUP_TOPIC}
+   * (apache/rocketmq#9480).
    */
-  private static final int MAX_BOTH_BEFORE_5_4 = MAX_TOPIC - "%RETRY%_".length();
+  private static final int MAX_COMBINED_LENGTH_BEFORE_5_4 = MAX_TOPIC_LENGTH - "%RETRY%_".length();
 
-  private static final Pattern TOPIC = Pattern.compile(String.format(Locale.ROOT, NAME, MAX_TOPIC));
+  private static final Pattern TOPIC =
+      Pattern.compile(String.format(Locale.ROOT, NAME, MAX_TOPIC_LENGTH));
 
   private Names() {}
 
@@ -35,7 +37,7 @@ public final class Names {
    * @param option the option to name in the error
    */
   public static void requireTopic(Problems problems, String option, String topic) {
-    require(problems, option, topic, MAX_TOPIC);
+    require(problems, option, topic, MAX_TOPIC_LENGTH);
   }
 
   /**
@@ -47,12 +49,12 @@ public final class Names {
   public static void requireTopicAndGroup(
       Problems problems, String topicOption, String topic, String groupOption, String group) {
     requireTopic(problems, topicOption, topic);
-    require(problems, groupOption, group, MAX_GROUP);
+    require(problems, groupOption, group, MAX_GROUP_LENGTH);
   }
 
   /** Returns whether the combined length of the names requires server 5.4.0 or newer. */
   public static boolean needNewServer(String topic, String group) {
-    return topic.length() + group.length() > MAX_BOTH_BEFORE_5_4;
+    return topic.length() + group.length() > MAX_COMBINED_LENGTH_BEFORE_5_4;
   }
 
   private static void require(Problems problems, String option, String name, int maxLength) {

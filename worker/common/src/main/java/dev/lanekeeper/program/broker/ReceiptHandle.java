@@ -5,10 +5,10 @@ import org.apache.rocketmq.client.apis.message.MessageView;
 import org.apache.rocketmq.client.java.message.MessageViewImpl;
 
 /**
- * The queue position and kind of a delivery, as encoded in its receipt handle. The client has no
- * other source for them: the queue of a {@code MessageView} is the one that the receive call named,
- * but the broker answers from any of its queues. The format is that of RocketMQ's {@code
- * org.apache.rocketmq.common.consumer.ReceiptHandle}. Immutable.
+ * The queue, offset and flags that are encoded in the receipt handle of a received message. The
+ * client has no other reliable source for them: a {@code MessageView} reports the queue that the
+ * receive call requested, but the broker may return messages from any of its queues. The format is
+ * that of RocketMQ's {@code org.apache.rocketmq.common.consumer.ReceiptHandle}. Immutable.
  *
  * @param brokerName the broker that stores the message
  * @param queueId the queue on that broker

@@ -14,11 +14,11 @@ import java.util.stream.Collectors;
  * A topic as described by its route, the list of queues and brokers that a proxy gives to clients.
  * Immutable.
  *
- * @param queues how many queues can be read, over all masters
+ * @param queues the number of readable queues on all master brokers
  * @param brokers the number of instances (master and replicas) of each broker that has a readable
  *     master, by name
  * @param types the message types that the topic accepts
- * @param endpoints the proxy to which the route leads
+ * @param endpoints the proxy address that the route tells clients to use
  */
 public record TopicRoute(
     int queues, Map<String, Integer> brokers, Set<String> types, String endpoints) {
@@ -32,25 +32,27 @@ public record TopicRoute(
   /**
    * Summarizes a proxy's response.
    *
-   * @param asked the queried proxy, used if the topic has no readable queue
+   * @param queriedProxy the address to report if the topic has no readable queue
    */
-  static TopicRoute of(List<MessageQueue> queues, apache.rocketmq.v2.Endpoints asked) {
+  static TopicRoute of(List<MessageQueue> queues, apache.rocketmq.v2.Endpoints queriedProxy) {
     List<MessageQueue> readable =
         queues.stream()
             .filter(queue -> isReadable(queue) && queue.getBroker().getId() == MASTER_ID)
             .toList();
-    Map<String, Integer> copies = new HashMap<>();
-    readable.forEach(queue -> copies.put(queue.getBroker().getName(), 0));
+    Map<String, Integer> instanceCounts = new HashMap<>();
+    readable.forEach(queue -> instanceCounts.put(queue.getBroker().getName(), 0));
     queues.stream()
         .map(MessageQueue::getBroker)
         .distinct()
-        .forEach(broker -> copies.computeIfPresent(broker.getName(), (name, count) -> count + 1));
+        .forEach(
+            broker ->
+                instanceCounts.computeIfPresent(broker.getName(), (name, count) -> count + 1));
     Set<String> types = new TreeSet<>();
     queues.forEach(
         queue -> queue.getAcceptMessageTypesList().forEach(type -> types.add(type.name())));
     apache.rocketmq.v2.Endpoints target =
-        readable.isEmpty() ? asked : readable.get(0).getBroker().getEndpoints();
-    return new TopicRoute(readable.size(), copies, types, text(target));
+        readable.isEmpty() ? queriedProxy : readable.get(0).getBroker().getEndpoints();
+    return new TopicRoute(readable.size(), instanceCounts, types, text(target));
   }
 
   /** Formats endpoints as {@code --endpoints} expects them. */

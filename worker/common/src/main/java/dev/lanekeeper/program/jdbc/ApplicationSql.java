@@ -4,7 +4,7 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.SqlStatements;
 import org.jdbi.v3.core.statement.TemplateEngine;
 
-/** Separates an application's statements from Lanekeeper's on the same handle. Stateless. */
+/** Separates an application's statements from Lanekeeper's on the same Jdbi handle. Stateless. */
 public final class ApplicationSql {
   private ApplicationSql() {}
 
@@ -15,7 +15,7 @@ public final class ApplicationSql {
 
   /**
    * Runs application code without the SQL translation and UTC conversion that apply to Lanekeeper's
-   * own statements. Switching them off needs no database round trip.
+   * own statements. Switching these two features off needs no database round trip.
    */
   public static <T, X extends Exception> T run(Handle handle, Work<T, X> work) throws X {
     SqlStatements statements = handle.getConfig(SqlStatements.class);

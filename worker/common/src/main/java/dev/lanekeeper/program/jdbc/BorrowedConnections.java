@@ -11,9 +11,9 @@ import javax.sql.DataSource;
 import org.jdbi.v3.core.ConnectionFactory;
 
 /**
- * Opens connections with Lanekeeper's settings, and returns each one as it was. They start in
- * auto-commit mode, because Jdbi would otherwise assume an open transaction and never commit.
- * Thread-safe.
+ * Borrows connections from a data source, applies Lanekeeper's session settings, and restores the
+ * previous settings on close. Connections start in auto-commit mode, because Jdbi would otherwise
+ * assume an open transaction and never commit. Thread-safe.
  */
 final class BorrowedConnections implements ConnectionFactory {
   private final DataSource dataSource;

@@ -10,7 +10,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Records changes to a borrowed connection, and undoes them in reverse order on {@link #close}. If
- * that fails, the connection is aborted, so that no other user gets it. Not thread-safe.
+ * undoing fails, the connection is aborted, so that the pool does not hand it out again. Not
+ * thread-safe.
  */
 public final class ConnectionChanges implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(ConnectionChanges.class);
@@ -60,7 +61,10 @@ public final class ConnectionChanges implements AutoCloseable {
     undo(true);
   }
 
-  /** Undoes the changes within a transaction that its owner is about to end. Never throws. */
+  /**
+   * Undoes the changes without rolling back. The caller ends the open transaction afterwards. Never
+   * throws.
+   */
   public void undo() {
     undo(false);
   }

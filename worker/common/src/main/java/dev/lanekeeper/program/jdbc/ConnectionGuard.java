@@ -17,10 +17,11 @@ import org.jspecify.annotations.Nullable;
  * Implements {@link GuardedConnection} as a proxy that can refuse a handler's calls to commit or
  * roll back. Not thread-safe.
  *
- * <p>Unlike PostgreSQL, the other databases undo only a failed statement and would commit the rest.
- * On these, the guard records failed statements so that the transaction does not commit, because a
- * handler that catches duplicate keys often catches lock timeouts too. Constraint violations are
- * not recorded, and a rollback to a savepoint clears the record.
+ * <p>When a statement fails, PostgreSQL aborts the whole transaction. The other databases undo only
+ * that statement and would commit the rest. On these databases, the guard records the failure to
+ * prevent the commit, because a handler that catches duplicate key errors often swallows lock
+ * timeouts too. Constraint violations are not recorded, and a rollback to a savepoint clears the
+ * recorded failure.
  */
 final class ConnectionGuard implements InvocationHandler {
   private static final String INVALID_TRANSACTION_TERMINATION = "2D000";

@@ -5,8 +5,8 @@ import java.sql.SQLException;
 import java.util.Optional;
 
 /**
- * A connection that can refuse calls which would end its transaction. This prevents common mistakes
- * of handlers, but proves nothing: a stored procedure or the unwrapped connection bypasses the
+ * A connection that can refuse calls which would end its transaction. This catches common mistakes
+ * in handlers, but is not a guarantee: a stored procedure or the unwrapped connection bypasses the
  * guard. Not thread-safe.
  */
 public interface GuardedConnection extends Connection {

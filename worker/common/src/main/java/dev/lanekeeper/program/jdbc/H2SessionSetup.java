@@ -6,7 +6,10 @@ import static dev.lanekeeper.program.jdbc.PlainStatements.query;
 import java.sql.Connection;
 import java.sql.SQLException;
 
-/** Sets up sessions of H2, which has only a lock timeout. Immutable. */
+/**
+ * Sets up H2 sessions. The lock timeout and the time zone are applied, but not the statement and
+ * idle timeouts. Immutable.
+ */
 public record H2SessionSetup(SessionSettings settings) implements SessionSetup {
   private static final String RESTORING_SQL =
       """

@@ -3,7 +3,7 @@ package dev.lanekeeper.program.jdbc;
 import java.util.regex.Pattern;
 
 /**
- * The statements before which MariaDB and MySQL commit an open transaction
+ * Recognizes the statements that make MariaDB and MySQL commit an open transaction implicitly
  * (https://mariadb.com/kb/en/sql-statements-that-cause-an-implicit-commit/).
  */
 final class ImplicitCommit {

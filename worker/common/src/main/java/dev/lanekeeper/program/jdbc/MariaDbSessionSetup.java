@@ -15,11 +15,12 @@ import java.util.Set;
 import java.util.StringJoiner;
 
 /**
- * Sets up sessions of MariaDB and MySQL. Their variables cannot be limited to a transaction, so
- * those of a session that is shared with other clients are saved and restored. Immutable.
+ * Sets up sessions of MariaDB and MySQL. These databases cannot limit a variable to one
+ * transaction. If a session is shared with other clients, its variables are therefore saved and
+ * restored. Immutable.
  */
 record MariaDbSessionSetup(SessionSettings settings) implements SessionSetup {
-  /** One year, the maximum that the servers accept. */
+  /** The timeout that stands for "no limit": one year, the maximum that the servers accept. */
   private static final Duration NO_LIMIT = Duration.ofDays(365);
 
   @Override

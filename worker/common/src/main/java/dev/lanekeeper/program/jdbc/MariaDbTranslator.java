@@ -7,7 +7,10 @@ import java.util.regex.Pattern;
  * MariaDB and MySQL. Stateless.
  */
 final class MariaDbTranslator {
-  /** Casts are removed: the driver's parameter types suffice, and a cast would change the value. */
+  /**
+   * Matches casts of parameters. They are removed, because the driver's parameter types suffice and
+   * a cast would change the value.
+   */
   private static final Pattern CAST =
       Pattern.compile(
           "\\bcast\\((:\\w+) as (?:varchar|integer|double precision|timestamp with time zone)\\)");
@@ -15,8 +18,8 @@ final class MariaDbTranslator {
   private static final Pattern SECONDS = Pattern.compile("(:?\\w+) \\* interval '1' second");
 
   /**
-   * On MariaDB and MySQL, {@code current_timestamp} is in the session's zone and has no fractional
-   * seconds.
+   * Matches {@code current_timestamp}. It is replaced, because MariaDB and MySQL return it in the
+   * session's time zone and without fractional seconds.
    */
   private static final Pattern NOW = Pattern.compile("\\bcurrent_timestamp\\b(?!\\()");
 
@@ -24,12 +27,16 @@ final class MariaDbTranslator {
 
   private static final Pattern OFFSET = Pattern.compile("\\boffset ([:\\w]+) rows limit ([:\\w]+)");
 
-  /** MariaDB and MySQL sort nulls first by default. */
+  /**
+   * Matches {@code nulls first}. It is removed, because MariaDB and MySQL sort nulls first by
+   * default.
+   */
   private static final Pattern NULLS_FIRST = Pattern.compile(" nulls first\\b");
 
   /**
-   * Matches an insert with {@code on conflict do nothing}. Unlike {@code insert ignore}, its
-   * translation suppresses only duplicate keys.
+   * Matches an insert with {@code on conflict do nothing}. It is translated to {@code on duplicate
+   * key update}, because {@code insert ignore} would also suppress errors other than duplicate
+   * keys.
    */
   private static final Pattern IF_ABSENT =
       Pattern.compile(
@@ -37,8 +44,9 @@ final class MariaDbTranslator {
           Pattern.DOTALL);
 
   /**
-   * Matches {@code not exists} subqueries, which should run per row of an index scan. Without a
-   * hint, MySQL reads and sorts all rows first. MariaDB treats the hint as a comment.
+   * Matches {@code not exists} subqueries. They get an optimizer hint, so that MySQL evaluates them
+   * for each row of an index scan instead of reading and sorting all rows first. MariaDB treats the
+   * hint as a comment.
    */
   private static final Pattern NOT_EXISTS = Pattern.compile("\\bnot exists \\(select\\b");
 

@@ -3,7 +3,10 @@ package dev.lanekeeper.program.jdbc;
 import java.util.List;
 import javax.sql.DataSource;
 
-/** Reads the size of a pool without depending on its library. Stateless. */
+/**
+ * Reads the maximum size of a connection pool by reflection, without a dependency on the pool's
+ * library. Stateless.
+ */
 final class PoolSizeProbe {
   /** The getters of HikariCP, of Druid and Tomcat, of DBCP, and of c3p0. */
   private static final List<String> GETTERS =

@@ -9,14 +9,14 @@ import java.util.StringJoiner;
 
 /**
  * Sets up sessions of PostgreSQL. A session that is shared with other clients is changed only
- * within each transaction, because a pooler may give it to another client after the commit.
- * Immutable.
+ * within each transaction, because a pooler such as PgBouncer may give it to another client after
+ * the commit. Immutable.
  */
 final class PostgresSessionSetup implements SessionSetup {
   /**
-   * Appends Lanekeeper's schema to the search path, so that handlers find the outbox without a
-   * prefix, after their own tables. Uses {@code set_config}, because {@code set search_path} would
-   * make the driver discard its prepared statements.
+   * Appends Lanekeeper's schema to the search path, so that handlers can use the outbox table
+   * without a schema prefix, while their own tables take precedence. Uses {@code set_config},
+   * because {@code set search_path} would make the driver discard its prepared statements.
    */
   private static final String APPEND_TO_SEARCH_PATH =
       """
@@ -62,7 +62,10 @@ final class PostgresSessionSetup implements SessionSetup {
     return sql.toString();
   }
 
-  /** Writes an offset as an interval, because PostgreSQL reads the text '+08:00' as west of UTC. */
+  /**
+   * Formats a time zone for SQL. An offset becomes an interval, because PostgreSQL would read the
+   * string '+08:00' as eight hours west of UTC.
+   */
   private static String zone(String id) {
     return Character.isLetter(id.charAt(0))
         ? "'" + id + "'"

@@ -22,7 +22,7 @@ public final class Proxies {
             Proxies.class.getClassLoader(), new Class<?>[] {type}, withIdentity));
   }
 
-  /** Calls a method, and throws its exception unwrapped. */
+  /** Calls a method by reflection, and throws the cause of an {@link InvocationTargetException}. */
   public static @Nullable Object call(Object target, Method method, Object @Nullable [] arguments)
       throws Throwable {
     try {

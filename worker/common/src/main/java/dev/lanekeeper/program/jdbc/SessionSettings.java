@@ -4,7 +4,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The settings with which statements run, wherever the connection comes from. Immutable.
+ * The database session settings with which statements run, on Lanekeeper's own connections and on
+ * an application's. Immutable.
  *
  * @param schema the schema of Lanekeeper's tables; empty for the session's current schema
  * @param timeZone the time zone for handlers
@@ -23,7 +24,7 @@ public record SessionSettings(
   /**
    * Returns the socket timeout in whole seconds, or zero if statements have no limit. It is a third
    * longer than the statement timeout, so that a working database reports its own timeout first,
-   * and a stalled one still releases the thread.
+   * and a stalled database does not block the thread forever.
    */
   public Duration socketTimeout() {
     if (statementTimeout.isZero()) {
@@ -34,12 +35,15 @@ public record SessionSettings(
     return Duration.ofSeconds(statementTimeout.plus(margin).plusMillis(999).toSeconds());
   }
 
-  /** Returns the lock timeout in the unit of MariaDB and MySQL. */
+  /** Returns the lock timeout in whole seconds, as MariaDB and MySQL require. */
   public long lockTimeoutSeconds() {
     return seconds(lockTimeout);
   }
 
-  /** Rounds up to at least one second, because zero means either no limit or no waiting. */
+  /**
+   * Rounds a timeout up to whole seconds. The result is at least 1, because databases interpret 0
+   * as "no limit" or "do not wait".
+   */
   static long seconds(Duration time) {
     return Math.max(1, time.plusMillis(999).toSeconds());
   }

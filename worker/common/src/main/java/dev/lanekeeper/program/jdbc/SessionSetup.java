@@ -21,7 +21,7 @@ public sealed interface SessionSetup
   void initialize(Connection connection) throws SQLException;
 
   /**
-   * Applies the settings temporarily to a session that others use too.
+   * Applies the settings temporarily to a session that other clients use too.
    *
    * @param changes records how to undo each change
    * @return the connection on which statements run with the settings

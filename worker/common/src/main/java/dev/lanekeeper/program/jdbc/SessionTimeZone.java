@@ -5,11 +5,11 @@ import java.time.ZoneOffset;
 import java.util.Optional;
 
 /**
- * The time zone in which the statements of handlers run. Lanekeeper's own times do not depend on
- * it. Immutable.
+ * The time zone in which the statements of handlers run. Lanekeeper's own timestamps do not depend
+ * on it. Immutable.
  *
  * @param zone the zone; empty to keep the zone that the session has
- * @param isDefault whether the user has made no choice
+ * @param isDefault whether the user left the time zone setting unset
  */
 public record SessionTimeZone(Optional<ZoneId> zone, boolean isDefault) {
   public static final SessionTimeZone DEFAULT =
@@ -20,7 +20,10 @@ public record SessionTimeZone(Optional<ZoneId> zone, boolean isDefault) {
     return new SessionTimeZone(Optional.of(zone.normalized()), false);
   }
 
-  /** Returns {@code UTC}, an offset such as {@code +08:00}, or a region. None contains a quote. */
+  /**
+   * Returns the zone id: {@code UTC}, an offset such as {@code +08:00}, or a region name. The id
+   * never contains a quote, so it is safe in an SQL literal.
+   */
   public Optional<String> id() {
     return zone.map(id -> id.equals(ZoneOffset.UTC) ? "UTC" : id.getId());
   }

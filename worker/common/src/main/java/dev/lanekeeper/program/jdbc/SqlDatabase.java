@@ -31,10 +31,10 @@ public class SqlDatabase {
   private final Jdbi reading;
 
   /**
-   * Creates an instance for the owner of a pool.
+   * Creates an instance for a subclass that owns its connection pool.
    *
-   * @param isShared false while all connections are in auto-commit mode and have passed {@link
-   *     SessionSetup#initialize}
+   * @param isShared whether other clients may use the same sessions. If false, all connections must
+   *     be in auto-commit mode and have been set up with {@link SessionSetup#initialize}
    * @param transactions the source of connections for {@link #jdbi}, if it is not the data source
    */
   protected SqlDatabase(
@@ -54,7 +54,8 @@ public class SqlDatabase {
   }
 
   /**
-   * Returns an instance that borrows an application's connections, and returns each one as it was.
+   * Returns an instance that borrows an application's connections, and restores their settings
+   * before it gives them back.
    *
    * @param dataSource provides connections with or without auto-commit, but never within a
    *     transaction
@@ -111,9 +112,9 @@ public class SqlDatabase {
 
   /**
    * Applies the settings to a transaction that a framework has just begun. On H2 nothing is
-   * applied, because changing a session can commit there.
+   * applied, because changing a session setting there can commit the transaction.
    *
-   * @param changes must be undone before the transaction ends
+   * @param changes records the changes, which the caller must undo before the transaction ends
    */
   public final Connection join(Connection connection, ConnectionChanges changes)
       throws SQLException {
@@ -125,8 +126,8 @@ public class SqlDatabase {
   }
 
   /**
-   * Returns the Jdbi instance for queries that take no locks. On H2, they do not wait for
-   * transactions.
+   * Returns the Jdbi instance for queries that take no locks. On H2, which runs one transaction at
+   * a time, these queries do not wait for the current transaction.
    */
   public final Jdbi reading() {
     return reading;
@@ -163,7 +164,8 @@ public class SqlDatabase {
   }
 
   /**
-   * Opens a connection without the session settings, outside the pool if that is Lanekeeper's own.
+   * Opens a connection that may lack the session settings. The connection bypasses Lanekeeper's own
+   * pool, but not an application's pool.
    */
   public Connection unpooledConnection() throws SQLException {
     return dataSource.getConnection();

@@ -14,8 +14,8 @@ public final class SqlFailures {
   private SqlFailures() {}
 
   /**
-   * Returns the server's or the network's error message, which the pool wraps in an unspecific
-   * timeout. Returns empty if the failure did not come from a database.
+   * Returns the server's or the network's error message, which the pool wraps in a generic timeout
+   * exception. Returns empty if the failure did not come from a database.
    */
   public static Optional<String> reason(Throwable failure) {
     Optional<String> reason = Optional.empty();
@@ -30,7 +30,10 @@ public final class SqlFailures {
     return reason;
   }
 
-  /** Returns the first line with passwords masked, because drivers include the URL in messages. */
+  /**
+   * Returns the first line of an error message. Passwords are masked, because drivers include the
+   * URL in their messages.
+   */
   public static String firstLine(@Nullable String reason) {
     return reason == null
         ? "no reason given"

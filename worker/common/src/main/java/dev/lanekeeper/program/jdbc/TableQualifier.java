@@ -12,10 +12,12 @@ import java.util.regex.Pattern;
 
 /**
  * Adds the schema to the names of Lanekeeper's tables, so that statements do not depend on the
- * session's search path. {@code current_schema} becomes the name of that schema. Immutable.
+ * session's search path. {@code current_schema} is replaced with the name of that schema.
+ * Immutable.
  *
- * <p>A name counts as a table only after a keyword, because {@code message_group} is also a column.
- * Statements must therefore join with {@code join}, not with a comma.
+ * <p>A name is treated as a table name only after a keyword such as {@code from} or {@code join},
+ * because {@code message_group} is the name of both a table and a column. Statements must therefore
+ * join with {@code join}, not with a comma.
  */
 final class TableQualifier {
   /**

@@ -13,8 +13,9 @@ import org.jdbi.v3.core.argument.ArgumentFactory;
 import org.jdbi.v3.core.config.ConfigRegistry;
 
 /**
- * Binds times with an offset as timestamps. Jdbi would bind them as a type that neither MariaDB nor
- * MySQL has, and that MySQL's own driver refuses. Stateless and thread-safe.
+ * Binds {@code OffsetDateTime} and {@code ZonedDateTime} values as SQL timestamps. Jdbi would bind
+ * them as a type that neither MariaDB nor MySQL has, and that MySQL's own driver refuses. Stateless
+ * and thread-safe.
  */
 final class TimeArguments implements ArgumentFactory.Preparable {
   private static final Map<Type, Function<Object, Instant>> INSTANTS =

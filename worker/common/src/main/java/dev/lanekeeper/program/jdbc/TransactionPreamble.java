@@ -34,7 +34,7 @@ final class TransactionPreamble implements InvocationHandler {
       throws Throwable {
     switch (method.getName()) {
       case "commit", "rollback" -> {
-        if (arguments == null) { // A rollback to a savepoint keeps the transaction.
+        if (arguments == null) { // A rollback to a savepoint does not end the transaction.
           begun = false;
         }
       }

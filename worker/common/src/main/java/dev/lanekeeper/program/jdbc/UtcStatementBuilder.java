@@ -19,8 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Makes Lanekeeper's statements write and read timestamps in UTC. The columns of MariaDB and MySQL
- * have no zone, so the driver would use the zone of the JVM or of its own settings. Statements of
- * {@link ApplicationSql} keep that behaviour. Not thread-safe: each handle has its own instance.
+ * have no zone, so the driver would use the zone of the JVM or of its own settings. An
+ * application's statements ({@link ApplicationSql}) keep the driver's behaviour. Not thread-safe:
+ * each handle has its own instance.
  */
 final class UtcStatementBuilder extends DefaultStatementBuilder {
   private final Calendar utc = new GregorianCalendar(TimeZone.getTimeZone("UTC"), Locale.ROOT);

@@ -1,6 +1,6 @@
 /**
- * Runs Lanekeeper's statements on any {@link javax.sql.DataSource}. This package knows no pool,
- * driver or command line.
+ * Runs Lanekeeper's statements on any {@link javax.sql.DataSource}. This package does not depend on
+ * a specific connection pool or driver, or on the command line.
  */
 @NullMarked
 package dev.lanekeeper.program.jdbc;

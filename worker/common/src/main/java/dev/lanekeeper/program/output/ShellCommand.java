@@ -21,7 +21,8 @@ public record ShellCommand(List<String> words, List<String> operands) {
   /**
    * Creates a command without options.
    *
-   * @param command text that is not quoted, such as {@code worker.jar groups redrive}
+   * @param command the start of the command line, used verbatim, such as {@code worker.jar groups
+   *     redrive}
    */
   public static ShellCommand of(String command) {
     return new ShellCommand(List.of(command), List.of());

@@ -21,10 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a {@link Relay} per topic in background threads of an application. A relay sends the rows of
- * the outbox table to RocketMQ. Where the {@code relay} command would exit, for example because a
- * topic is missing, the relay logs the failure and starts again. Thread-safe; it can be started
- * once.
+ * Sends outbox rows to RocketMQ from background threads of an application, with one {@link Relay}
+ * per topic. After a failure that would end the standalone {@code relay} command, such as a missing
+ * topic, the failure is logged and the relay is restarted. Thread-safe; it can be started once.
  */
 public final class EmbeddedRelay implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(Relay.class);
@@ -50,7 +49,7 @@ public final class EmbeddedRelay implements AutoCloseable {
       Executors.newCachedThreadPool(task -> new Thread(task, "lanekeeper-relay"));
   private boolean running;
 
-  /** A started sender, which the relay closes, with the settings for its topic. */
+  /** A connected message sender and the settings for its topic. The relay closes the sender. */
   public record Destination(
       MessageSender sender, ClientStart start, SendPolicy policy, RelaySettings settings) {}
 
@@ -83,7 +82,9 @@ public final class EmbeddedRelay implements AutoCloseable {
     }
   }
 
-  /** Ends the pause of a topic's relay, and starts that relay if necessary. */
+  /**
+   * Wakes up a topic's relay so that it polls the outbox at once. Starts the relay if necessary.
+   */
   public synchronized void wake(String topic) {
     if (running && (topics.isEmpty() || topics.contains(topic))) {
       Semaphore wakeUp = wakeUps.computeIfAbsent(topic, this::startRelay);
@@ -93,7 +94,10 @@ public final class EmbeddedRelay implements AutoCloseable {
     }
   }
 
-  /** Finds rows that another process, or an earlier run, has left behind. */
+  /**
+   * Wakes up the relay of each topic that has unsent rows, including rows that another process or
+   * an earlier run wrote.
+   */
   private void discoverTopics() {
     database
         .reading()

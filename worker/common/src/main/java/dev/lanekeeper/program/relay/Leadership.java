@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tracks whether this relay holds the lease, and logs each change. A relay sends outbox rows to
- * RocketMQ, and the lease is a database row that lets one relay at a time do so for a topic. Not
+ * Tracks whether this outbox relay is the active one for its topic, and logs each change. Only the
+ * active relay, which holds a lease in the database, sends the topic's outbox rows. Not
  * thread-safe.
  */
 final class Leadership {
@@ -35,12 +35,12 @@ final class Leadership {
 
   /** Acquires or renews the lease, and returns whether this relay holds it. */
   boolean acquire() throws UnreachableException {
-    RelayLease.Result claim = database.execute(lease::acquire);
-    if (claim instanceof RelayLease.Held held) {
+    RelayLease.Result result = database.execute(lease::acquire);
+    if (result instanceof RelayLease.Held held) {
       becomeActive(held.epoch());
       return true;
     }
-    if (claim instanceof RelayLease.HeldByAnother) {
+    if (result instanceof RelayLease.HeldByAnother) {
       standBy();
     } else {
       // Another transaction has locked the lease row, so this relay does not read the outbox.

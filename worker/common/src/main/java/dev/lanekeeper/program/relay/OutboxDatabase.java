@@ -6,10 +6,7 @@ import java.util.function.Function;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.JdbiException;
 
-/**
- * Gives a relay access to the database that contains the outbox. A relay sends the rows of the
- * outbox table to RocketMQ.
- */
+/** Provides access to the database from which the relay reads the outbox rows that it sends. */
 @FunctionalInterface
 public interface OutboxDatabase {
   /**
@@ -32,7 +29,8 @@ public interface OutboxDatabase {
   }
 
   /**
-   * Runs an operation for a caller that retries during an outage.
+   * Runs a database operation. Reports an outage as a checked exception, so that the caller
+   * retries.
    *
    * @throws UnreachableException if the database cannot be opened
    * @throws JdbiException if a statement fails

@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The periodic tasks of an idle relay: purging old rows and counting the groups that wait for a
- * missing sequence number. A relay sends the rows of the outbox table to RocketMQ. Not thread-safe.
+ * The periodic tasks that the outbox relay runs while it has nothing to send: purging old rows, and
+ * counting the message groups that wait for a missing sequence number. Not thread-safe.
  */
 final class OutboxMaintenance {
   private static final Logger log = LoggerFactory.getLogger(Relay.class);
@@ -59,7 +59,7 @@ final class OutboxMaintenance {
     nextPurge = nanoTime.getAsLong() + pause.toNanos();
   }
 
-  /** Updates the counts for the final summary. */
+  /** Updates the counts for the summary that is printed when the relay stops. */
   void finish() {
     try {
       countWaiting();

@@ -9,9 +9,9 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.PreparedBatch;
 
 /**
- * Deletes sent rows after their retention, by the database's clock, in small batches. The last sent
- * sequence of each group is kept. The rows are selected first, because H2 2.5 deleted one row too
- * many with the limit in a subquery. Thread-safe.
+ * Deletes sent outbox rows in small batches once their retention has expired by the database's
+ * clock. Each group's last sent sequence number is kept. A separate query selects the rows, because
+ * H2 2.5 deleted one row too many when the row limit was in a subquery of the delete. Thread-safe.
  */
 final class OutboxPurge {
 

@@ -11,7 +11,7 @@ import java.util.Optional;
  *
  * @param number the position among all rows, in insertion order
  * @param sequence the position in the message group, from 1, in commit order
- * @param lastSent the group's last confirmed sequence, or 0
+ * @param lastSent the group's last sequence number that the broker has confirmed, or 0
  */
 record OutboxRow(
     long number,
@@ -29,7 +29,10 @@ record OutboxRow(
     Optional<String> traceParent,
     byte[] body) {
 
-  /** Returns the row that a message would have in an empty outbox, without its time. */
+  /**
+   * Converts a message to the first row of an empty outbox, so that it can be validated before it
+   * is inserted. The row has no event time.
+   */
   static OutboxRow firstOfGroup(OutboxMessage message) {
     return new OutboxRow(
         1,

@@ -75,9 +75,10 @@ final class OutboxRows {
   }
 
   /**
-   * Returns the next unsent rows in insertion order, and fewer if their bodies are large. To avoid
-   * reading bodies repeatedly, it omits excluded groups, groups whose next sequence is missing, and
-   * rows more than a page ahead in their group.
+   * Returns the next page of unsent rows in insertion order. The page is shorter if the bodies are
+   * large. Rows that cannot be sent yet are omitted, so that their bodies are not read repeatedly:
+   * those of excluded groups, those of groups whose next sequence number is missing, and those more
+   * than {@code page} numbers after their group's last sent row.
    *
    * @param after the row number after which to start
    * @param page the maximum number of rows

@@ -12,10 +12,11 @@ import java.util.function.LongSupplier;
 import org.jdbi.v3.core.JdbiException;
 
 /**
- * The relay loop: reads a page of the outbox, sends the rows that are next in their groups, and
- * marks those that the broker confirms. It works only while it holds the lease, a database row that
- * admits one relay per topic. After a crash, at most one page is sent again, with the same dedup
- * keys. No transaction is open while it sends or waits. Not thread-safe.
+ * Sends the rows of the outbox table to RocketMQ. The relay repeatedly reads a page of rows, sends
+ * those that are next in their groups, and marks those that the broker confirms. It sends only
+ * while it holds the topic's lease, a database row that allows one active relay per topic. After a
+ * crash, at most one page is sent again, with the same dedup keys. No transaction is open while it
+ * sends or waits. Not thread-safe.
  */
 public final class Relay {
 
@@ -147,7 +148,7 @@ public final class Relay {
           marks.mark(handle, result.confirmed());
           return true;
         });
-    record(result); // A lost lease is detected at the next renewal.
+    record(result); // If the lease was lost meanwhile, the next renewal detects it.
     Optional<Throwable> cause = transientFailure(result);
     // Renew the lease before backing off. The failed send attempts have used up part of the lease,
     // so it could otherwise expire during the backoff.
@@ -195,7 +196,8 @@ public final class Relay {
       }
     }
     if (blocked.count() > blockedBefore) {
-      idleTimer.restart(); // Other groups may have rows after the newly blocked one.
+      // Not idle yet: other groups may have unsent rows after the row that was just blocked.
+      idleTimer.restart();
     }
   }
 

@@ -1,9 +1,9 @@
 package dev.lanekeeper.program.relay;
 
 /**
- * The counters of a relay. A relay sends the rows of the outbox table to RocketMQ. Immutable.
+ * The counters of a relay, which sends outbox rows to RocketMQ. Immutable.
  *
- * @param sent the number of rows confirmed and marked
+ * @param sent the number of rows that the broker confirmed and that were marked as sent
  * @param takeovers how often this process became the active relay
  * @param blockedGroups the number of groups blocked by a row that cannot be sent
  * @param waitingGroups the number of groups whose next sequence is missing

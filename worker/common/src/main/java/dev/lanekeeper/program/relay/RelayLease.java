@@ -82,8 +82,8 @@ final class RelayLease {
   record HeldByAnother() implements Result {}
 
   /**
-   * The row names this relay but is locked, either by a relay that is taking over or by a broken
-   * connection of this one. The next attempt resolves this.
+   * This relay is the recorded holder, but the lease row is locked, either by a relay that is
+   * taking over or by a broken connection of this relay. The caller should try again.
    */
   record Locked() implements Result {}
 

@@ -28,7 +28,8 @@ public record RelaySettings(
   /**
    * Validates a user's values.
    *
-   * @param prefix the text that errors put before the setting names "batch", "poll" and "lease"
+   * @param prefix the prefix of the option names in error messages, such as "--" for {@code
+   *     --batch}
    * @param retention how long sent rows are kept; zero to keep them forever
    * @throws ProgramException if a value is out of range
    */

@@ -8,9 +8,10 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.PreparedBatch;
 
 /**
- * Marks the outbox rows that the broker has confirmed as sent, even if another relay (sending
- * process) has taken over in the meantime. Otherwise two competing relays could resend the same
- * rows forever. A group's last sent sequence never decreases (ops/adr/0006). Thread-safe.
+ * Marks outbox rows as sent after the broker has confirmed them. A relay marks the rows that it
+ * sent even if another relay has taken over the topic in the meantime. Otherwise two competing
+ * relays could resend the same rows forever. A group's last sent sequence never decreases
+ * (ops/adr/0006). Thread-safe.
  */
 final class SentMarks {
   private static final String MARK =

@@ -13,8 +13,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A CloudEvent as a RocketMQ message. Equal records give equal content, so the worker recognizes a
- * resend. Immutable; callers must not modify the body array.
+ * A CloudEvent as a RocketMQ message. The same input always produces the same content, so the
+ * worker recognizes a resent message as a duplicate. Immutable; callers must not modify the body
+ * array.
  */
 public final class EventMessage {
   private final String messageGroup;
@@ -43,7 +44,8 @@ public final class EventMessage {
   }
 
   /**
-   * Builds the message of a CloudEvent in binary mode, whose attributes become properties.
+   * Builds a message in the binary content mode of CloudEvents: the event's attributes become
+   * message properties.
    *
    * @param sequence the sequence number in the message group, from 1
    * @param tag the tag, or an empty string
@@ -97,8 +99,9 @@ public final class EventMessage {
   }
 
   /**
-   * Returns a copy that repeats the CloudEvents extension attributes with the attribute prefix. The
-   * CloudEvents SDKs read only prefixed extensions, and older workers only unprefixed ones.
+   * Returns a copy that has each CloudEvents extension attribute twice: with and without the prefix
+   * {@code CE_}. The CloudEvents SDKs read only prefixed extensions, and older workers only
+   * unprefixed ones.
    */
   public EventMessage withPrefixedExtensions() {
     Map<String, String> prefixed = new HashMap<>();
@@ -119,7 +122,7 @@ public final class EventMessage {
     return dedupKey;
   }
 
-  /** Returns the sequence number from 1, even if the message does not carry it. */
+  /** Returns the 1-based sequence number, even if it is not sent as a message property. */
   public long sequence() {
     return sequence;
   }
@@ -130,7 +133,8 @@ public final class EventMessage {
   }
 
   /**
-   * Returns the key for lookups by operators. It has no spaces, which separate keys in RocketMQ.
+   * Returns the RocketMQ message key, by which operators look the message up. It has no spaces,
+   * because RocketMQ treats them as key separators.
    */
   public String key() {
     return key;
@@ -153,7 +157,7 @@ public final class EventMessage {
    */
   public Receipt receipt(Optional<Receipt.Stored> stored) {
     String fingerprint = Fingerprint.of(MessageAttributes.JSON, body).hex();
-    long carried = properties.containsKey(MessageAttributes.SEQUENCE) ? sequence : 0;
-    return new Receipt(dedupKey, messageGroup, carried, fingerprint, stored);
+    long sentSequence = properties.containsKey(MessageAttributes.SEQUENCE) ? sequence : 0;
+    return new Receipt(dedupKey, messageGroup, sentSequence, fingerprint, stored);
   }
 }

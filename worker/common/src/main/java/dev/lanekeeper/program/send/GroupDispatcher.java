@@ -12,10 +12,10 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 
 /**
- * Sends many groups concurrently from the calling thread, with one message in flight per group
- * (worker/design.md, G2). An unconfirmed message is retried unchanged while its group waits. After
- * a permanent failure or a stop request, only the messages in flight are completed. Single-use and
- * not thread-safe.
+ * Sends the messages of many groups concurrently from the calling thread. Each group has at most
+ * one message in flight, which preserves its order (guarantee G2 in worker/design.md). An
+ * unconfirmed message is retried unchanged while its group waits. After a permanent failure or a
+ * stop request, only the messages in flight are completed. Single-use and not thread-safe.
  */
 public final class GroupDispatcher<T extends Dispatchable> {
   private static final long LOOK_AHEAD_BYTES = 32L * 1024 * 1024;
@@ -142,8 +142,8 @@ public final class GroupDispatcher<T extends Dispatchable> {
     try {
       onConfirmed.accept(pending, stored);
     } catch (RuntimeException failure) {
-      // The callback could not record this confirmation. Stop sending, because it would fail for
-      // later confirmations too.
+      // The onConfirmed callback could not record this confirmation. Stop sending, because the
+      // callback would fail for later confirmations too.
       stopped = true;
       throw failure;
     }

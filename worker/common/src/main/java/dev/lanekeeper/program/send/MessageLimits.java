@@ -26,7 +26,8 @@ public final class MessageLimits {
   private MessageLimits() {}
 
   /**
-   * Returns the first violated limit with its correction, or empty if the message is valid.
+   * Describes the first violated limit and how to fix the message. Returns empty if the message is
+   * valid.
    *
    * @param maxBodyBytes the maximum body size
    */

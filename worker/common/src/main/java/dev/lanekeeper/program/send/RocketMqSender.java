@@ -47,7 +47,8 @@ public final class RocketMqSender implements MessageSender {
                     .newProducerBuilder()
                     .setClientConfiguration(configuration)
                     .setTopics(start.topic())
-                    // A late retry by the client could overtake the next message.
+                    // Disable the client's own retries. A late retry could arrive after the next
+                    // message and break the order.
                     .setMaxAttempts(1)
                     .build());
     return new RocketMqSender(client, producer, start.topic(), spans);

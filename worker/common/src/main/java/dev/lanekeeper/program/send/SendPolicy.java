@@ -23,7 +23,7 @@ public record SendPolicy(
     Duration firstDelay,
     Duration maxDelay) {
 
-  /** The number of messages to read ahead in search of groups with nothing in flight. */
+  /** The number of messages to buffer, in order to find groups that have no message in flight. */
   private static final int LOOK_AHEAD = 10_000;
 
   /**

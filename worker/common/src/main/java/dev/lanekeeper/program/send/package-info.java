@@ -1,4 +1,4 @@
-/** Sends messages to a FIFO topic, with one unconfirmed message per group. */
+/** Sends messages to a FIFO topic, with at most one unconfirmed message per group. */
 @NullMarked
 package dev.lanekeeper.program.send;
 

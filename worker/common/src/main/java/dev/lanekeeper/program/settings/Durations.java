@@ -39,7 +39,7 @@ public final class Durations {
         return duration;
       }
     } catch (DateTimeParseException | ArithmeticException notADuration) {
-      // Reported below, with valid examples.
+      // Fall through to the exception below, which shows valid examples.
     }
     throw new IllegalArgumentException(
         "'" + text + "' is not a duration; write 500ms, 5s, 2m, 1h, 7d or PT1M30S");

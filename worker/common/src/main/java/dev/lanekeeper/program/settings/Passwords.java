@@ -4,8 +4,8 @@ import java.util.regex.Pattern;
 
 /**
  * Masks credentials in URLs before they are printed, such as {@code //user:password@host}, {@code
- * ?password=}, {@code ;PASSWORD=} and {@code ?token=}. Masks the whole rest of the line after such
- * a parameter, because drivers disagree on where a value ends. Stateless.
+ * ?password=}, {@code ;PASSWORD=} and {@code ?token=}. Masks the rest of the line after such a
+ * parameter, because drivers disagree on where a value ends. Stateless.
  */
 public final class Passwords {
   private static final Pattern USER_INFO = Pattern.compile("(//[^/?\\s:@]*):[^\\s?]*@");

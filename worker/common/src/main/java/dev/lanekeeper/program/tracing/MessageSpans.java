@@ -19,7 +19,10 @@ import java.util.Map;
  * metric labels. Immutable and thread-safe.
  */
 public final class MessageSpans {
-  /** Disables tracing. Callers avoid all overhead by checking {@link #isEnabled} first. */
+  /**
+   * The instance to use if tracing is disabled. Callers avoid all overhead by checking {@link
+   * #isEnabled} first.
+   */
   public static final MessageSpans OFF = new MessageSpans(OpenTelemetry.noop(), false);
 
   private static final AttributeKey<String> SYSTEM = stringKey("messaging.system");
@@ -59,12 +62,15 @@ public final class MessageSpans {
     return enabled;
   }
 
-  /** Begins a span now. */
+  /** Starts a span now. */
   public Span begin(Operation operation, Context parent, TracedMessage message) {
     return builder(operation, parent, message).startSpan();
   }
 
-  /** Starts a span at an earlier time, for work that began before the message was known. */
+  /**
+   * Starts a span with a start time in the past, for work such as a receive call, which begins
+   * before the message is known.
+   */
   public Span beginAt(Instant begin, Operation operation, Context parent, TracedMessage message) {
     return builder(operation, parent, message).setStartTimestamp(begin).startSpan();
   }

@@ -21,14 +21,17 @@ public final class SendSpan {
 
   /** Starts the span. */
   public static SendSpan begin(MessageSpans spans, TracedMessage message) {
-    Context own = TraceContext.of(message.properties());
-    Span span = spans.begin(Operation.SEND, own, message);
-    boolean hasOwn = Span.fromContext(own).getSpanContext().isValid();
+    Context existingContext = TraceContext.of(message.properties());
+    Span span = spans.begin(Operation.SEND, existingContext, message);
+    boolean hasContext = Span.fromContext(existingContext).getSpanContext().isValid();
     return new SendSpan(
-        span, hasOwn ? Map.of() : TraceContext.properties(Context.root().with(span)));
+        span, hasContext ? Map.of() : TraceContext.properties(Context.root().with(span)));
   }
 
-  /** Returns the trace properties to add to the message. They do not affect its identity. */
+  /**
+   * Returns the trace properties to add to the message. They do not affect the detection of
+   * duplicates.
+   */
   public Map<String, String> properties() {
     return properties;
   }

@@ -10,8 +10,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The context of a trace as properties of a message: {@code traceparent} and {@code tracestate}, as
- * the distributed tracing extension of CloudEvents and W3C Trace Context name them. Stateless.
+ * Reads and writes a trace context as the message properties {@code traceparent} and {@code
+ * tracestate}. W3C Trace Context and the distributed tracing extension of CloudEvents define these
+ * names. Stateless.
  */
 public final class TraceContext {
   /** The prefix that some producers put before CloudEvents extensions. */

@@ -82,8 +82,8 @@ public final class BrokerOptions implements BrokerConnection {
   }
 
   /**
-   * Returns the endpoints and the namespace, which together identify the RocketMQ service. Hosted
-   * instances can share their endpoints.
+   * Returns the endpoints and the namespace, which together identify the RocketMQ service. The
+   * endpoints alone do not, because instances of a hosted service can share them.
    */
   public String destination() {
     return endpoints + namespace().map(name -> "/" + name).orElse("");
@@ -148,8 +148,8 @@ public final class BrokerOptions implements BrokerConnection {
   }
 
   /**
-   * Combines the addresses of NameServers with the credentials that the variables define for the
-   * proxy.
+   * Combines the addresses of NameServers with the credentials from the environment, which are also
+   * used for the proxy.
    *
    * @throws ProgramException if the credentials are incomplete or unreadable
    */

@@ -11,7 +11,7 @@ public final class EndpointsConverter implements ITypeConverter<Endpoints> {
     return convert(text, Endpoints::parse);
   }
 
-  /** Also accepts several host names, as for NameServers. */
+  /** A converter for NameServer addresses, which may contain more than one host name. */
   public static final class Hosts implements ITypeConverter<Endpoints> {
     @Override
     public Endpoints convert(String text) {

@@ -31,7 +31,10 @@ final class CheckSettings implements Callable<Integer>, ValidatingCommand {
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private CommonOptions common = new CommonOptions();
 
-  /** Creates the command. Picocli fills {@code owner} with the settings before it runs. */
+  /**
+   * Creates the command. The {@code owner} is the command whose settings are validated; picocli
+   * sets its option fields during parsing.
+   */
   CheckSettings(ValidatingCommand owner) {
     this.owner = owner;
   }

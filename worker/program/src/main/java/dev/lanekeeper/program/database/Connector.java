@@ -11,8 +11,8 @@ import org.jdbi.v3.core.ConnectionFactory;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * Connects to one kind of database. The default methods suit a server that several processes share.
- * Implementations are stateless and thread-safe.
+ * Connects to one kind of database. The default methods implement the behaviour for a database
+ * server, and the embedded H2 overrides them. Implementations are stateless and thread-safe.
  */
 interface Connector {
 

@@ -45,8 +45,8 @@ public final class Database extends SqlDatabase implements AutoCloseable {
   }
 
   /**
-   * Opens an existing database that another process may be using. An embedded database is reached
-   * through its worker's server, if a worker is running.
+   * Opens an existing database that another process may be using. If a running worker has an
+   * embedded database open, this method connects through that worker's {@link EmbeddedServer}.
    *
    * @throws ProgramException if the database does not exist or cannot be reached
    */
@@ -140,7 +140,8 @@ public final class Database extends SqlDatabase implements AutoCloseable {
    * Starts serving an embedded database to other local processes; returns empty for other
    * databases.
    *
-   * @throws ProgramException if the port or the access file cannot be opened
+   * @throws ProgramException if the port cannot be opened, or the file with the port and access
+   *     token cannot be written
    */
   public Optional<EmbeddedServer> startServer() {
     return transactions
@@ -149,12 +150,15 @@ public final class Database extends SqlDatabase implements AutoCloseable {
         .flatMap(serial -> EmbeddedServer.start(pool, serial));
   }
 
-  /** Returns the pool, for metrics. Behind a pooler, its connections lack the session settings. */
+  /**
+   * Returns the pool, for metrics. Connections taken directly from it lack the session settings if
+   * a pooler such as PgBouncer is in use.
+   */
   public HikariDataSource dataSource() {
     return pool;
   }
 
-  /** Opens a connection to a server that does not count against the pool's size. */
+  /** Opens a connection to the database server outside the pool. */
   @Override
   public Connection unpooledConnection() throws SQLException {
     return pool.getDataSource().getConnection();

@@ -16,7 +16,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** How to reach the database; a picocli mixin. Not modified after parsing. */
+/** The picocli mixin for the connection to the database. Not modified after parsing. */
 @InSection(Section.DATABASE)
 public final class DatabaseOptions {
   @Option(
@@ -89,8 +89,8 @@ public final class DatabaseOptions {
    * Returns the settings, with the password from the environment.
    *
    * @param poolSize the maximum number of connections
-   * @throws ProgramException if the schema is invalid or a timeout is out of range; zero would
-   *     disable the timeout
+   * @throws ProgramException if the schema is invalid or a timeout is out of range. Zero is
+   *     rejected, because it would disable the timeout
    */
   public DatabaseSettings settings(int poolSize, Map<String, String> environment) {
     new Problems()
@@ -131,8 +131,8 @@ public final class DatabaseOptions {
   }
 
   /**
-   * Returns the flags that name the same database on another command line, quoted for a shell,
-   * without a password in the URL.
+   * Returns the options that select the same database in a suggested command line. Values are
+   * quoted for a shell, and a password in the URL is masked.
    */
   public String flags() {
     return "--db "

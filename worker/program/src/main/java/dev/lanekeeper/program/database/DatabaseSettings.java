@@ -11,8 +11,8 @@ import java.util.function.Supplier;
 /**
  * The connection settings of a database. Immutable.
  *
- * @param url a JDBC URL; credentials belong in the other components, and are masked if the URL has
- *     any
+ * @param url a JDBC URL; it should not contain credentials, and a password in it is masked when
+ *     printed
  * @param schema the schema of Lanekeeper's tables; empty for the first in the user's search path
  * @param user the database user, if one is needed
  * @param password supplies the password for each new connection; never printed
@@ -35,7 +35,10 @@ public record DatabaseSettings(
     SessionTimeZone timeZone,
     SessionSharing sharing) {
 
-  /** Creates settings with the default time zone, and with detection of poolers. */
+  /**
+   * Creates settings with the default time zone, and with automatic detection of poolers such as
+   * PgBouncer.
+   */
   public DatabaseSettings(
       String url,
       Optional<SchemaName> schema,
@@ -78,7 +81,7 @@ public record DatabaseSettings(
         idleInTransactionTimeout);
   }
 
-  /** Returns the settings that do not concern connecting. */
+  /** Returns the session settings: schema, time zone and timeouts. */
   public SessionSettings session() {
     return new SessionSettings(
         schema, timeZone, lockTimeout, statementTimeout, idleInTransactionTimeout);

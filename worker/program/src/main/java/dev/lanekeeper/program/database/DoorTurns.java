@@ -10,9 +10,9 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * SQL functions with which other processes acquire and release the transaction lock of an embedded
- * database. H2 stores their SQL names and the names of this class and its methods in the database,
- * so none of these may change. The lock lets only one transaction run at a time. Thread-safe;
- * public only for H2.
+ * database. The lock lets only one transaction run at a time. Do not rename the SQL functions, this
+ * class or its public methods, because H2 stores these names in the database. Thread-safe; public
+ * only so that H2 can call it.
  */
 public final class DoorTurns {
   private static final Map<String, SerialConnections> BY_TOKEN = new ConcurrentHashMap<>();
@@ -57,9 +57,9 @@ public final class DoorTurns {
 
   private static int session(Connection caller) throws SQLException {
     try (Statement statement = caller.createStatement();
-        ResultSet answer = statement.executeQuery("select session_id()")) {
-      answer.next();
-      return answer.getInt(1);
+        ResultSet result = statement.executeQuery("select session_id()")) {
+      result.next();
+      return result.getInt(1);
     }
   }
 }

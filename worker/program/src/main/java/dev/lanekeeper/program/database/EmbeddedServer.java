@@ -27,8 +27,8 @@ import org.h2.tools.Server;
 
 /**
  * Gives operator commands access to an embedded H2 database while its worker runs. The worker
- * serves it on a free loopback port, protected by a random token. Port and token are in an access
- * file next to the database, which only its owner can read (ops/adr/0005).
+ * serves it on a free loopback port, protected by a random token. The port and the token are
+ * written to an access file next to the database. Only the file's owner can read it (ops/adr/0005).
  */
 public final class EmbeddedServer implements AutoCloseable {
   private static final int TOKEN_BYTES = 32;

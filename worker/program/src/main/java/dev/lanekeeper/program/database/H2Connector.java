@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The embedded H2: one process has the file open and serves it to others, and one transaction runs
- * at a time (ops/adr/0005 and ops/adr/0008).
+ * Connects to the embedded H2 database. One process has the file open and serves it to others, and
+ * one transaction runs at a time (ops/adr/0005 and ops/adr/0008).
  */
 final class H2Connector implements Connector {
   private static final Logger log = LoggerFactory.getLogger(H2Connector.class);
@@ -30,8 +30,8 @@ final class H2Connector implements Connector {
 
   @Override
   public void check(DatabaseSettings settings) {
-    // H2 would serve the database on every interface; it reads this property once, when its
-    // classes load.
+    // Bind H2's server to loopback instead of all network interfaces. Set the property before the
+    // first connection, because H2 reads it only when its classes load.
     System.setProperty("h2.bindAddress", "127.0.0.1");
     if (H2Url.isServerUrl(settings.url()) && EmbeddedServer.token(settings.url()).isEmpty()) {
       throw new ProgramException(
@@ -108,9 +108,10 @@ final class H2Connector implements Connector {
   }
 
   /**
-   * Shuts H2 down, because it would wait for a handler's connection both on close and on exit. As
-   * after a kill, committed data is already in the file. Bypasses the transaction lock, which the
-   * handler holds.
+   * Shuts H2 down immediately. Otherwise H2 would wait for a running handler's connection, both
+   * when the pool closes and when the JVM exits. No committed data is lost, because it is already
+   * in the file. This method does not take the lock that serializes transactions, because the
+   * handler holds it.
    */
   @Override
   public void abortTransactions(HikariDataSource pool) {

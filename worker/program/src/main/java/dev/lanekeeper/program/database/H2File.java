@@ -15,8 +15,8 @@ import org.jdbi.v3.core.Jdbi;
 
 /**
  * Detects truncated H2 files. H2 opens such a file as a new database or at an earlier commit, and
- * an inbox that has lost rows applies messages again. H2 2.3 opens files of 0 and 8192 bytes as
- * empty.
+ * the worker would then apply the messages of the lost inbox rows again. H2 2.3 opens files of 0
+ * and 8192 bytes as empty.
  *
  * <p>A file that was not closed cleanly does not record its length. It is rejected if no table is
  * left, but the loss of only some commits cannot be detected.

@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Parses H2 URLs, and adds the settings that Lanekeeper's guarantees depend on.
  *
- * <p>{@code WRITE_DELAY=0}: by default H2 writes commits up to half a second late, so that a killed
- * process forgets what it acknowledged (worker/design.md, G3). {@code MODE=PostgreSQL}: H2 then
- * accepts PostgreSQL's {@code on conflict} clause. {@code DB_CLOSE_ON_EXIT=FALSE}: the program
- * closes the database itself, after its last transaction
+ * <p>{@code WRITE_DELAY=0}: by default H2 writes commits up to half a second late, so a killed
+ * process could lose messages that it has already acknowledged (guarantee G3 in worker/design.md).
+ * {@code MODE=PostgreSQL}: H2 then accepts PostgreSQL's {@code on conflict} clause. {@code
+ * DB_CLOSE_ON_EXIT=FALSE}: the program closes the database itself, after its last transaction
  * (https://h2database.com/html/features.html).
  */
 final class H2Url {

@@ -61,9 +61,9 @@ final class MachineTimeZone {
               name);
         }
         return connection;
-      } catch (SQLException alsoRefused) {
-        last = alsoRefused;
-        if (!isUnknownTimeZone(alsoRefused)) {
+      } catch (SQLException retryFailure) {
+        last = retryFailure;
+        if (!isUnknownTimeZone(retryFailure)) {
           break;
         }
       }
@@ -73,7 +73,8 @@ final class MachineTimeZone {
   }
 
   /**
-   * Returns the names to try. The current name is first, as another thread may just have set it.
+   * Returns the time zone names to try. The JVM's current default is first, because another thread
+   * may just have changed it to a name that works.
    */
   private static List<String> names(TimeZone zone) {
     ZoneRules rules = zone.toZoneId().getRules();

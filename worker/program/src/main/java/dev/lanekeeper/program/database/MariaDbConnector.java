@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jdbi.v3.core.Jdbi;
 
-/** Connects to MariaDB and MySQL; {@link MariaDbDataSource} makes their connections. */
+/** Connects to MariaDB and MySQL; {@link MariaDbDataSource} creates the connections. */
 final class MariaDbConnector implements Connector {
 
   private static final Pattern USE_AFFECTED_ROWS =
@@ -58,7 +58,7 @@ final class MariaDbConnector implements Connector {
                     || failure.getErrorCode() == READ_ONLY_MODE));
   }
 
-  /** Rejects old servers, which would fail at the first {@code skip locked}. */
+  /** Rejects old servers, which do not support {@code skip locked}. */
   @Override
   public void requireUsable(DatabaseSettings settings, Jdbi jdbi) {
     String version =

@@ -10,8 +10,8 @@ import java.util.Properties;
 /**
  * Creates connections to MariaDB and MySQL. Thread-safe.
  *
- * <p>MariaDB's driver also connects to MySQL. A {@code jdbc:mysql:} URL takes MySQL's own driver if
- * that is on the class path; both have the same properties.
+ * <p>MariaDB's driver also connects to MySQL. A {@code jdbc:mysql:} URL uses MySQL's own driver if
+ * that is on the class path. Both drivers accept the same properties.
  */
 final class MariaDbDataSource extends SettingsDataSource {
   private static final String MYSQL = "jdbc:mysql:";
@@ -41,7 +41,8 @@ final class MariaDbDataSource extends SettingsDataSource {
     properties.setProperty("connectTimeout", millis);
     properties.setProperty("socketTimeout", millis);
     properties.setProperty("tcpKeepAlive", "true");
-    // An update counts the rows that it found, changed or not, as on every other database.
+    // Make updates report the number of matched rows instead of changed rows, as the other
+    // databases do.
     properties.setProperty("useAffectedRows", "false");
     properties.setProperty("useServerPrepStmts", "true");
     properties.setProperty("cachePrepStmts", "true");

@@ -11,8 +11,8 @@ import javax.net.SocketFactory;
 
 /**
  * Gives each server of a URL such as {@code jdbc:postgresql://a,b/orders} its own connect timeout.
- * The driver shares one timeout, which leaves no time for {@code b} if {@code a} drops packets.
- * Stateless; public only for the driver.
+ * The driver uses one timeout for all servers, which leaves no time for {@code b} if {@code a}
+ * drops packets. Stateless; public only so that the driver can instantiate it.
  */
 public final class MultiHostSocketFactory extends SocketFactory {
   private static final Pattern MULTI_HOST_URL = Pattern.compile("^jdbc:postgresql://[^/?]*,");
@@ -43,7 +43,8 @@ public final class MultiHostSocketFactory extends SocketFactory {
         try {
           super.connect(server, CONNECT_TIMEOUT_MILLIS);
         } catch (SocketTimeoutException timeout) {
-          // After a SocketTimeoutException, the driver would retry the same server without TLS.
+          // Wrap the exception. After a SocketTimeoutException, the driver would retry the same
+          // server without TLS.
           throw new IOException(server + " does not answer", timeout);
         }
       }

@@ -8,13 +8,16 @@ import java.sql.SQLException;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Connects to PostgreSQL; {@link PostgresDataSource} makes its connections. */
+/** Connects to PostgreSQL; {@link PostgresDataSource} creates the connections. */
 final class PostgresConnector implements Connector {
   private static final Pattern USER_BEFORE_HOST = Pattern.compile("^jdbc:postgresql://[^?]*@");
   private static final String READ_ONLY_SQL_TRANSACTION = "25006";
   private static final String INVALID_CATALOG_NAME = "3D000";
 
-  /** Rejects credentials before the host, which the driver would print as part of the host name. */
+  /**
+   * Rejects a URL of the form {@code //user:password@host}, because the driver would print the
+   * credentials as part of the host name.
+   */
   @Override
   public void check(DatabaseSettings settings) {
     if (USER_BEFORE_HOST.matcher(settings.url()).find()) {
@@ -32,8 +35,8 @@ final class PostgresConnector implements Connector {
     // The URL is only informational, because the data source creates the connections.
     pool.setJdbcUrl(settings.url());
     pool.setDataSource(new PostgresDataSource(settings));
-    // Evict a connection after a read-only error. A server that became a standby keeps its
-    // connections, while the address may already lead to the new primary.
+    // Evict a connection after a read-only error. A primary that is demoted to a standby keeps its
+    // connections open, while a new connection may reach the new primary.
     pool.setExceptionOverride(
         new ConnectionEviction(failure -> READ_ONLY_SQL_TRANSACTION.equals(failure.getSQLState())));
   }

@@ -9,7 +9,7 @@ import org.jdbi.v3.core.ConnectionFactory;
 
 /**
  * Provides connections to an embedded database that another process serves. Each connection holds
- * that process's transaction lock until it is closed. The lock lets only one transaction run at a
+ * that process's transaction lock until it is closed. That lock lets only one transaction run at a
  * time. Thread-safe.
  */
 final class RemoteTransactionLock implements ConnectionFactory {
@@ -46,8 +46,8 @@ final class RemoteTransactionLock implements ConnectionFactory {
   private boolean call(Connection connection, String function) throws SQLException {
     try (PreparedStatement statement = connection.prepareStatement(function)) {
       statement.setString(1, token);
-      try (ResultSet answer = statement.executeQuery()) {
-        return answer.next() && answer.getBoolean(1);
+      try (ResultSet result = statement.executeQuery()) {
+        return result.next() && result.getBoolean(1);
       }
     }
   }

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Hands out one connection at a time, so that no transaction of an embedded H2 writes while another
- * commits. H2 stores a commit by reading the roots of its maps one by one, regardless of concurrent
- * writes, so a kill can leave partial transactions in the file
+ * commits. On commit, H2 saves its tables and indexes one by one without blocking concurrent
+ * writes, so killing the process could otherwise leave partial transactions in the file
  * (https://github.com/h2database/h2database/issues/2080, comment of 2019-08-21; ops/adr/0008).
  * Other processes use the same lock as local threads. Thread-safe.
  */
@@ -48,7 +48,8 @@ final class SerialConnections implements ConnectionFactory {
   /**
    * Creates the factory.
    *
-   * @param pool a pool of at least two connections, one of which monitors other processes
+   * @param pool a pool of at least two connections, one of which is needed to check whether another
+   *     process that holds the lock is still alive
    * @param timeout how long to wait for the lock
    * @param idleTimeout how long another process may hold the lock without a statement before its
    *     session is ended
@@ -66,8 +67,8 @@ final class SerialConnections implements ConnectionFactory {
   /**
    * {@inheritDoc}
    *
-   * @throws SQLTransientConnectionException if waiting for the lock times out; it has no cause,
-   *     like that of an exhausted pool
+   * @throws SQLTransientConnectionException if waiting for the lock times out; the exception has no
+   *     cause, so that callers treat it like an exhausted pool
    */
   @Override
   public Connection openConnection() throws SQLException {
@@ -107,7 +108,7 @@ final class SerialConnections implements ConnectionFactory {
     return locked;
   }
 
-  /** Releases the lock of a session of another process, unless that has been done already. */
+  /** Releases the lock if the given session of another process still holds it. */
   void unlockFor(int session) {
     RemoteHolder current = remote.get();
     if (current != null && current.session() == session) {
@@ -149,7 +150,8 @@ final class SerialConnections implements ConnectionFactory {
           && queryBoolean(connection, idleQuery, current.session())) {
         queryBoolean(connection, "select abort_session(?)", current.session());
       }
-      // H2 removes a session from information_schema.sessions only after rolling it back.
+      // It is safe to release the lock once the session is gone: H2 removes a session from
+      // information_schema.sessions only after rolling back its transaction.
       String existsQuery = "select true from information_schema.sessions where session_id = ?";
       if (!queryBoolean(connection, existsQuery, current.session())) {
         release(current);

@@ -18,7 +18,10 @@ import javax.sql.DataSource;
  * Implementations are thread-safe.
  */
 abstract class SettingsDataSource implements DataSource {
-  /** Limits both connecting and logging in, because a server that drops packets never responds. */
+  /**
+   * The timeout for connecting and logging in. It is needed because a server that drops packets
+   * never responds.
+   */
   static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(5);
 
   final DatabaseSettings settings;
@@ -43,10 +46,16 @@ abstract class SettingsDataSource implements DataSource {
     return false;
   }
 
-  /** Keeps the driver from storing anything in the session. */
+  /**
+   * Keeps the driver from storing state, such as prepared statements, in a session that other
+   * clients use too.
+   */
   void prepareForSharing(Connection connection) throws SQLException {}
 
-  /** Returns whether the session of any connection so far may be shared. */
+  /**
+   * Returns whether sessions may be shared with other clients, either as configured or because a
+   * pooler has been detected.
+   */
   final boolean sharesSessions() {
     return shared;
   }
@@ -57,7 +66,7 @@ abstract class SettingsDataSource implements DataSource {
     try {
       connection.setNetworkTimeout(
           Runnable::run, (int) settings.session().socketTimeout().toMillis());
-      // Each connection is checked, because a failover can put a pooler behind the address.
+      // Check each new connection, because after a failover the same address can lead to a pooler.
       if (!shared && settings.sharing() == SessionSharing.AUTO && detectPooler(connection)) {
         shared = true;
       }
@@ -94,7 +103,8 @@ abstract class SettingsDataSource implements DataSource {
 
   @Override
   public void setLoginTimeout(int seconds) {
-    // The pool's login timeout is ignored, because it would be shared by all servers of the URL.
+    // The pool's login timeout is ignored, because it would limit the total time for all servers of
+    // a multi-host URL.
   }
 
   @Override

@@ -1,4 +1,7 @@
-/** How the programs connect: options, drivers, their own pool, and the embedded H2. */
+/**
+ * Database connections of the command-line programs: options, drivers, the connection pool and the
+ * embedded H2.
+ */
 @NullMarked
 package dev.lanekeeper.program.database;
 

@@ -3,7 +3,10 @@ package dev.lanekeeper.program.help;
 import picocli.AutoComplete.GenerateCompletion;
 import picocli.CommandLine;
 
-/** Picocli's command {@code generate-completion}, with a help text like that of the others. */
+/**
+ * Picocli's command {@code generate-completion}, with a help text in the style of Lanekeeper's own
+ * commands.
+ */
 public final class Completion {
   private Completion() {}
 

@@ -9,8 +9,8 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
 /**
- * The help text of a command, wrapped between words only. Picocli also breaks lines inside flags,
- * URLs and addresses, which then cannot be copied. Stateless.
+ * The help text of a command, wrapped between words only. Picocli's own wrapping also breaks lines
+ * inside option names, URLs and addresses, which then cannot be copied. Stateless.
  */
 public final class HelpText {
   private static final int MAX_WIDTH = 120;
@@ -18,7 +18,8 @@ public final class HelpText {
   private static final Pattern COLOR = Pattern.compile("\u001b\\[[0-9;]*m");
 
   /**
-   * Matches the text before a line's last column: an option, or anything followed by two spaces.
+   * Matches the text before the last column of a help line: an option name, or any text followed by
+   * two spaces. Wrapped lines are indented to that column.
    */
   private static final Pattern BEFORE_LAST_COLUMN =
       Pattern.compile("^ {2}(?:-\\w, | {4})--\\S+ +|^(?:.*\\S)?\\s{2,}(?=\\S)");

@@ -21,8 +21,8 @@ public enum Section {
   /** Rarely needed options on any subject. */
   RARE("Rarely needed"),
   /**
-   * Options that all commands have, such as {@code --help}. The reference page omits them from its
-   * tables of settings.
+   * Options that all commands have, such as {@code --help}. The manual's reference page omits them
+   * from its tables of settings.
    */
   GENERAL("General");
 

@@ -1,4 +1,4 @@
-/** How help texts are laid out. */
+/** The layout of help texts. */
 @NullMarked
 package dev.lanekeeper.program.help;
 

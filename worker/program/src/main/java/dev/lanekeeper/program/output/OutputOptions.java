@@ -4,7 +4,7 @@ import dev.lanekeeper.program.help.InSection;
 import dev.lanekeeper.program.help.Section;
 import picocli.CommandLine.Option;
 
-/** How data is written; a picocli mixin. Not modified after parsing. */
+/** The picocli mixin for the output format. Not modified after parsing. */
 @InSection(Section.GENERAL)
 public final class OutputOptions {
   @Option(

@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 
 /**
  * Parses amounts. The ledger's column holds at most 29 digits before the decimal point and 9 after
- * it. Amounts are never guessed or rounded, so an exponent is accepted only if all decimals of the
- * currency are present.
+ * it. Amounts are never guessed or rounded, so scientific notation is accepted only if it includes
+ * every decimal place of the currency.
  */
 final class Amount {
   private static final int MAX_INTEGER_DIGITS = 29;
@@ -46,13 +46,13 @@ final class Amount {
    * Parses an amount that has surrounding white space or an exponent.
    *
    * @param decimals the currency's number of decimals; empty if unknown
-   * @param fitting supplies the number formats that fit all amounts of the file
+   * @param matchingFormats supplies the number formats that fit all amounts of the file
    */
   static BigDecimal parseLenient(
       String original,
       NumberFormat format,
       OptionalInt decimals,
-      Supplier<List<NumberFormat>> fitting)
+      Supplier<List<NumberFormat>> matchingFormats)
       throws FieldException {
     String text = WhiteSpace.strip(ExcelText.unwrap(original));
     checkLength(text);
@@ -64,7 +64,7 @@ final class Amount {
     Optional<String> digits =
         exponent.matches() ? format.toPlain(exponent.group("digits")) : Optional.empty();
     if (digits.isEmpty()) {
-      throw problem(original, advice(text, format, fitting.get()));
+      throw problem(original, advice(text, format, matchingFormats.get()));
     }
     BigDecimal value = new BigDecimal(digits.get() + "E" + exponent.group("exponent"));
     if (Math.abs((long) value.scale()) > MAX_INTEGER_DIGITS) {
@@ -114,16 +114,19 @@ final class Amount {
     return length;
   }
 
-  private static String advice(String text, NumberFormat format, List<NumberFormat> fitting) {
-    if (!fitting.isEmpty()) {
+  private static String advice(
+      String text, NumberFormat format, List<NumberFormat> matchingFormats) {
+    if (!matchingFormats.isEmpty()) {
       String options =
-          fitting.stream().map(NumberFormat::toString).collect(Collectors.joining(" or "));
-      return (COMMA.matcher(text).matches() && fitting.equals(List.of(NumberFormat.COMMA))
+          matchingFormats.stream().map(NumberFormat::toString).collect(Collectors.joining(" or "));
+      return (COMMA.matcher(text).matches() && matchingFormats.equals(List.of(NumberFormat.COMMA))
               ? "decimal comma"
               : "not spelled as --number-format " + format + " has it")
           + "; use --number-format "
           + options
-          + (fitting.size() > 1 ? ", whichever is meant" : ", which fits all amounts of the file");
+          + (matchingFormats.size() > 1
+              ? ", whichever is meant"
+              : ", which fits all amounts of the file");
     }
     if (format != NumberFormat.DOT) {
       return String.format(

@@ -7,9 +7,11 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
 
-/** Validates ISO 4217 currency codes and the decimals of their amounts. */
+/** Validates ISO 4217 currency codes and the number of decimal places in amounts. */
 final class CurrencyCode {
-  /** The decimals by currency code, cached because every record needs them. */
+  /**
+   * The number of decimal places by currency code, cached because it is needed for every record.
+   */
   private static final Map<String, Integer> DECIMALS =
       Currency.getAvailableCurrencies().stream()
           .collect(
@@ -40,7 +42,7 @@ final class CurrencyCode {
   static Money money(BigDecimal amount, String code) throws FieldException {
     Money money = new Money(amount, code);
     int decimals = DECIMALS.getOrDefault(code, -1);
-    // Currencies without a minor unit, such as gold, have -1 decimals.
+    // The JDK reports -1 decimals for currencies without a minor unit, such as gold.
     if (decimals >= 0 && money.amount().scale() > decimals) {
       throw new FieldException(
           String.format(

@@ -1,6 +1,9 @@
 package dev.lanekeeper.program.record;
 
-/** Recognizes plain numbers without regular expressions, because it runs for every record. */
+/**
+ * Recognizes plain numbers without regular expressions, for speed: these checks run for every
+ * record.
+ */
 final class Digits {
   private Digits() {}
 

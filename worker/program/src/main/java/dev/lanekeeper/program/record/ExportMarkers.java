@@ -1,11 +1,12 @@
 package dev.lanekeeper.program.record;
 
 /**
- * Handles the markers that exports write into CSV values: a leading backtick, which makes a
+ * Handles the markers that export tools write into CSV values: a leading backtick, which makes a
  * spreadsheet keep a value as text, and a database's {@code NULL} or {@code \N}.
  *
- * <p>A marker stays by default if the record is valid with it. The record may have been sent in
- * that form, and the worker would apply it again under a cleaned id. Not thread-safe.
+ * <p>By default, a marker is kept if the record is valid with it. The record may already have been
+ * sent with the marker. Removing the marker from an id would change the dedup key, and the worker
+ * would apply the record again. Not thread-safe.
  */
 public final class ExportMarkers {
   private final ValueRules rules;
@@ -53,7 +54,10 @@ public final class ExportMarkers {
     return true;
   }
 
-  /** Warns if a value is sent with a marker and no option has decided that. */
+  /**
+   * Warns if a value still has a marker, and the user has not chosen whether to keep or remove such
+   * markers.
+   */
   public void warnIfKept(Position position, String field, String text) {
     if (hasBacktick(text) && rules.backticks().isEmpty()) {
       notes.addSpelling(

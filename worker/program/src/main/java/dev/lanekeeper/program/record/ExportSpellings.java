@@ -5,8 +5,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Rewrites the values of a ledger record from the notations of databases, data frames and payment
- * providers to the documented ones. Not thread-safe.
+ * Converts the values of a ledger record to the documented notation. Exports of databases, data
+ * frames and payment providers use other notations, such as {@code 1.0} for a sequence number or
+ * {@code t} for true. Not thread-safe.
  */
 final class ExportSpellings {
   /** The fields in which a null marker, such as {@code NULL}, cannot be data. */
@@ -31,8 +32,9 @@ final class ExportSpellings {
           String text = value.text();
           if (value.kind() == RawValue.Kind.UNTYPED) {
             text = markers.removeBacktick(position, text, backticks);
-            // The default for null markers depends on the record's other values. It does not apply
-            // to the order id, which must be read identically in all records of an order.
+            // By default, whether NULL means "missing" depends on the record's other values. The
+            // order id is exempt from this rule, because it must be read identically in all records
+            // of an order.
             if (text.isEmpty()
                 || markers.isMissing(
                     position, text, field == Field.ORDER_ID ? Cleanup.KEEP : nulls)) {

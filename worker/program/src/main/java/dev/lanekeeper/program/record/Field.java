@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The fields of a ledger record, in the order of a CSV file that this tool writes. */
+/** The fields of a ledger record, in the column order of the CSV files that Lanekeeper writes. */
 public enum Field {
   OP("op", true),
   ORDER_ID("order_id", true),

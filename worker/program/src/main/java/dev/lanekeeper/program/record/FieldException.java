@@ -1,6 +1,6 @@
 package dev.lanekeeper.program.record;
 
-/** Thrown if the value of a field is invalid. The message includes the correction. */
+/** Thrown if the value of a field is invalid. The message says how to correct the value. */
 final class FieldException extends Exception {
   private static final long serialVersionUID = 1L;
 

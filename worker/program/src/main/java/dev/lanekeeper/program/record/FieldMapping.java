@@ -66,17 +66,17 @@ public record FieldMapping(
     String messageGroup = group.parseGroup(fields);
     String identity = id.parseId(fields);
     OptionalLong sequenceNumber = parseSequence(fields);
-    String itsType = type(fields);
+    String recordType = type(fields);
     if (messageGroup == null
         || identity == null
-        || itsType == null
+        || recordType == null
         || !fields.problems().isEmpty()) {
       return new ParsedRecord.Invalid(position, fields.problems(), identity(messageGroup));
     }
     return new ParsedRecord.Valid(
         position,
         new GenericRecord(
-            messageGroup, source(), identity, sequenceNumber, numbered, itsType, body));
+            messageGroup, source(), identity, sequenceNumber, numbered, recordType, body));
   }
 
   private OptionalLong parseSequence(GenericFieldReader fields) {
@@ -92,16 +92,17 @@ public record FieldMapping(
   }
 
   /**
-   * Returns the CloudEvents source. It ignores the type field, so correcting a type keeps the dedup
-   * key.
+   * Returns the CloudEvents source, which is part of the dedup key. The source does not depend on
+   * the type field, so correcting a record's type does not change its dedup key.
    */
   private String source() {
     return type.map(name -> SOURCE + "/" + name).orElse(SOURCE);
   }
 
   private Optional<RecordIdentity> identity(@Nullable String messageGroup) {
-    // The sequence number is omitted. In generic data, sequence numbers must increase in file
-    // order, so the position of an invalid record determines which records to skip.
+    // The identity of an invalid record is used to skip the later records of its group. The
+    // sequence number is not needed for that, because generic data must be in sequence order, so
+    // the position in the file suffices.
     return Optional.ofNullable(messageGroup)
         .map(name -> new RecordIdentity(name, sequence.isPresent(), OptionalLong.empty()));
   }

@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 
 /**
  * Maps the columns or keys of one ledger file to fields. An unknown name is ignored, unless it
- * resembles a known one and is refused as a typo. Ignoring a misspelled optional field, such as
- * {@code seq}, would silently disable the checks that depend on it. Not thread-safe.
+ * resembles a known name; then it is refused as a typo. Ignoring a misspelled optional field, such
+ * as {@code seq}, would silently disable the checks that depend on it. Not thread-safe.
  */
 public final class FieldNames {
 
@@ -80,12 +80,14 @@ public final class FieldNames {
         : Suggestion.nearest(normalized, Field.labels());
   }
 
-  /** Returns whether a problem came from {@link #otherDataProblem}. */
+  /**
+   * Returns whether a problem says that the data is not a ledger; see {@link #otherDataProblem}.
+   */
   public static boolean isAboutOtherData(String problem) {
     return problem.startsWith(OTHER_DATA_PREFIX);
   }
 
-  /** Returns the number of distinct fields among the names. */
+  /** Returns how many distinct ledger fields the names refer to. */
   public static long countKnown(List<String> names) {
     return names.stream().map(Field::ofLenient).flatMap(Optional::stream).distinct().count();
   }
@@ -95,7 +97,8 @@ public final class FieldNames {
    * are unknown and none resembles {@code op}, the field that names the operation of every ledger
    * record. Returns empty for a ledger, even with misspelled names.
    *
-   * @param missing the phrase for an absent name, such as "it has no key"
+   * @param missing the words that the advice puts before the name {@code op}, such as "it has no
+   *     key"
    */
   public static Optional<String> otherDataProblem(String missing, Collection<String> names) {
     Set<String> normalized = names.stream().map(Field::normalize).collect(Collectors.toSet());

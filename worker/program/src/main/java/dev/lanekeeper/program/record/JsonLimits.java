@@ -9,7 +9,10 @@ import tools.jackson.core.json.JsonFactory;
 
 /** The limits of the JSON parsers, and the translation of their errors for users. Thread-safe. */
 public final class JsonLimits {
-  /** The maximum number of characters in a record, which is more than a message can hold. */
+  /**
+   * The maximum number of characters in a record. The limit is higher than the maximum size of a
+   * message.
+   */
   public static final int MAX_RECORD_LENGTH = 8 * 1024 * 1024;
 
   public static final int MAX_KEY_LENGTH = StreamReadConstraints.DEFAULT_MAX_NAME_LEN;
@@ -18,7 +21,8 @@ public final class JsonLimits {
   public static final JsonFactory LEDGER_PARSERS = factory(20);
 
   /**
-   * Creates parsers for generic (non-ledger) data, which may be as deep as a worker can read it.
+   * Creates parsers for generic (non-ledger) data, with the same maximum nesting depth as the
+   * worker's parser.
    */
   public static final JsonFactory GENERIC_PARSERS =
       factory(StreamReadConstraints.DEFAULT_MAX_DEPTH);

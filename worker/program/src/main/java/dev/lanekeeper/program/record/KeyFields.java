@@ -19,7 +19,10 @@ public record KeyFields(String option) {
   /** The longest id that a worker accepts. */
   private static final int MAX_ID_BYTES = 250;
 
-  /** Returns the field names. An existing field whose own name has commas takes precedence. */
+  /**
+   * Returns the field names by splitting the option at its commas. The option is not split if a
+   * field with exactly that name exists.
+   */
   List<String> names(Predicate<String> exists) {
     return exists.test(option) ? List.of(option) : List.of(option.split(",", -1));
   }
@@ -30,8 +33,8 @@ public record KeyFields(String option) {
   }
 
   /**
-   * Returns the id, or null after adding a problem to the reader. Some of its parts may be empty,
-   * such as the refund number of a payment.
+   * Returns the id, or null after adding a problem to the reader. If the id consists of several
+   * fields, some of them may be empty, such as a refund number that only refunds have.
    */
   @Nullable String parseId(GenericFieldReader reader) {
     return parse(reader, "id", MAX_ID_BYTES, true);

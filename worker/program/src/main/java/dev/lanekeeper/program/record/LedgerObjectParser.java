@@ -60,10 +60,10 @@ public final class LedgerObjectParser {
     if (field.isPresent()) {
       return field;
     }
-    FieldNames.Resolution meaning = fieldNames.resolveInexact(position, name);
-    if (meaning.problem().isPresent()) {
-      throw new MalformedObjectException(meaning.problem().get());
+    FieldNames.Resolution resolution = fieldNames.resolveInexact(position, name);
+    if (resolution.problem().isPresent()) {
+      throw new MalformedObjectException(resolution.problem().get());
     }
-    return meaning.field();
+    return resolution.field();
   }
 }

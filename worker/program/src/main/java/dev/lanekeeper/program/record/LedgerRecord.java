@@ -36,7 +36,7 @@ public record LedgerRecord(
     throw new IllegalArgumentException("not a ledger record");
   }
 
-  /** Returns the order id unchanged. */
+  /** Returns the order id, which is the message group. */
   @Override
   public String messageGroup() {
     return orderId;

@@ -136,9 +136,9 @@ public final class LedgerRecordParser {
   }
 
   /**
-   * Returns whether the ids have no surrounding spaces, and adds a problem otherwise. Applies to
-   * rows whose other values are padded with spaces. Such spaces could be either padding or part of
-   * the id.
+   * Returns whether the ids have no surrounding spaces, and adds a problem otherwise. Called for
+   * rows whose other values are padded with spaces. In such a row, spaces around an id could be
+   * either padding or part of the id.
    */
   private static boolean checkIdsUnpadded(LedgerFieldReader fields, Map<Field, RawValue> values) {
     boolean unambiguous = true;
@@ -171,7 +171,7 @@ public final class LedgerRecordParser {
       fields.optional(Field.CURRENCY, Kind.TEXT, CurrencyCode::parse, currencies);
       return null;
     }
-    // An amount may be a JSON number, or a string that protects it from rounding.
+    // An amount may be a JSON number, or a string, which other JSON tools cannot round.
     RawValue rawAmount = values.get(Field.AMOUNT);
     NumberFormat numbers =
         rawAmount != null && rawAmount.kind() == Kind.NUMBER ? NumberFormat.DOT : rules.numbers();

@@ -46,9 +46,10 @@ public final class Notes {
   }
 
   /**
-   * Adds a spelling that the first released versions treated as an invalid record. Their
-   * checkpoints (the files from which interrupted runs resume) do not count such a record if its
-   * order was skipped.
+   * Adds an unusual spelling that is typical of database exports, such as {@code NULL} for a
+   * missing value. These spellings are tracked separately because early versions skipped such
+   * records as invalid, so an interrupted run of those versions cannot be resumed at the same
+   * record number.
    */
   public void addExportSpelling(Position position, String kind, Supplier<String> text) {
     hasExportSpellings = true;

@@ -5,15 +5,15 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The format of all amounts in a run. The user declares it; it is never guessed. */
+/** The format of all amounts in the input files. The user declares it; it is never guessed. */
 public enum NumberFormat {
-  /** 1234.56. */
+  /** A decimal point, as in {@code 1234.56}. */
   DOT("-?(0|[1-9]\\d*)(\\.\\d+)?", "1234.56"),
-  /** 1234,56. */
+  /** A decimal comma, as in {@code 1234,56}. */
   COMMA("-?(0|[1-9]\\d*)(,\\d+)?", "1234,56"),
-  /** 1,234.56. */
+  /** A decimal point and thousands separators, as in {@code 1,234.56}. */
   DOT_GROUPED("-?(0|[1-9]\\d{0,2}(,\\d{3})*)(\\.\\d+)?", "1,234.56"),
-  /** 1.234,56. */
+  /** A decimal comma and thousands separators, as in {@code 1.234,56}. */
   COMMA_GROUPED("-?(0|[1-9]\\d{0,2}(\\.\\d{3})*)(,\\d+)?", "1.234,56");
 
   private final Pattern pattern;
@@ -32,11 +32,11 @@ public enum NumberFormat {
    * Returns whether this format has thousands separators, and the given list also contains the same
    * format without them.
    */
-  public boolean isRedundantIn(List<NumberFormat> fitting) {
+  public boolean isRedundantIn(List<NumberFormat> matchingFormats) {
     return switch (this) {
       case DOT, COMMA -> false;
-      case DOT_GROUPED -> fitting.contains(DOT);
-      case COMMA_GROUPED -> fitting.contains(COMMA);
+      case DOT_GROUPED -> matchingFormats.contains(DOT);
+      case COMMA_GROUPED -> matchingFormats.contains(COMMA);
     };
   }
 

@@ -23,13 +23,13 @@ public sealed interface ParsedRecord {
       problems = List.copyOf(problems);
     }
 
-    /** Creates a problem that belongs to no message group. */
+    /** Creates an invalid record with one problem and an unknown message group. */
     public Invalid(Position position, String problem) {
       this(position, List.of(problem), Optional.empty());
     }
   }
 
-  /** A row without a single value, as spreadsheets leave behind. */
+  /** A row in which all values are empty, as is common in spreadsheet exports. */
   record Blank(Position position) implements ParsedRecord {}
 
   /** A repeated header, as in concatenated exports, or a line of a footer. */

@@ -5,8 +5,8 @@ import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 
 /**
- * Parses RFC 3339 times. It replaces {@code DateTimeFormatter.ISO_OFFSET_DATE_TIME}, which took a
- * third of the time of checking a ledger. Stateless.
+ * Parses RFC 3339 times. This is faster than {@code DateTimeFormatter.ISO_OFFSET_DATE_TIME}, which
+ * accounted for a third of the time needed to validate a ledger file. Stateless.
  */
 final class Rfc3339 {
   private static final String DATE_TIME_TEMPLATE = "0000-00-00T00:00:00";

@@ -17,8 +17,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The instants that a text can mean if it is a time. A guess only serves to compare records and
- * never enters a message, so a time without an offset is taken as UTC. Immutable.
+ * The possible interpretations of a text that looks like a date or time. The result is only used to
+ * compare records and is never sent in a message, so a time without an offset is taken as UTC.
+ * Immutable.
  *
  * @param dayFirst the instant if dates such as 01/02/2026 begin with the day; null if that is
  *     invalid
@@ -29,7 +30,10 @@ public record TimeGuess(@Nullable Instant dayFirst, @Nullable Instant monthFirst
   private static final int MAX_LENGTH = 100;
   private static final Instant SPREADSHEET_EPOCH = Instant.parse("1899-12-30T00:00:00Z");
 
-  /** Seconds since 1970, followed by milliseconds, microseconds, nanoseconds or a fraction. */
+  /**
+   * Matches seconds since 1970, optionally followed by milliseconds, microseconds, nanoseconds or a
+   * fraction.
+   */
   private static final Pattern UNIX_TIME =
       Pattern.compile("([1-3]\\d{9})((?:\\d{3}){0,3}|\\.\\d{1,9})(?:\\.0)?");
 
@@ -55,7 +59,9 @@ public record TimeGuess(@Nullable Instant dayFirst, @Nullable Instant monthFirst
               + "(\\d{1,4})(?:[T ,\\[日일].*)?",
           Pattern.CASE_INSENSITIVE);
 
-  /** Returns the meanings of a text, or empty if it is not in a common time format. */
+  /**
+   * Returns the possible interpretations of a text, or empty if it is not in a common time format.
+   */
   public static Optional<TimeGuess> of(String value, TimeRules rules) {
     if (value.length() > MAX_LENGTH) {
       return Optional.empty();
@@ -158,7 +164,7 @@ public record TimeGuess(@Nullable Instant dayFirst, @Nullable Instant monthFirst
     return number(text);
   }
 
-  /** Returns the value of a group of digits, or 0 for a word or an absent group. */
+  /** Returns the number in a capturing group, or 0 if the group is a word or did not match. */
   private static int number(@Nullable String group) {
     return group == null || !Digits.isDigit(group.charAt(0)) ? 0 : Integer.parseInt(group);
   }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public record TimeRules(Optional<ZoneId> zone, Optional<DateFormat> dates) {
   public static final TimeRules NONE = new TimeRules(Optional.empty(), Optional.empty());
 
-  /** The pattern of a time of day, with the groups that {@link #clock} reads. */
+  /** The pattern of a time of day, with the capturing groups that {@link #clock} reads. */
   static final String TIME_OF_DAY =
       "(?<hour>\\d\\d?):(?<minute>\\d\\d)"
           + "(?::(?<second>\\d\\d)(?:[.,](?<fraction>\\d+))?)?(?: ?(?<half>[AP])M)?";
@@ -39,7 +39,10 @@ public record TimeRules(Optional<ZoneId> zone, Optional<DateFormat> dates) {
   private static final Pattern YEAR_LAST =
       Pattern.compile("(\\d\\d?)([-/.])(\\d\\d?)\\2(\\d{4}|\\d\\d)");
 
-  /** Parses a time. For an ambiguous one, the exception names the option that resolves it. */
+  /**
+   * Parses a time. If the time is ambiguous, the exception names the option that resolves the
+   * ambiguity.
+   */
   OffsetDateTime parse(String original) throws FieldException {
     Matcher time = TIME.matcher(WhiteSpace.strip(original));
     if (!time.matches()) {

@@ -1,4 +1,7 @@
-/** Records of input files and their parsers. Sending and correcting a ledger use the same rules. */
+/**
+ * Records of input files and their parsers. The commands that send a ledger and those that correct
+ * one share these parsers.
+ */
 @NullMarked
 package dev.lanekeeper.program.record;
 

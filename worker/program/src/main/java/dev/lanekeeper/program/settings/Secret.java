@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A credential, read from an environment variable or from the file named by that variable with the
- * suffix {@code _FILE}. It is never printed, and cannot be given in the settings file or as an
- * option, which all users of the machine could see.
+ * A credential, read from an environment variable or from a file. The file's path is in a second
+ * variable, whose name has the suffix {@code _FILE}. A secret is never printed. It cannot be given
+ * in the settings file or as an option, because other users of the machine could see it there.
  */
 public enum Secret {
   ACCESS_KEY,

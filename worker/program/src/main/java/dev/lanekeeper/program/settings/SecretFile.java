@@ -11,9 +11,9 @@ import java.nio.file.Path;
 import java.util.Locale;
 
 /**
- * A file with a secret, which an option names. Immutable.
+ * A file that contains a secret. Immutable.
  *
- * @param option such as {@code --token-file}
+ * @param option the option that names the file, such as {@code --token-file}
  */
 public record SecretFile(String option, Path file) {
 
@@ -44,9 +44,9 @@ public record SecretFile(String option, Path file) {
    * Returns the error for an unusable file. No cause is attached, because a cause could reveal part
    * of the secret.
    */
-  public ProgramException unusable(String why) {
+  public ProgramException unusable(String reason) {
     return new ProgramException(
         ExitCode.CONFIGURATION,
-        String.format(Locale.ROOT, "%s %s cannot be used: %s", option, file, why));
+        String.format(Locale.ROOT, "%s %s cannot be used: %s", option, file, reason));
   }
 }

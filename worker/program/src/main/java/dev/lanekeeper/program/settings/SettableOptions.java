@@ -10,15 +10,16 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * The options of a program that can be set outside the command line, by the longest name without
- * its dashes. Immutable.
+ * The options of a program that can also be set in the environment or the settings file. Each is
+ * identified by its longest name without the leading dashes. Immutable.
  */
 record SettableOptions(Set<String> names) {
 
   /**
    * Collects the options from a command and its subcommands.
    *
-   * @throws IllegalStateException when an option is declared so that its setting would not work
+   * @throws IllegalStateException if an option's declaration would make picocli misread a value
+   *     from the environment or the file
    */
   static SettableOptions of(CommandSpec root) {
     Set<String> names = new TreeSet<>();

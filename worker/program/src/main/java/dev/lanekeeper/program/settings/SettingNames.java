@@ -22,8 +22,8 @@ import java.util.stream.Collectors;
  * Stateless.
  *
  * <p>The environment is shared: a worker may see the producer tool's variables, and Kubernetes adds
- * some for a service called lanekeeper. A variable is therefore reported only if it resembles a
- * setting of this program and matches no setting of either program.
+ * {@code LANEKEEPER_*} variables for a service called lanekeeper. A variable is therefore reported
+ * only if it resembles a setting of this program and matches no setting of either program.
  */
 public final class SettingNames {
   private static final String PREFIX = "LANEKEEPER_";

@@ -23,13 +23,13 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /**
  * Provides the values from the environment and the {@code --config} file as picocli defaults. The
- * precedence is flag, environment, file, and then the option's own default. Immutable and
+ * precedence is command line, environment, file, and then the option's own default. Immutable and
  * thread-safe.
  *
  * <p>{@code --max-attempts} is {@code LANEKEEPER_MAX_ATTEMPTS} in the environment and {@code
- * max-attempts} in the file; a repeatable option takes its values separated as its {@code split}
- * says. An empty value counts as not set. An unknown key in the file is a problem, as is a variable
- * that closely resembles one of this program's.
+ * max-attempts} in the file; the values of a repeatable option are separated by its picocli {@code
+ * split} pattern. An empty value counts as not set. An unknown key in the file is reported as a
+ * problem, and so is a variable that looks like a misspelled setting of this program.
  */
 public final class Settings implements IDefaultValueProvider {
   public static final String CONFIG_OPTION = "--config";
@@ -56,7 +56,8 @@ public final class Settings implements IDefaultValueProvider {
   /**
    * Loads the settings of a program. Errors are recorded in {@link #problems}, not thrown.
    *
-   * @param root supplies the top-level command; called only if there are names to validate
+   * @param root supplies the top-level command; called only if there is a settings file or an
+   *     unknown variable to check
    * @param arguments the command line, which is searched only for {@code --config}
    */
   public static Settings load(

@@ -13,7 +13,7 @@ public final class SortedRows implements AutoCloseable {
    * The number of values that are kept in memory. They take about 7 MB, including the array
    * overhead of each row.
    */
-  private static final int NUMBERS_IN_MEMORY = 600_000;
+  private static final int MAX_VALUES_IN_MEMORY = 600_000;
 
   private final int width;
   private final long[][] rows;
@@ -23,7 +23,7 @@ public final class SortedRows implements AutoCloseable {
 
   /** Creates an empty collection of rows with {@code width} values each. */
   public SortedRows(int width) {
-    this(width, NUMBERS_IN_MEMORY / width);
+    this(width, MAX_VALUES_IN_MEMORY / width);
   }
 
   SortedRows(int width, int rowsInMemory) {

@@ -8,7 +8,7 @@ import java.security.NoSuchAlgorithmException;
 
 /**
  * Hashes strings to two {@code long} values, for use where the strings would take too much space.
- * These are 128 bits of SHA-256, so collisions are negligible. Not thread-safe.
+ * The two values are 128 bits of SHA-256, so collisions are negligible. Not thread-safe.
  */
 public final class TextDigest {
   private final MessageDigest digest;

@@ -32,8 +32,8 @@ public final class Tracing implements AutoCloseable {
   private static final Pattern VALUE = Pattern.compile("=.*", Pattern.DOTALL);
 
   /**
-   * Disables the export of metrics and logs regardless of the environment, because they go to
-   * Prometheus and standard error.
+   * Disables the export of metrics and logs regardless of the environment, because metrics go to
+   * Prometheus and logs go to standard error.
    */
   private static final Map<String, String> TRACES_ONLY =
       Map.of("otel.metrics.exporter", "none", "otel.logs.exporter", "none");

@@ -27,8 +27,8 @@ import org.jspecify.annotations.NullMarked;
 /**
  * A PushConsumer of one topic that requests an {@link OrderedSubscription}, and passes each
  * received batch to a listener, which acknowledges the messages or returns them to the broker. The
- * client's own consumption would need a thread for each waiting message, and its retries and
- * dead-letter queue break the order. Thread-safe.
+ * client's own message listener is not used, because it would block a thread for each waiting
+ * message, and its retries and dead-letter queue would break the order. Thread-safe.
  */
 @NullMarked
 public final class OrderedPushConsumer extends PushConsumerImpl implements DeliveryCalls {
@@ -104,7 +104,10 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements Deliv
         };
   }
 
-  /** Connects and starts to receive. Fails in the same way as the client's builder. */
+  /**
+   * Connects and starts to receive. Throws the same exceptions as {@code
+   * PushConsumerBuilder.build()}.
+   */
   public void connect() {
     startAsync().awaitRunning();
   }
@@ -126,10 +129,10 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements Deliv
   protected ListenableFuture<ReceiveMessageResult> receiveMessage(
       ReceiveMessageRequest request, MessageQueueImpl queue, Duration longPoll) {
     listener.receiveStarted();
-    // The broker treats a receive call with a known attempt id as a retry, and returns the
-    // previous batch again. The client keeps its attempt id after an empty result, and dispatch()
-    // gives it only empty results. Append the batch count, so that the id changes after each
-    // batch.
+    // The broker treats a receive call with a known attempt id as a retry, and returns the previous
+    // batch again. The client changes its attempt id only after a non-empty result, which it never
+    // sees, because dispatch() passes all messages to the listener instead. Append the batch count,
+    // so that the id changes after each batch.
     String attemptId = request.getAttemptId() + "-" + batchCounts.getOrDefault(queue, 0L);
     ListenableFuture<ReceiveMessageResult> call =
         pacer.pace(
@@ -166,7 +169,10 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements Deliv
     return checked(super.ackMessage((MessageViewImpl) message), AckMessageResponse::getStatus);
   }
 
-  /** {@inheritDoc} The proxy does not extend the invisible time of this message afterwards. */
+  /**
+   * {@inheritDoc} After this call, the proxy no longer extends the message's invisible time
+   * automatically.
+   */
   @Override
   public CompletableFuture<Void> changeInvisibleTime(MessageView message, Duration invisibleTime) {
     MessageViewImpl view = (MessageViewImpl) message;

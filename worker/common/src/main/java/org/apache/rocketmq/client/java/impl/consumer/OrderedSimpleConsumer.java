@@ -48,7 +48,7 @@ public final class OrderedSimpleConsumer extends SimpleConsumerImpl {
   }
 
   /**
-   * Connects a consumer. Fails in the same way as the client's builder.
+   * Connects a consumer. Throws the same exceptions as {@code SimpleConsumerBuilder.build()}.
    *
    * @param longPoll how long the proxy waits for a message before it answers a receive call
    */

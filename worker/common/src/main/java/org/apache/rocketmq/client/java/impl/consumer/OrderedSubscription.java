@@ -4,16 +4,18 @@ import apache.rocketmq.v2.Settings;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Adds the request for ordered delivery to a consumer's settings. A proxy uses these values while
- * it cannot read the consumer group from a broker. Its own defaults are unordered delivery and 17
- * attempts ({@code GrpcClientSettingsManager}).
+ * Adds the request for ordered delivery to a consumer's settings. A proxy falls back on the
+ * consumer's settings while it cannot read the consumer group's configuration from a broker.
+ * Without this request, it would use unordered delivery and 17 attempts ({@code
+ * GrpcClientSettingsManager}).
  *
- * <p>Lanekeeper's consumers are in the client's package because their superclasses are not public,
- * and the client's builders have no such option.
+ * <p>Lanekeeper's consumers extend the client's consumers, because the client's builders cannot
+ * request ordered delivery. They are in the client's package because their superclasses are not
+ * public.
  */
 @NullMarked
 final class OrderedSubscription {
-  /** Matches the 10,000 retries that {@code doctor} recommends for a consumer group. */
+  /** Matches the 10,000 retries that the {@code doctor} command recommends for a consumer group. */
   private static final int MAX_ATTEMPTS = 10_001;
 
   private OrderedSubscription() {}

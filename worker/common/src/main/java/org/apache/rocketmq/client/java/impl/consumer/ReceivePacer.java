@@ -9,12 +9,18 @@ import org.apache.rocketmq.shaded.com.google.common.util.concurrent.Futures;
 import org.apache.rocketmq.shaded.com.google.common.util.concurrent.ListenableFuture;
 import org.jspecify.annotations.NullMarked;
 
-/** Delays the result of a receive call as {@link EmptyReceiveBackoff} requires. Thread-safe. */
+/**
+ * Delays the result of a receive call if the broker keeps returning empty responses immediately, so
+ * that the consumer does not poll in a busy loop; see {@link EmptyReceiveBackoff}. Thread-safe.
+ */
 @NullMarked
 final class ReceivePacer {
   private final EmptyReceiveBackoff backoff = new EmptyReceiveBackoff(System::nanoTime);
 
-  /** Returns the delayed result of a call that has just started. */
+  /**
+   * Returns a future with the result of the call, delayed if necessary. The call must have just
+   * started, because its duration is measured from now.
+   */
   ListenableFuture<ReceiveMessageResult> pace(
       MessageQueueImpl queue, ListenableFuture<ReceiveMessageResult> call) {
     long started = System.nanoTime();
