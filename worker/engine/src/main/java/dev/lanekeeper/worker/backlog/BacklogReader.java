@@ -37,10 +37,10 @@ public final class BacklogReader {
     return brokers.request(this::queues);
   }
 
-  private List<QueueState> queues(String broker, int number, RemotingConnection connection)
+  private List<QueueState> queues(String broker, int queueCount, RemotingConnection connection)
       throws IOException {
     List<QueueState> queues = new ArrayList<>();
-    for (int queue = 0; queue < number; queue++) {
+    for (int queue = 0; queue < queueCount; queue++) {
       OptionalLong acknowledged = offsets.next(connection, queue);
       if (acknowledged.isPresent()) {
         long next = acknowledged.getAsLong();

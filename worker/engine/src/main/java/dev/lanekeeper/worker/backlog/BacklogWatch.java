@@ -23,7 +23,7 @@ public final class BacklogWatch implements Runnable {
   private final BacklogReader reader;
   private final BlockedQueues queues;
   private final BooleanSupplier isOutage;
-  private final Consumer<List<QueueState>> record;
+  private final Consumer<List<QueueState>> statesListener;
   private boolean failing;
   private volatile boolean isCurrent;
   private volatile OptionalLong retryBacklog = OptionalLong.empty();
@@ -32,17 +32,17 @@ public final class BacklogWatch implements Runnable {
    * Creates the task.
    *
    * @param isOutage whether processing is interrupted for a reason that is already logged
-   * @param record receives the queue states of each reading of the backlog
+   * @param statesListener receives the queue states of each reading of the backlog
    */
   public BacklogWatch(
       BacklogReader reader,
       BlockedQueues queues,
       BooleanSupplier isOutage,
-      Consumer<List<QueueState>> record) {
+      Consumer<List<QueueState>> statesListener) {
     this.reader = reader;
     this.queues = queues;
     this.isOutage = isOutage;
-    this.record = record;
+    this.statesListener = statesListener;
   }
 
   @Override
@@ -54,7 +54,7 @@ public final class BacklogWatch implements Runnable {
     try {
       List<QueueState> states = reader.read();
       queues.update(states);
-      record.accept(states);
+      statesListener.accept(states);
       updateRetryBacklog(reader.countRetries());
       isCurrent = true;
       logSuccess();
@@ -78,7 +78,7 @@ public final class BacklogWatch implements Runnable {
     return isCurrent ? queues.blocked() : 0;
   }
 
-  /** Returns how many messages waited in the retry topic at the last reading, if there was one. */
+  /** Returns the number of messages in the retry topic; empty until it has been read once. */
   public OptionalLong retryBacklog() {
     return retryBacklog;
   }

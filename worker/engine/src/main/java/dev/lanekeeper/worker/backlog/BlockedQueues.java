@@ -18,8 +18,8 @@ import java.util.function.LongSupplier;
 public final class BlockedQueues {
 
   /**
-   * How long a killed consumer's leases can outlast the invisible time. The proxy keeps extending
-   * them for two more minutes, and checks them only periodically.
+   * The extra time for which a killed consumer's messages can stay reserved. RocketMQ's proxy keeps
+   * extending their leases for two more minutes, and checks them only periodically.
    */
   private static final Duration DEAD_CONSUMER_DELAY = Duration.ofMinutes(3);
 
@@ -45,7 +45,7 @@ public final class BlockedQueues {
   private Optional<Instant> oldest = Optional.empty();
 
   /**
-   * Creates a detector without readings.
+   * Creates the detector.
    *
    * @param invisibleTime how long the broker reserves a message for a consumer
    * @param nanoTime a monotonic clock, in nanoseconds
@@ -102,7 +102,7 @@ public final class BlockedQueues {
     }
   }
 
-  /** Returns whether the backlog was read at least once. Until then, the figures mean nothing. */
+  /** Returns whether the backlog was read at least once. Until then, the counts are not valid. */
   public synchronized boolean hasReading() {
     return hasReading;
   }

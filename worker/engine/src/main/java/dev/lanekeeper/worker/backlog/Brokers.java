@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
-/** Looks up the brokers of a topic at a NameServer, and queries them. Not thread-safe. */
+/** Looks up the brokers of a topic at a NameServer, and queries them. Thread-safe. */
 final class Brokers {
   private static final int GET_ROUTE = 105;
   private static final int GET_CLUSTER_INFO = 106;
@@ -77,15 +77,15 @@ final class Brokers {
 
   private <T> List<T> request(Iterable<JsonNode> brokers, JsonNode route, BrokerQuery<T> query)
       throws IOException {
-    List<T> answers = new ArrayList<>();
+    List<T> results = new ArrayList<>();
     for (JsonNode broker : brokers) {
       String name = broker.path("brokerName").asString("");
       String master = broker.path("brokerAddrs").path(MASTER).asString("");
       if (!master.isEmpty()) {
-        answers.addAll(request(name, address(master), numberOfQueues(route, name), query));
+        results.addAll(request(name, address(master), numberOfQueues(route, name), query));
       }
     }
-    return answers;
+    return results;
   }
 
   private <T> List<T> request(

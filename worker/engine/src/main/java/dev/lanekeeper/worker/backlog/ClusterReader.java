@@ -10,8 +10,9 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Reads a consumer group's settings from every broker of a topic's cluster. A proxy may take the
- * settings from any broker, even one without the topic. Thread-safe.
+ * Reads a consumer group's settings from every broker of a topic's cluster. All brokers matter,
+ * because RocketMQ's proxy may take the settings from any of them, even from one without the topic.
+ * Thread-safe.
  */
 public final class ClusterReader {
   /**

@@ -23,7 +23,10 @@ record Offsets(String topic, String consumerGroup) {
   private static final int VIEW_MESSAGE = 33;
   private static final int NOT_FOUND = 22;
 
-  /** The byte offset of the born timestamp in a stored message ({@code MessageDecoder}, 5.5.0). */
+  /**
+   * The byte position of the creation time ("born timestamp") in a stored message. See {@code
+   * MessageDecoder} in RocketMQ 5.5.0.
+   */
   private static final int BORN_TIMESTAMP_POSITION = 40;
 
   /**
@@ -34,9 +37,7 @@ record Offsets(String topic, String consumerGroup) {
     return request(connection, group(queue));
   }
 
-  /**
-   * Returns the offset that the broker has stored for the group; empty before its first receive.
-   */
+  /** Returns the group's stored offset; empty before the group's first receive call. */
   OptionalLong stored(RemotingConnection connection, int queue) throws IOException {
     Map<String, String> fields = group(queue);
     fields.put("setZeroIfNotFound", "false");

@@ -27,32 +27,32 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * A connection to a NameServer or broker over RocketMQ's remoting protocol, which has the
  * administrative requests that gRPC lacks. A frame consists of its length, the header's length, a
- * JSON header and a body ({@code RemotingCommand}, 5.5.0). Requests are sequential and unencrypted.
- * Not thread-safe.
+ * JSON header and a body (see {@code RemotingCommand} in RocketMQ 5.5.0). Requests are sequential
+ * and unencrypted. Not thread-safe.
  */
 final class RemotingConnection implements AutoCloseable {
-  private static final int MAX_FRAME = 16 << 20; // The servers' limit in NettySystemConfig.
+  private static final int MAX_FRAME = 16 << 20; // The limit in RocketMQ's NettySystemConfig.
   private static final String SIGNATURE_ALGORITHM = "HmacSHA1";
 
-  /** NameServers write the numeric keys of a map without quotes. */
+  /** Accepts unquoted JSON keys, because NameServers write numeric map keys without quotes. */
   private static final JsonMapper JSON =
       JsonMapper.builder().enable(JsonReadFeature.ALLOW_UNQUOTED_PROPERTY_NAMES).build();
 
   private final Socket socket = new Socket();
   private final Optional<SessionCredentialsProvider> credentials;
-  private int requests;
+  private int requestId;
 
   /**
    * Opens the connection.
    *
-   * @param limit the timeout for connecting and for each response
+   * @param timeout the timeout for connecting and for each response
    * @param credentials signs each request, if present
    */
   RemotingConnection(
-      Endpoints.Address address, Duration limit, Optional<SessionCredentialsProvider> credentials)
+      Endpoints.Address address, Duration timeout, Optional<SessionCredentialsProvider> credentials)
       throws IOException {
     this.credentials = credentials;
-    int millis = (int) limit.toMillis();
+    int millis = (int) timeout.toMillis();
     try {
       String host = address.host().replaceAll("[\\[\\]]", "");
       socket.connect(new InetSocketAddress(host, address.port()), millis);
@@ -81,7 +81,7 @@ final class RemotingConnection implements AutoCloseable {
 
   /** Sends a request and waits for its response. */
   Response request(int code, Map<String, String> fields) throws IOException {
-    requests++;
+    requestId++;
     byte[] header =
         JSON.writeValueAsBytes(
             Map.of(
@@ -92,7 +92,7 @@ final class RemotingConnection implements AutoCloseable {
                 "version",
                 0,
                 "opaque",
-                requests,
+                requestId,
                 "flag",
                 0,
                 "extFields",
@@ -107,7 +107,10 @@ final class RemotingConnection implements AutoCloseable {
     return read(new DataInputStream(socket.getInputStream()));
   }
 
-  /** Adds the user and a signature over all values, sorted by name ({@code AclClientRPCHook}). */
+  /**
+   * Adds the access key and a signature to a request's fields. As in RocketMQ's {@code
+   * AclClientRPCHook}, the signature covers all values, sorted by field name.
+   */
   private static Map<String, String> sign(Map<String, String> fields, SessionCredentials user) {
     Map<String, String> signed = new TreeMap<>(fields);
     signed.put("AccessKey", user.getAccessKey());

@@ -69,8 +69,8 @@ public final class RetryTopicReader {
     for (int queue = 0; queue < maxQueues; queue++) {
       OptionalLong stored = offsets.stored(connection, queue);
       if (stored.isEmpty()) {
-        // The broker stores an offset for each retry queue that it creates, so there are no
-        // further queues. A retry topic usually has only one.
+        // The broker stores an offset for each retry queue that it creates, so the first queue
+        // without an offset ends the search. A retry topic usually has only one queue.
         break;
       }
       long first = Math.max(stored.getAsLong(), offsets.begin(connection, queue));

@@ -11,8 +11,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Makes a consumer group start at the first message of each queue from which it has never received.
- * Otherwise RocketMQ chooses an offset near the end at the first receive ({@code
- * PopMessageProcessor.getInitOffset}, 5.5.0). Not thread-safe.
+ * Otherwise RocketMQ chooses an offset near the end at the first receive call (see {@code
+ * PopMessageProcessor.getInitOffset} in RocketMQ 5.5.0). Not thread-safe.
  */
 public final class StartOffsets {
   private static final Logger log = LoggerFactory.getLogger(StartOffsets.class);
@@ -28,8 +28,8 @@ public final class StartOffsets {
   /**
    * Stores the missing offsets and logs the result.
    *
-   * @param receivedBefore whether the group has received messages. It then has its offsets, so a
-   *     failure is only logged
+   * @param receivedBefore whether the group has received messages before. Such a group already has
+   *     offsets, so a failure to store them is only logged
    * @throws IOException if the offsets of a new group cannot be stored
    */
   public void ensureStored(BooleanSupplier receivedBefore) throws IOException {

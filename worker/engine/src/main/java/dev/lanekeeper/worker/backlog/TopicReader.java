@@ -48,7 +48,7 @@ public final class TopicReader {
     List<Long> skipped = new ArrayList<>();
     for (int queue = 0; queue < queues; queue++) {
       if (offsets.next(connection, queue).isEmpty()) {
-        // The group would start at the last message.
+        // Without an offset, the group would start at the last message and skip all earlier ones.
         long last = offsets.end(connection, queue) - 1;
         skipped.add(Math.max(0, last - offsets.begin(connection, queue)));
       }

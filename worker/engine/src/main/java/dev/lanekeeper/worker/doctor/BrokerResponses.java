@@ -16,11 +16,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The proxies' responses about a topic and a consumer group. Immutable.
+ * The responses of RocketMQ's proxies to queries about a topic and a consumer group. Immutable.
  *
- * @param routes the topic's route from each configured address
- * @param settings the consumer group's settings from the proxy that the route names, which is also
- *     where the client reads them
+ * @param routes the topic's route (its brokers and queues), as each configured proxy reports it
+ * @param settings the consumer group's settings from the proxy named in the route, which the
+ *     RocketMQ client also uses
  * @param cluster the responses of the brokers themselves; empty without a NameServer
  */
 record BrokerResponses(
@@ -35,7 +35,7 @@ record BrokerResponses(
     this(routes, settings, Optional.empty());
   }
 
-  /** The answer of one proxy. */
+  /** The response of one proxy. */
   record ProxyResponse(String address, ProbeResult<TopicRoute> route) {}
 
   static BrokerResponses ask(BrokerConnection broker, CheckContext checkContext) {
@@ -49,7 +49,7 @@ record BrokerResponses(
     if (best.route() instanceof ProbeResult.Failed<TopicRoute> failed && failed.isInconclusive()) {
       return new BrokerResponses(routes, new ProbeResult.Failed<>(failed.kind(), failed.reason()));
     }
-    String at =
+    String proxyAddress =
         best.route() instanceof ProbeResult.Given<TopicRoute> given
             ? given.value().endpoints()
             : best.address();
@@ -58,7 +58,7 @@ record BrokerResponses(
     ProbeResult<GroupSettings> settings =
         cluster
             .flatMap(BrokerResponses::incompleteGroup)
-            .orElseGet(() -> probe.settings(at, topic, checkContext.consumerGroup()));
+            .orElseGet(() -> probe.settings(proxyAddress, topic, checkContext.consumerGroup()));
     return new BrokerResponses(routes, settings, cluster);
   }
 
@@ -101,13 +101,14 @@ record BrokerResponses(
 
   private static ProxyResponse best(List<ProxyResponse> routes) {
     return routes.stream()
-        .filter(at -> at.route() instanceof ProbeResult.Given<TopicRoute>)
+        .filter(response -> response.route() instanceof ProbeResult.Given<TopicRoute>)
         .findFirst()
-        .or(() -> routes.stream().filter(at -> !isInconclusive(at)).findFirst())
+        .or(() -> routes.stream().filter(response -> !isInconclusive(response)).findFirst())
         .orElse(routes.get(0));
   }
 
-  static boolean isInconclusive(ProxyResponse at) {
-    return at.route() instanceof ProbeResult.Failed<TopicRoute> failed && failed.isInconclusive();
+  static boolean isInconclusive(ProxyResponse response) {
+    return response.route() instanceof ProbeResult.Failed<TopicRoute> failed
+        && failed.isInconclusive();
   }
 }

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 
 /**
  * Reports missing brokers, and explains how the failure of a broker can change the order of
- * messages. Neither prevents a start, because the messages of the remaining brokers must still be
- * consumed.
+ * messages. These findings never prevent a worker's start, because the messages of the remaining
+ * brokers must still be consumed.
  */
 final class BrokersCheck implements Check {
   private final ProbeResult<TopicRoute> route;

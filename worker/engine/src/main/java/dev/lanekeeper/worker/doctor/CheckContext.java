@@ -20,7 +20,8 @@ import java.util.Optional;
  * @param statementTimeout how long a statement may take
  * @param migrates whether {@code run} migrates the schema automatically
  * @param databaseFlags the flags that select the database, for suggested commands
- * @param redeliveryHorizon how late a message may be redelivered; empty if purging is off
+ * @param redeliveryHorizon how late the broker may redeliver a message; empty if old rows are never
+ *     deleted
  * @param nameServers the NameServers, if configured, for information that gRPC does not provide
  */
 public record CheckContext(

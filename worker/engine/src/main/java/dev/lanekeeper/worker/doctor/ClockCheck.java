@@ -8,8 +8,8 @@ import java.util.Locale;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Checks the skew between the local clock and the database's. Stored data does not depend on it,
- * but log timestamps and lag metrics do.
+ * Checks the skew between the local clock and the database's. A skew does not affect stored data,
+ * but distorts log timestamps and lag metrics.
  */
 final class ClockCheck implements Check {
   private static final Duration TOLERANCE = Duration.ofSeconds(2);

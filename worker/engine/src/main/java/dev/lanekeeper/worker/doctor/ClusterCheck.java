@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Compares the consumer group on all brokers, and finds broker settings with known faults. */
+/**
+ * Checks that the consumer group has the same settings on all brokers, and reports broker settings
+ * with known problems.
+ */
 final class ClusterCheck implements Check {
   private final ProbeResult<List<Member>> cluster;
   private final String group;
@@ -82,9 +85,8 @@ final class ClusterCheck implements Check {
     BrokerConfig config = broker.config();
     String version = "broker " + broker.name() + " has version " + config.version();
     if (config.authorizes() && config.version().startsWith("5.3.")) {
-      // The fault (receive calls return nothing if authorization is enabled) was reproduced only
-      // on 5.3.3. For other 5.3.x versions it is known from reports, so they get a warning instead
-      // of an error.
+      // With authorization enabled, receive calls return nothing on RocketMQ 5.3.3. For other 5.3.x
+      // versions this bug was reported but not reproduced, so they only get a warning.
       return new Finding(
           name(),
           config.version().equals("5.3.3") ? Severity.ERROR : Severity.WARNING,

@@ -58,7 +58,7 @@ public final class Doctor {
     return new Doctor(checks).examine();
   }
 
-  /** Runs the checks that need no database, and reports the failure to open it as a finding. */
+  /** Reports that the database could not be opened, and runs the checks that need no database. */
   public static Diagnosis examine(
       BrokerConnection broker, ProgramException databaseFailure, CheckContext context) {
     List<Check> checks = brokerChecks(ask(broker, context), broker, context, () -> false, List::of);
@@ -112,7 +112,8 @@ public final class Doctor {
                 new ClockCheck(database),
                 new PoolCheck(database, context),
                 new InboxCheck(database, context)));
-    if (context.nameServers().isEmpty()) { // With a NameServer, SkippedMessagesCheck runs.
+    // With a NameServer, SkippedMessagesCheck asks the brokers for the start offset instead.
+    if (context.nameServers().isEmpty()) {
       checks.add(new StartOffsetCheck(receivedBefore, context));
     }
     return checks;
@@ -123,7 +124,9 @@ public final class Doctor {
         new ArrayList<>(
             List.of(
                 new InvisibleTimeCheck(context), new RetentionCheck(context), new VersionsCheck()));
-    context.nameServers().ifPresent(at -> checks.add(new SkippedMessagesCheck(at, context)));
+    context
+        .nameServers()
+        .ifPresent(nameServers -> checks.add(new SkippedMessagesCheck(nameServers, context)));
     checks.add(new RetryTopicCheck(context));
     return checks;
   }

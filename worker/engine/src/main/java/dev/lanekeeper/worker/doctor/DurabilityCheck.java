@@ -6,7 +6,8 @@ import java.util.List;
 
 /**
  * Checks that commits survive a crash of the database's machine. Messages are acknowledged once
- * they are committed, so a lost commit loses them (worker/design.md, G3).
+ * they are committed, so the broker does not redeliver the messages of a lost commit (guarantee G3
+ * in worker/design.md).
  */
 final class DurabilityCheck implements Check {
   private static final String NAME = "durability";

@@ -24,36 +24,40 @@ final class EndpointsCheck implements Check {
   @Override
   public List<Finding> examine() {
     boolean anyReachable =
-        responses.routes().stream().anyMatch(at -> !BrokerResponses.isInconclusive(at));
-    return responses.routes().stream().map(at -> examine(at, anyReachable)).toList();
+        responses.routes().stream().anyMatch(response -> !BrokerResponses.isInconclusive(response));
+    return responses.routes().stream().map(response -> examine(response, anyReachable)).toList();
   }
 
-  private Finding examine(BrokerResponses.ProxyResponse at, boolean anyReachable) {
-    if (!(at.route() instanceof Failed<TopicRoute> failed) || !failed.isInconclusive()) {
+  private Finding examine(BrokerResponses.ProxyResponse response, boolean anyReachable) {
+    if (!(response.route() instanceof Failed<TopicRoute> failed) || !failed.isInconclusive()) {
       return Finding.ok(
           name(),
           String.format(
               Locale.ROOT,
               "%s answers, %s",
-              at.address(),
+              response.address(),
               tls ? "with TLS, whose certificate is not checked" : "without TLS"));
     }
     if (failed.kind() == ClientFailure.TLS_MISMATCH) {
       return tls
           ? Finding.error(
               name(),
-              String.format(Locale.ROOT, "TLS is on, but %s does not support it", at.address()),
+              String.format(
+                  Locale.ROOT, "TLS is on, but %s does not support it", response.address()),
               "nothing can be received",
               "--no-tls")
           : Finding.error(
               name(),
               String.format(
-                  Locale.ROOT, "TLS is off, but %s requires it, or is no gRPC port", at.address()),
+                  Locale.ROOT,
+                  "TLS is off, but %s requires it, or is no gRPC port",
+                  response.address()),
               "nothing can be received",
               "--tls, or --endpoints HOST:8081");
     }
     String what =
-        String.format(Locale.ROOT, "no RocketMQ proxy at %s (%s)", at.address(), failed.reason());
+        String.format(
+            Locale.ROOT, "no RocketMQ proxy at %s (%s)", response.address(), failed.reason());
     String remedy = "start the proxy, or check --endpoints and --tls";
     return anyReachable
         ? Finding.warning(name(), what, "the other proxies take its load", remedy)

@@ -9,8 +9,8 @@ import java.util.Locale;
  * @param check the subject of the check
  * @param severity whether a worker may start
  * @param what a one-line description
- * @param why why it matters; empty when all is well
- * @param remedy the command or the option that fixes it; empty when all is well
+ * @param why the consequence or explanation of the problem; empty when all is well
+ * @param remedy the command or the option that fixes the problem; empty when all is well
  */
 public record Finding(String check, Severity severity, String what, String why, String remedy) {
 
@@ -55,8 +55,8 @@ public record Finding(String check, Severity severity, String what, String why, 
   }
 
   /**
-   * Returns the finding of an inconclusive safety check. It prevents a start, except with {@code
-   * --preflight warn}.
+   * Returns the finding of an inconclusive safety check. Such a finding prevents a worker's start,
+   * except with {@code --preflight warn}.
    */
   static Finding unknown(String check, String cause, String why) {
     return unreachable(

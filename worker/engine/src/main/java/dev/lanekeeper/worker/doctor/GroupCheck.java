@@ -14,11 +14,12 @@ import java.util.Locale;
 import java.util.function.BooleanSupplier;
 
 /**
- * Checks that the consumer group exists and is orderly. FIFO delivery comes from the group, not
- * from the topic, and a client reads the flag once, when it starts (apache/rocketmq#8154).
+ * Checks that the consumer group exists and has ordered delivery enabled. FIFO delivery is a
+ * setting of the consumer group, not of the topic, and a client reads it only at startup
+ * (apache/rocketmq#8154).
  */
 final class GroupCheck implements Check {
-  /** The settings of a group that a broker creates by itself. */
+  /** The settings of a group that a broker creates automatically. */
   private static final GroupSettings AUTO_CREATED = new GroupSettings(false, 16);
 
   private final BrokerResponses responses;
@@ -28,8 +29,8 @@ final class GroupCheck implements Check {
   /**
    * Creates the check.
    *
-   * @param receivedBefore whether the group has received messages before, in which case it may be
-   *     unreachable rather than missing
+   * @param receivedBefore whether the group has received messages before, in which case a "not
+   *     found" response may mean that its broker is unreachable
    */
   GroupCheck(BrokerResponses responses, CheckContext context, BooleanSupplier receivedBefore) {
     this.responses = responses;

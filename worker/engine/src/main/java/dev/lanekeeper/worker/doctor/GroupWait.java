@@ -12,13 +12,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Waits for a consumer group that is reported missing although its topic exists, as proxies do for
- * a while after a broker restart. Logs the missing group immediately.
+ * Waits for a missing consumer group to appear if its topic exists. After a broker restart,
+ * RocketMQ's proxies wrongly report the group as missing for a while. Logs a warning before it
+ * waits.
  */
 final class GroupWait {
   private static final Logger log = LoggerFactory.getLogger(GroupWait.class);
 
-  /** Slightly longer than proxies keep reporting the group as missing. */
+  /** The maximum wait, slightly longer than proxies keep reporting the group as missing. */
   private static final Duration TIMEOUT = Duration.ofSeconds(45);
 
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
@@ -48,7 +49,7 @@ final class GroupWait {
         && failed.kind().isMissingGroup();
   }
 
-  /** Returns false when the thread is interrupted. */
+  /** Sleeps until the next poll. Returns false if the thread is interrupted. */
   private static boolean pause() {
     try {
       TimeUnit.NANOSECONDS.sleep(POLL_INTERVAL.toNanos());

@@ -13,7 +13,7 @@ import org.jdbi.v3.core.Handle;
  */
 public record InboxSize(OptionalLong bytes, Duration age) {
 
-  /** Reads only the first entry of an index, regardless of the table's size. */
+  /** Selects the oldest applied message. Reads one index entry, whatever the table's size. */
   private static final String OLDEST =
       """
       select settled_at, current_timestamp as now

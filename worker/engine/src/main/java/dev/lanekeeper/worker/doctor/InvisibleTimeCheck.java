@@ -6,7 +6,7 @@ import java.util.Locale;
 
 /**
  * Checks that a message's lease, the time for which the broker reserves it for one worker, lasts at
- * least as long as one statement may take.
+ * least as long as one SQL statement may take.
  */
 final class InvisibleTimeCheck implements Check {
   private final CheckContext context;

@@ -10,9 +10,8 @@ import org.jdbi.v3.core.Handle;
 
 /**
  * Reports commits that the database has lost, for example in a restore, and configurations in which
- * workers may fail to detect them. A loss does not prevent a start, because the worker starts
- * paused and may be needed to reset the offsets automatically, so that the lost messages are
- * redelivered.
+ * workers may fail to detect them. A loss does not prevent a worker's start: the worker starts
+ * paused, and may have to reset the broker's offsets so that the lost messages are redelivered.
  */
 record LostCommitsCheck(SqlDatabase database, CheckContext context, boolean starting)
     implements Check {

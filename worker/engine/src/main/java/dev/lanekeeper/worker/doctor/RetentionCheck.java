@@ -15,7 +15,9 @@ import java.util.Locale;
  * available only through their admin protocol.
  */
 final class RetentionCheck implements Check {
-  /** Brokers delete expired messages once a day (deleteWhen). */
+  /**
+   * Brokers delete expired messages once a day, at the hour of their {@code deleteWhen} setting.
+   */
   private static final Duration DELETION_INTERVAL = Duration.ofDays(1);
 
   private static final String WHY =

@@ -9,13 +9,16 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Checks that the consumer group allows enough redeliveries. Beyond retryMaxTimes, the proxy
- * silently dead-letters a message and delivers its successor. Crashes and messages returned during
- * outages also use up deliveries, so the limit must be far above the worker's own limit on
- * attempts.
+ * Checks that the consumer group allows enough redeliveries. After {@code retryMaxTimes}
+ * redeliveries, RocketMQ's proxy silently moves a message to the dead-letter queue and delivers its
+ * successor. Crashes and outages also cause redeliveries, so the limit must be far above the
+ * worker's own limit on attempts.
  */
 final class RetriesCheck implements Check {
-  /** The highest retry limit that the hosted services ApsaraMQ and TDMQ allow. */
+  /**
+   * The lowest retry limit that causes no warning. The hosted RocketMQ services ApsaraMQ and TDMQ
+   * allow no higher limit.
+   */
   private static final int SUFFICIENT_RETRIES = 1000;
 
   private final BrokerResponses responses;
@@ -45,7 +48,7 @@ final class RetriesCheck implements Check {
     String group = context.consumerGroup();
     String what =
         String.format(Locale.ROOT, "consumer group '%s' has retryMaxTimes %d", group, retries);
-    // One mqadmin command both sets the retry limit and makes the consumer group orderly.
+    // One mqadmin command both sets the retry limit and enables ordered delivery.
     String remedy = Mqadmin.orderlyGroup(group);
     if (retries < 1) {
       return Finding.error(

@@ -50,8 +50,9 @@ final class SessionCheck implements Check {
   }
 
   /**
-   * Returns whether a connection keeps its server session across transactions. A pooler may return
-   * the same session by chance, so a second connection tries to occupy it.
+   * Returns whether a connection keeps its server session across transactions. A pooler could
+   * assign the same session again by chance, so a second connection tries to take that session in
+   * between.
    */
   private boolean keepsItsSession(String query) {
     try (Connection one = database.unpooledConnection();
@@ -59,12 +60,12 @@ final class SessionCheck implements Check {
       one.setAutoCommit(false);
       other.setAutoCommit(false);
       Set<Long> sessions = new HashSet<>();
-      sessions.add(transaction(one, query));
-      session(other, query); // The second connection's transaction stays open.
-      sessions.add(transaction(one, query));
+      sessions.add(sessionIdAndCommit(one, query));
+      sessionId(other, query); // Occupies a session until the rollback below.
+      sessions.add(sessionIdAndCommit(one, query));
       other.rollback();
-      sessions.add(transaction(one, query)); // Detects a pooler that rotates its sessions.
-      sessions.add(transaction(one, query));
+      sessions.add(sessionIdAndCommit(one, query)); // Detects a pooler that rotates its sessions.
+      sessions.add(sessionIdAndCommit(one, query));
       return sessions.size() == 1;
     } catch (SQLException failure) {
       if (PREPARED_ELSEWHERE.contains(String.valueOf(failure.getSQLState()))) {
@@ -74,13 +75,13 @@ final class SessionCheck implements Check {
     }
   }
 
-  private static long transaction(Connection connection, String query) throws SQLException {
-    long session = session(connection, query);
+  private static long sessionIdAndCommit(Connection connection, String query) throws SQLException {
+    long session = sessionId(connection, query);
     connection.commit();
     return session;
   }
 
-  private static long session(Connection connection, String query) throws SQLException {
+  private static long sessionId(Connection connection, String query) throws SQLException {
     try (Statement statement = connection.createStatement();
         ResultSet row = statement.executeQuery(query)) {
       row.next();

@@ -6,9 +6,10 @@ import java.util.Locale;
 import java.util.function.BooleanSupplier;
 
 /**
- * Warns that a new consumer group may skip earlier messages. RocketMQ starts it near the end of
- * each queue whose first message is no longer in memory. The 5.5.0 proxy implements no gRPC call
- * for offsets, so this check uses the database to decide whether the group is new.
+ * Warns that a new consumer group may skip earlier messages. RocketMQ starts such a group near the
+ * end of each queue whose first message is no longer in memory. The proxy of RocketMQ 5.5.0
+ * implements no gRPC call for offsets, so this check uses the database to decide whether the group
+ * is new.
  */
 final class StartOffsetCheck implements Check {
   private final BooleanSupplier receivedBefore;

@@ -1,6 +1,6 @@
 /**
- * Checks of the broker, the database and the worker's settings. Each problem comes with the command
- * that fixes it.
+ * Checks of the broker, the database and the worker's settings. Each reported problem includes a
+ * remedy.
  */
 @NullMarked
 package dev.lanekeeper.worker.doctor;

@@ -14,7 +14,7 @@ final class Activity {
   private final LongSupplier nanoTime;
   private final AtomicLong lastDelivery;
   private final AtomicLong lastReceive;
-  private final AtomicReference<@Nullable Long> begin = new AtomicReference<>();
+  private final AtomicReference<@Nullable Long> firstActivity = new AtomicReference<>();
   private final AtomicReference<@Nullable Long> lastSettlement = new AtomicReference<>();
 
   /** Creates a tracker that uses {@code nanoTime} as its monotonic clock. */
@@ -35,7 +35,7 @@ final class Activity {
     long now = nanoTime.getAsLong();
     lastReceive.set(now);
     if (messages > 0) {
-      begin.compareAndSet(null, now);
+      firstActivity.compareAndSet(null, now);
       lastDelivery.set(now);
     }
   }
@@ -44,7 +44,7 @@ final class Activity {
   void settled() {
     long now = nanoTime.getAsLong();
     lastDelivery.set(now);
-    begin.compareAndSet(null, now); // A message that was held is settled without a delivery.
+    firstActivity.compareAndSet(null, now); // A held message can be settled before any delivery.
     lastSettlement.set(now);
   }
 
@@ -60,7 +60,7 @@ final class Activity {
 
   /** Returns the time from the first delivery or settlement to the last settlement, or zero. */
   Duration busy() {
-    Long from = begin.get();
+    Long from = firstActivity.get();
     Long to = lastSettlement.get();
     return from == null || to == null ? Duration.ZERO : Duration.ofNanos(Math.max(0, to - from));
   }

@@ -6,7 +6,7 @@ import dev.lanekeeper.worker.backlog.BlockedQueues;
 import dev.lanekeeper.worker.backlog.QueueState;
 import java.time.Duration;
 
-/** Writes one line when a queue is blocked, and one when it moves again. Thread-safe. */
+/** Logs when a queue becomes blocked, and when it advances again. Thread-safe. */
 public final class BacklogLog implements BlockedQueues.Listener {
   private final String topic;
 

@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Function;
 
-/** A counter for each value of the one label of a metric. Thread-safe. */
+/** The counters of a metric with a single label, one for each value of that label. Thread-safe. */
 final class Counters<K extends Enum<K>> {
   private final Map<K, Counter> counters = new LinkedHashMap<>();
 
@@ -16,7 +16,7 @@ final class Counters<K extends Enum<K>> {
     values.forEach(value -> counters.put(value, metric.counter(registry, label.apply(value))));
   }
 
-  /** Increments the counter of a value, if it has one. */
+  /** Increments the counter for a label value. Ignores values that were not registered. */
   void count(K value) {
     Counter counter = counters.get(value);
     if (counter != null) {

@@ -30,7 +30,7 @@ import org.slf4j.spi.LoggingEventBuilder;
 public final class EventLog implements ProcessListener {
   private static final Outcome.Settled EARLY = new Outcome.Held(Reason.EARLY);
 
-  private final UnaryOperator<String> spelling;
+  private final UnaryOperator<String> settingNames;
   private final StackTraceLog stackTraces = new StackTraceLog();
   private final AtomicBoolean loggedEarly = new AtomicBoolean();
   private final AtomicBoolean loggedUngrouped = new AtomicBoolean();
@@ -44,11 +44,11 @@ public final class EventLog implements ProcessListener {
   /**
    * Creates the log.
    *
-   * @param spelling replaces command-line options in a log message, such as {@code --max-held},
-   *     with the names under which the application exposes these settings
+   * @param settingNames replaces command-line options in a log message, such as {@code --max-held},
+   *     with the names of these settings in the embedding application
    */
-  public EventLog(UnaryOperator<String> spelling) {
-    this.spelling = spelling;
+  public EventLog(UnaryOperator<String> settingNames) {
+    this.settingNames = settingNames;
   }
 
   @Override
@@ -81,12 +81,12 @@ public final class EventLog implements ProcessListener {
           .log(
               "no message group: topic={}: such messages keep the order of their queue. {}",
               raw.topic(),
-              spelling.apply(QueueGroup.ADVICE));
+              settingNames.apply(QueueGroup.ADVICE));
     }
     if (raw.isUngrouped() && loggedUngrouped.compareAndSet(false, true)) {
       MessageFields.add(LogEvent.UNGROUPED.line(), raw)
           .log(
-              spelling.apply(
+              settingNames.apply(
                   "no message group: topic={} message_id={}: such messages are processed without an"
                       + " order. Use --group-key queue to keep the order of each queue, or name the"
                       + " field that contains the group"),
@@ -115,7 +115,7 @@ public final class EventLog implements ProcessListener {
             "{}{}: {}: topic={} message_group={} message_id={}",
             fate.label(),
             fate.label().equals(reason.label()) ? "" : " (" + reason.label() + ")",
-            spelling.apply(Passwords.masked(ErrorText.brief(error))),
+            settingNames.apply(Passwords.masked(ErrorText.brief(error))),
             raw.topic(),
             raw.messageGroup(),
             raw.messageId());
@@ -156,7 +156,7 @@ public final class EventLog implements ProcessListener {
     if (loggedFullGroups.add(key)) {
       group(LogEvent.GROUP_FULL.line(), key)
           .log(
-              spelling.apply(
+              settingNames.apply(
                   "group full: topic={} message_group={}: it holds as many messages as --max-held"
                       + " allows. Further messages stay in the broker and block their queue until the"
                       + " group is redriven"),
@@ -241,7 +241,7 @@ public final class EventLog implements ProcessListener {
     if (outcome == EffectOutcome.TAKEN_OVER) {
       message(LogEvent.EFFECT_TAKEN_OVER.line(), message)
           .log(
-              spelling.apply(
+              settingNames.apply(
                   "effect taken over: topic={} message_group={} message_id={}: its claim ended"
                       + " without a result. The process that made the call died, or the call takes"
                       + " longer than its handler declared. --on-unknown-effect decides what happens"),

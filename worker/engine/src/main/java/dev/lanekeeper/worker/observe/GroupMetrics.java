@@ -38,7 +38,7 @@ public final class GroupMetrics {
   }
 
   private double oldestHeld() {
-    double then = counts.oldestHeld().toMillis() / 1e3;
-    return then == 0 ? 0 : then + (System.nanoTime() - countedAt) / 1e9;
+    double ageWhenCounted = counts.oldestHeld().toMillis() / 1e3;
+    return ageWhenCounted == 0 ? 0 : ageWhenCounted + (System.nanoTime() - countedAt) / 1e9;
   }
 }

@@ -20,7 +20,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The groups whose first message has waited longest, in descending order. Includes messages in this
+ * The groups whose next message has waited longest, longest wait first. Includes messages in this
  * worker and messages held in the database. Immutable.
  */
 public record HeadOfLine(List<Head> heads) {
@@ -32,7 +32,7 @@ public record HeadOfLine(List<Head> heads) {
   public static final int MAX_GROUPS = 50;
 
   /**
-   * The first message that a group has yet to finish.
+   * A group's first unfinished message.
    *
    * @param state {@code running}, {@code retrying}, {@code deferred}, or the state of a blocked
    *     group
@@ -51,12 +51,15 @@ public record HeadOfLine(List<Head> heads) {
       long behind,
       int deferred) {
 
-    /** Returns true if a worker is processing the message, and false if it is held. */
+    /** Returns true if a worker is processing the message, and false if it is held or deferred. */
     public boolean isInProgress() {
       return state.equals(RUNNING) || state.equals(RETRYING);
     }
 
-    /** Returns whether the group has deferred messages, but no lane in the reporting worker. */
+    /**
+     * Returns whether the group has deferred messages, but the worker that created this list is not
+     * processing the group.
+     */
     public boolean isOnlyDeferred() {
       return state.equals(DEFERRED);
     }
@@ -75,8 +78,8 @@ public record HeadOfLine(List<Head> heads) {
 
     /**
      * Returns a copy that includes the group's deferred messages. The waiting time is at least the
-     * age of the oldest deferred message, because the first message of a busy group changes too
-     * often to show the delay.
+     * age of the oldest deferred message, because the time spent on the current message would
+     * understate the delay of a busy group.
      */
     private Head withDeferred(Head stored) {
       return new Head(
@@ -159,8 +162,8 @@ public record HeadOfLine(List<Head> heads) {
 
   /** Serializes the list for the HTTP API. */
   public String json() {
-    ObjectNode answer = JsonNodeFactory.instance.objectNode();
-    ArrayNode groups = answer.putArray("groups");
+    ObjectNode root = JsonNodeFactory.instance.objectNode();
+    ArrayNode groups = root.putArray("groups");
     for (Head head : heads) {
       ObjectNode group = groups.addObject();
       group.put("topic", head.topic());
@@ -172,6 +175,6 @@ public record HeadOfLine(List<Head> heads) {
       group.put("behind", head.behind());
       group.put("deferred", head.deferred());
     }
-    return answer + "\n";
+    return root + "\n";
   }
 }

@@ -23,8 +23,8 @@ public final class Health {
   }
 
   private final BooleanSupplier paused;
-  private final BooleanSupplier settling;
-  private final BooleanSupplier receiving;
+  private final BooleanSupplier processingOutage;
+  private final BooleanSupplier receiveOutage;
   private final LongSupplier nanoTime;
   private final AtomicLong lastBeat;
   private volatile boolean started;
@@ -35,18 +35,19 @@ public final class Health {
    * Creates the health state of a starting worker.
    *
    * @param paused whether an operator has paused the consumer group
-   * @param settling whether the database or a handler's dependency is down; false during a pause
-   * @param receiving whether the broker is down; false during a pause
+   * @param processingOutage whether the database or a handler's dependency is down; false during a
+   *     pause
+   * @param receiveOutage whether the broker is down; false during a pause
    * @param nanoTime a monotonic clock, in nanoseconds
    */
   public Health(
       BooleanSupplier paused,
-      BooleanSupplier settling,
-      BooleanSupplier receiving,
+      BooleanSupplier processingOutage,
+      BooleanSupplier receiveOutage,
       LongSupplier nanoTime) {
     this.paused = paused;
-    this.settling = settling;
-    this.receiving = receiving;
+    this.processingOutage = processingOutage;
+    this.receiveOutage = receiveOutage;
     this.nanoTime = nanoTime;
     this.lastBeat = new AtomicLong(nanoTime.getAsLong());
   }
@@ -68,8 +69,8 @@ public final class Health {
   }
 
   /**
-   * Records an iteration of the main loop, as a sign of liveness. Each iteration acquires the lock
-   * that protects the lanes.
+   * Records an iteration of the main loop, as a sign of liveness. The loop first acquires the lock
+   * that protects the lanes, so a deadlock there fails the liveness probe.
    */
   public void beat() {
     lastBeat.set(nanoTime.getAsLong());
@@ -93,14 +94,14 @@ public final class Health {
     return started;
   }
 
-  /** Records whether only a restart can recover the worker's threads. */
+  /** Records whether so many handler threads are stuck that the worker must be restarted. */
   public void setNeedsRestart(boolean value) {
     needsRestart = value;
   }
 
   /**
-   * Returns false if the main loop or too many handlers are stuck. Starting and stopping have their
-   * own timeouts.
+   * Returns false if the main loop or too many handlers are stuck. Always returns true during
+   * startup and shutdown, which have their own timeouts.
    */
   public boolean isAlive() {
     return stage != Stage.RECEIVING
@@ -115,7 +116,7 @@ public final class Health {
   }
 
   private boolean isOutage() {
-    return settling.getAsBoolean() || receiving.getAsBoolean();
+    return processingOutage.getAsBoolean() || receiveOutage.getAsBoolean();
   }
 
   /** Returns the details of the state as JSON. */
@@ -126,8 +127,8 @@ public final class Health {
     detail.put("started", isStarted());
     detail.put("ready", isReady());
     ObjectNode outages = detail.putObject("outages");
-    outages.put("settling", settling.getAsBoolean());
-    outages.put("receiving", receiving.getAsBoolean());
+    outages.put("settling", processingOutage.getAsBoolean());
+    outages.put("receiving", receiveOutage.getAsBoolean());
     detail.put(
         "seconds_since_beat",
         Duration.ofNanos(nanoTime.getAsLong() - lastBeat.get()).toMillis() / 1000.0);

@@ -14,7 +14,10 @@ import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** Collects the state that a worker writes with its heartbeat. Reads only memory. Thread-safe. */
+/**
+ * Collects the state that a worker writes with its heartbeat. Uses only in-memory state.
+ * Thread-safe.
+ */
 public final class HealthReport implements Supplier<WorkerHealth> {
   private final OutageLog outages;
   private final BooleanSupplier isPaused;
@@ -40,7 +43,8 @@ public final class HealthReport implements Supplier<WorkerHealth> {
   public WorkerHealth get() {
     List<Condition> conditions = new ArrayList<>();
     List<String> missing = brokers.missing();
-    // While the consumer group is paused, the broker or a service may be down on purpose.
+    // Report no outages while the consumer group is paused, because the broker or a service may be
+    // down on purpose.
     if (!isPaused.getAsBoolean()) {
       for (CircuitBreaker.Side side : CircuitBreaker.Side.values()) {
         outages.cause(side).map(cause -> outage(side, cause)).ifPresent(conditions::add);

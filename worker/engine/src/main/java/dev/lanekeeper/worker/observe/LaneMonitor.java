@@ -16,13 +16,13 @@ import java.util.function.UnaryOperator;
 public final class LaneMonitor implements ProcessListener {
 
   private final MeterRegistry registry;
-  private final UnaryOperator<String> spelling;
+  private final UnaryOperator<String> settingNames;
   private final Counter deferrals;
   private final Counter refusals;
   private final RateLimiter refusalLog = EventLog.atMostOnceAMinute();
 
-  public LaneMonitor(MeterRegistry registry, UnaryOperator<String> spelling) {
-    this.spelling = spelling;
+  public LaneMonitor(MeterRegistry registry, UnaryOperator<String> settingNames) {
+    this.settingNames = settingNames;
     this.registry = registry;
     this.deferrals = Metric.DEFERRALS.counter(registry);
     this.refusals = Metric.DEFERRALS_REFUSED.counter(registry);
@@ -55,7 +55,7 @@ public final class LaneMonitor implements ProcessListener {
               "cannot defer: topic={} message_group={}: {}. Other groups of its queue wait",
               key.topic(),
               key.name(),
-              spelling.apply(Passwords.masked(reason)));
+              settingNames.apply(Passwords.masked(reason)));
     }
   }
 
@@ -64,7 +64,7 @@ public final class LaneMonitor implements ProcessListener {
     MessageFields.add(LogEvent.HANDLER_HANGS.line(), raw)
         .setCause(stack)
         .log(
-            spelling.apply(
+            settingNames.apply(
                 "handler hangs: topic={} message_group={} message_id={}: {}. The attempt fails after --handler-timeout"),
             raw.topic(),
             raw.messageGroup(),

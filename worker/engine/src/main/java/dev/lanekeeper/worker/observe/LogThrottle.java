@@ -17,7 +17,10 @@ final class LogThrottle {
     this.nextLine = nanoTime.getAsLong();
   }
 
-  /** Counts occurrences. Returns their number since the last line, if the next line is due. */
+  /**
+   * Counts occurrences. If a line should be logged now, returns the number of occurrences since the
+   * last logged line; otherwise returns empty.
+   */
   synchronized OptionalLong record(int occurrences) {
     unreported += occurrences;
     long now = nanoTime.getAsLong();

@@ -11,7 +11,7 @@ import org.slf4j.spi.LoggingEventBuilder;
 
 /** Adds a message's identifiers to a log line, as fields with stable names. Stateless. */
 final class MessageFields {
-  /** W3C Trace Context: version, trace id, parent id, flags. */
+  /** Matches a W3C {@code traceparent} header: version, trace id, parent id and flags. */
   private static final Pattern TRACEPARENT =
       Pattern.compile("[0-9a-f]{2}-([0-9a-f]{32})-[0-9a-f]{16}-[0-9a-f]{2}.*");
 

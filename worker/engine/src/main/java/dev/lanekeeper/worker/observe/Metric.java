@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Every metric of a worker, as worker/reference.md lists it. No label carries a message group, an
- * id or an error text: the number of series does not depend on the messages.
+ * Every metric of a worker, as worker/reference.md lists it. No label contains a message group, an
+ * id or an error text, so the number of series does not depend on the messages.
  */
 public enum Metric {
   MESSAGES(Type.COUNTER, "messages", "messages whose result was committed", "fate"),

@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.observe;
 import dev.lanekeeper.worker.consumer.ConsumerPause;
 import dev.lanekeeper.worker.receive.PauseWatch;
 
-/** Writes one line when an operator pauses the consumer group, and one when it continues. */
+/** Logs when an operator pauses the consumer group, and when the pause ends. */
 public final class PauseLog implements PauseWatch.Listener {
 
   @Override

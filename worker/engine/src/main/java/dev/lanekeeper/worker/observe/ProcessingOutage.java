@@ -9,21 +9,21 @@ import dev.lanekeeper.worker.receive.CircuitBreaker;
 /** Reports the result of each attempt to the circuit breaker. Thread-safe. */
 public final class ProcessingOutage implements ProcessListener {
   private final FailureClassifier classifier = new FailureClassifier();
-  private final CircuitBreaker settling;
+  private final CircuitBreaker circuitBreaker;
 
-  public ProcessingOutage(CircuitBreaker settling) {
-    this.settling = settling;
+  public ProcessingOutage(CircuitBreaker circuitBreaker) {
+    this.circuitBreaker = circuitBreaker;
   }
 
   @Override
   public void settled(RawMessage raw, int attempt, Outcome.Settled outcome) {
-    settling.succeeded();
+    circuitBreaker.succeeded();
   }
 
   @Override
   public void failed(FailureClassifier.Kind kind, Throwable cause) {
     if (classifier.isOutage(cause)) {
-      settling.failed(cause);
+      circuitBreaker.failed(cause);
     }
   }
 }

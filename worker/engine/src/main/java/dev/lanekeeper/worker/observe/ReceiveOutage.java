@@ -5,19 +5,19 @@ import dev.lanekeeper.worker.receive.ReceiveListener;
 
 /** Reports the result of each receive call to the circuit breaker. Thread-safe. */
 public final class ReceiveOutage implements ReceiveListener {
-  private final CircuitBreaker receiving;
+  private final CircuitBreaker circuitBreaker;
 
-  public ReceiveOutage(CircuitBreaker receiving) {
-    this.receiving = receiving;
+  public ReceiveOutage(CircuitBreaker circuitBreaker) {
+    this.circuitBreaker = circuitBreaker;
   }
 
   @Override
   public void received(int messages) {
-    receiving.succeeded();
+    circuitBreaker.succeeded();
   }
 
   @Override
   public void receiveFailed(Throwable failure) {
-    receiving.failed(failure);
+    circuitBreaker.failed(failure);
   }
 }

@@ -26,7 +26,10 @@ final class StackTraceLog {
                         "stack trace: message_id={}\n{}{}", raw.messageId(), causes(error), trace));
   }
 
-  /** Returns the first line of each cause. Further lines of database errors quote whole rows. */
+  /**
+   * Returns the first line of each cause. The other lines are omitted, because those of database
+   * errors can contain whole rows.
+   */
   private static String causes(String error) {
     return ErrorText.withoutStackTrace(error)
         .lines()

@@ -29,8 +29,8 @@ import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * The worker's counters, gauges and timers. No label carries a message group, an id or an error
- * text: the number of series does not depend on the messages. Thread-safe.
+ * The worker's counters, gauges and timers. No label contains a message group, an id or an error
+ * text, so the number of series does not depend on the messages. Thread-safe.
  */
 public final class WorkerMetrics implements ProcessListener, ReceiveListener {
   private static final Set<Reason> PARKING_REASONS =

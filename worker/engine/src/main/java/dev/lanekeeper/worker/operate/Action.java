@@ -23,7 +23,7 @@ public enum Action {
 
   private final String label = name().toLowerCase(Locale.ROOT).replace('_', '-');
 
-  /** Returns the name in the database and on the command line. */
+  /** Returns the action's name in the database and on the command line. */
   public String label() {
     return label;
   }

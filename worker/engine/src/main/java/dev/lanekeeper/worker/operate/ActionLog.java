@@ -24,7 +24,8 @@ public final class ActionLog {
   /**
    * A recorded action. Immutable.
    *
-   * @param group has an empty topic and name for an action on the whole consumer group
+   * @param group the affected message group; its topic and name are empty for an action on the
+   *     whole consumer group
    */
   public record Row(long number, GroupKey group, OperatorActions.Entry entry) {
     public boolean isAboutAll() {

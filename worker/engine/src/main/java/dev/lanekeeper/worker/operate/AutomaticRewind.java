@@ -11,9 +11,9 @@ import org.jdbi.v3.core.Jdbi;
 
 /**
  * Recovers from lost database commits without an operator. When all workers have paused, one of
- * them resets the broker's offsets with a {@link Rewind}, and ends the pause. Each queue returns to
- * its checkpoint, the offset up to which the database has recorded its messages. If the broker can
- * no longer redeliver every lost message, the consumer group stays paused. One thread runs this
+ * them resets the broker's offsets with a {@link Rewind}, and ends the pause. Each queue is reset
+ * to its checkpoint, the offset up to which the database has recorded its messages. If the broker
+ * can no longer redeliver every lost message, the consumer group stays paused. One thread runs this
  * task periodically.
  */
 public final class AutomaticRewind implements Runnable {

@@ -27,12 +27,15 @@ import org.jdbi.v3.core.Jdbi;
  * no locks. Thread-safe.
  */
 public final class BlockedGroups {
-  /** Limits the memory and the length of a report. Further causes are combined. */
+  /**
+   * The maximum number of separate causes, which limits memory use and the length of a report.
+   * Further errors are combined into one entry.
+   */
   static final int MAX_CAUSES = 1000;
 
   /**
-   * The error text that selects groups whose blocking message has a payload that an operator
-   * corrected.
+   * The text that replaces a group's error after an operator has corrected the payload of its
+   * blocking message. A search for this text selects such groups.
    */
   public static final String CORRECTED = ErrorPattern.CORRECTED;
 
@@ -48,8 +51,8 @@ public final class BlockedGroups {
   }
 
   /**
-   * Creates a view that groups and selects by redacted errors, so that a search cannot reveal the
-   * redacted text.
+   * Creates an instance that redacts errors before it aggregates or searches them, so that a search
+   * cannot reveal the redacted text.
    */
   public BlockedGroups(Jdbi jdbi, UnaryOperator<String> redaction) {
     this.redaction = redaction;
@@ -184,8 +187,8 @@ public final class BlockedGroups {
   /**
    * Returns the groups that match a filter, with the first line of their errors.
    *
-   * @param allCauses the causes of all groups; used only if the filter's period leaves out some
-   *     groups
+   * @param allCauses supplies the causes of all groups. If the filter has a time range, they decide
+   *     whether its error text is matched exactly or as a substring; see {@link ErrorSelection}
    */
   public List<BlockedGroup> find(
       String consumerGroup,

@@ -14,7 +14,7 @@ public final class BodyText {
 
   private BodyText() {}
 
-  /** Returns the text of a body in UTF-8; empty if it is not text. */
+  /** Decodes a body as UTF-8. Returns empty if the body is not valid UTF-8. */
   public static Optional<String> decode(byte[] body) {
     try {
       return Optional.of(
@@ -52,7 +52,7 @@ public final class BodyText {
         shown < body.length ? "…" : "");
   }
 
-  /** Escapes control characters, and those that change the direction of the text after them. */
+  /** Escapes control characters, and invisible ones such as Unicode bidirectional overrides. */
   public static String escape(String text) {
     StringBuilder escaped = new StringBuilder(text.length());
     text.codePoints()

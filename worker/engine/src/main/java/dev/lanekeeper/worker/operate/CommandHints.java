@@ -4,10 +4,10 @@ import dev.lanekeeper.program.output.ShellCommand;
 import dev.lanekeeper.worker.store.GroupKey;
 
 /**
- * Builds the commands that explanations and errors show. Each names the database, the consumer
- * group and the topic, so that it works when it is pasted. Immutable.
+ * Builds the shell commands that explanations and error messages suggest. Each command names the
+ * database, the consumer group and the topic, so that it can be pasted into a shell. Immutable.
  *
- * @param program how the program is started, quoted for a shell
+ * @param program the command that starts the program, quoted for a shell
  * @param settings the flags that name the settings file and the database; may be empty
  */
 public record CommandHints(String program, String settings) {

@@ -86,7 +86,10 @@ public final class ConditionalHeadChanges {
     return head;
   }
 
-  /** Encodes an edited payload. Browsers send CRLF, which is kept only if the original had it. */
+  /**
+   * Encodes a payload that was edited in the web console. Browsers send CRLF line endings, which
+   * are kept only if the original payload had them.
+   */
   private static byte[] encodePayload(String text, HeldMessage head) {
     Optional<String> before = BodyText.decode(head.raw().body());
     boolean usesCrLf = before.filter(old -> old.contains("\r\n")).isPresent();

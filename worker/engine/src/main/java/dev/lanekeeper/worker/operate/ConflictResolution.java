@@ -192,8 +192,8 @@ public final class ConflictResolution {
   }
 
   /**
-   * Swaps the positions of two held messages, because messages without a sequence are processed by
-   * position.
+   * Moves the accepted message to the position of the message that it replaces, and vice versa.
+   * Held messages without a sequence number are processed in the order of their positions.
    */
   private static void swapPositions(
       Handle handle, GroupKey key, HeldEntry accepted, HeldEntry replaced) {

@@ -26,7 +26,7 @@ public final class ConsumerOperations {
   }
 
   /**
-   * Pauses the workers that run, and those that start later. An earlier pause is replaced.
+   * Pauses all running workers, and those that start later. An earlier pause is replaced.
    *
    * @param until when the pause ends automatically
    */
@@ -34,7 +34,8 @@ public final class ConsumerOperations {
     jdbi.useTransaction(
         handle -> {
           pauses.begin(handle, consumerGroup, operator.author(), operator.reason(), until);
-          actions.record(handle, all(consumerGroup), Action.PAUSE_CONSUMER, operator, 0);
+          actions.record(
+              handle, consumerGroupKey(consumerGroup), Action.PAUSE_CONSUMER, operator, 0);
         });
   }
 
@@ -80,7 +81,8 @@ public final class ConsumerOperations {
             }
           }
           pauses.end(handle, consumerGroup);
-          actions.record(handle, all(consumerGroup), Action.RESUME_CONSUMER, operator, 0);
+          actions.record(
+              handle, consumerGroupKey(consumerGroup), Action.RESUME_CONSUMER, operator, 0);
         });
   }
 
@@ -89,7 +91,7 @@ public final class ConsumerOperations {
     return jdbi.withHandle(new ConsumerGroups()::usedOrPaused);
   }
 
-  /** Returns the states of several consumer groups, the worst first. */
+  /** Returns the states of several consumer groups, the most urgent first. */
   public List<ConsumerStatus> statuses(List<String> consumerGroups) {
     return consumerGroups.stream().map(this::status).sorted(ConsumerStatus.WORST_FIRST).toList();
   }
@@ -108,8 +110,8 @@ public final class ConsumerOperations {
                 Dialect.of(handle).now(handle)));
   }
 
-  /** An action on a whole consumer group is recorded without a topic and a message group. */
-  private static GroupKey all(String consumerGroup) {
+  /** Returns the key for an action on a whole consumer group: topic and name are empty. */
+  private static GroupKey consumerGroupKey(String consumerGroup) {
     return new GroupKey(consumerGroup, "", "");
   }
 }

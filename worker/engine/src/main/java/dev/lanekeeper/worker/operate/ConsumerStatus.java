@@ -20,13 +20,14 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The state of a consumer group, from its workers' heartbeats and its tables. Commands and the
- * console both take their status headline from its conditions, which are findings such as a pause
- * or parked groups. Immutable.
+ * The state of a consumer group, from its workers' heartbeats and its tables. The state is
+ * summarized as conditions, such as a pause or parked groups. Commands and the web console show the
+ * most urgent condition as their headline. Immutable.
  *
  * @param workers the workers that have not stopped cleanly, latest heartbeat first
  * @param parked the number of parked groups
- * @param deferred the groups with deferred messages, which are normal work and cause no condition
+ * @param deferred the groups with deferred messages, which are normal and are not reported as a
+ *     condition
  * @param now the database's time
  */
 public record ConsumerStatus(
@@ -131,7 +132,7 @@ public record ConsumerStatus(
         workers.stream()
             .filter(worker -> worker.state() != WorkerState.LOST)
             .findFirst()
-            .map(ConsumerStatus::silent)
+            .map(ConsumerStatus::staleHeartbeat)
             .orElseGet(
                 () ->
                     new Condition(
@@ -140,7 +141,7 @@ public record ConsumerStatus(
                         "Messages wait in the broker until a worker starts.")));
   }
 
-  private static Condition silent(WorkerRow worker) {
+  private static Condition staleHeartbeat(WorkerRow worker) {
     return new Condition(
         Condition.Kind.UNKNOWN,
         UNKNOWN,

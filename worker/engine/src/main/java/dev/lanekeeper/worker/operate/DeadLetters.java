@@ -13,7 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jdbi.v3.core.Jdbi;
 
-/** Reads and closes the dead letters of a consumer group. Thread-safe. */
+/** Reads and discards the dead letters of a consumer group. Thread-safe. */
 public final class DeadLetters {
   private static final String OPEN =
       """
@@ -35,7 +35,7 @@ public final class DeadLetters {
   private static final String ONE =
       "select * from held_message\n" + AT_POSITION + "   and status in ('dead', 'discarded')\n";
 
-  /** A discarded dead letter keeps its row until retention deletes it. */
+  /** Marks a dead letter as discarded. Its row stays until the retention period ends. */
   private static final String DISCARD =
       """
       update held_message
@@ -65,7 +65,10 @@ public final class DeadLetters {
       return key.name() + "/" + row.position();
     }
 
-    /** Returns whether this is the original of a corrected message, which must not be applied. */
+    /**
+     * Returns whether this row is the original of a message whose payload an operator has
+     * corrected. Such an original must not be applied.
+     */
     public boolean isReplaced() {
       return message().reason() == Reason.REPLACED;
     }

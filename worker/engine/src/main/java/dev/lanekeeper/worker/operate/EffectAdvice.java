@@ -27,17 +27,17 @@ public final class EffectAdvice {
           effect.isClaimed()
               ? new Advice(
                   "Its owner may be calling. No other process calls before the claim ends.")
-              : findOut(
+              : unknownOutcome(
                   "Its claim has ended, so it is unknown whether it happened.", effect, commands);
       case UNKNOWN ->
           mayCallAgain
               ? new Advice("It is unknown whether it happened.")
                   .option(REDRIVE_ADVICE, commands.group("groups redrive", effect.group()))
-              : findOut("It is unknown whether it happened.", effect, commands);
+              : unknownOutcome("It is unknown whether it happened.", effect, commands);
     };
   }
 
-  private static Advice findOut(
+  private static Advice unknownOutcome(
       String situation, EffectReport.Effect effect, CommandHints commands) {
     ShellCommand resolve =
         commands

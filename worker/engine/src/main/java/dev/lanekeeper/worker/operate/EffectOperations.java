@@ -29,19 +29,22 @@ public final class EffectOperations {
   }
 
   /**
-   * Records whether an effect happened. The next redrive or delivery then completes the message
-   * with the result, or repeats the call.
+   * Records whether an effect happened. If it did, the next redrive or delivery completes the
+   * message with the recorded result. Otherwise that attempt repeats the call.
    *
-   * @throws NotPossibleException if the effect is not unknown
+   * @throws NotPossibleException if the effect's outcome is already known, or its call may still be
+   *     running
    */
-  public void resolve(EffectReport.Effect effect, Reconciliation found, Operator operator) {
+  public void resolve(
+      EffectReport.Effect effect, Reconciliation reconciliation, Operator operator) {
     jdbi.useTransaction(
         handle -> {
           groups.lock(handle, effect.group());
           long epoch = epochOfUnknown(handle, effect);
           boolean decided =
-              switch (found.finding()) {
-                case HAPPENED -> effects.happened(handle, effect.key(), epoch, found.result());
+              switch (reconciliation.finding()) {
+                case HAPPENED ->
+                    effects.happened(handle, effect.key(), epoch, reconciliation.result());
                 case DID_NOT_HAPPEN -> effects.didNotHappen(handle, effect.key(), epoch);
                 case UNKNOWN -> throw new IllegalArgumentException("nothing to record");
               };

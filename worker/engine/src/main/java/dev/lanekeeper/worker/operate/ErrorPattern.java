@@ -17,8 +17,8 @@ record ErrorPattern(String text) {
   static final String ANY = "*";
 
   /**
-   * The pattern for a message whose payload an operator has corrected. Its recorded error belongs
-   * to the original payload.
+   * The pattern for a message whose payload an operator has corrected. The recorded error is not
+   * used, because it belongs to the original payload.
    */
   static final String CORRECTED = "corrected, and not processed since";
 
@@ -33,12 +33,12 @@ record ErrorPattern(String text) {
   private static final Pattern UUID =
       Pattern.compile("(?i)\\b[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}\\b");
 
-  /** A number, or a word with a digit in it: hexadecimal and other ids. */
+  /** Matches a number, or a word that contains a digit, such as a hexadecimal id. */
   private static final Pattern WITH_DIGIT = Pattern.compile("[\\p{L}_]*\\p{N}[\\p{L}\\p{N}_]*");
 
   /**
-   * Matches adjacent placeholders, because times, addresses and decimals vary in their number of
-   * parts.
+   * Matches adjacent placeholders, such as {@code *:*:*} for a time. They are merged into one,
+   * because times, addresses and decimals vary in their number of parts.
    */
   private static final Pattern ADJACENT_PLACEHOLDERS = Pattern.compile("\\*(?:[-+.,:/]?\\*)+");
 
@@ -52,13 +52,16 @@ record ErrorPattern(String text) {
               + "|^\\[?[45]\\d\\d(?= [A-Z])"
               + "|(?i:\\b(?:constraint|for key|violation:)) (?:\"[^\"]*\"|`[^`]*`|'[^']*'|\\[[\\w.]+])");
 
-  /** H2 quotes the name of a constraint together with the values that violate it. */
+  /**
+   * Matches H2's constraint violations, which put the constraint name and the offending values in
+   * one pair of quotes. Only the name is kept.
+   */
   private static final Pattern H2_VIOLATION =
       Pattern.compile("(violation: \"[\\w.]+)(?:[^\"]|\"\")*+\"");
 
   /**
-   * Returns the pattern of the held message that blocks a group. Its text is empty if that message
-   * has no error.
+   * Returns the error pattern of the held message that blocks a group. The pattern is empty if that
+   * message has no error.
    */
   static ErrorPattern of(BlockedGroup group) {
     if (group.isCorrected()) {

@@ -14,7 +14,8 @@ import java.util.stream.Stream;
  * Selects groups by the error of the message that blocks them, for both the commands and the
  * console. A search text that equals the {@link ErrorPattern} (the error with ids and numbers
  * masked) of some groups selects exactly those. Any other text selects the groups whose error
- * contains it. Each topic and state is considered separately. Not thread-safe.
+ * contains it. The choice between exact and substring matching is made separately for each topic
+ * and group state. Not thread-safe.
  */
 final class ErrorSelection {
   private final Optional<String> text;
@@ -26,13 +27,17 @@ final class ErrorSelection {
   private record Candidate(BlockedGroup group, Scope scope, boolean isExact) {}
 
   /**
-   * @param text empty to select every group
+   * Creates a selection.
+   *
+   * @param text the search text; empty to select every group
    */
   ErrorSelection(Optional<String> text) {
     this.text = text;
   }
 
-  /** Examines a group. Only the first line of its error is kept, to save memory. */
+  /**
+   * Adds a group if its error matches. Only the first line of its error is kept, to save memory.
+   */
   void add(BlockedGroup group) {
     boolean isExact = text.isEmpty() || ErrorPattern.of(group).text().equals(text.get());
     String error =
@@ -55,9 +60,9 @@ final class ErrorSelection {
   }
 
   /**
-   * Records whether the search text equals the error pattern of a cause, which summarizes all
-   * groups with the same error. If a search covers only a time range, groups outside that range
-   * thus also determine whether the text is matched exactly or as a substring.
+   * Switches to exact matching if the search text equals the error pattern of the given cause (a
+   * summary of all groups with one error). This lets a search of one time range match in the same
+   * way as a search of all groups.
    */
   void addCause(BlockedGroups.Cause cause) {
     if (text.equals(Optional.of(cause.error()))) {

@@ -27,12 +27,12 @@ public final class Explanation {
     this.commands = commands;
   }
 
-  /** Explains a group, in several lines. */
+  /** Returns the explanation of a group's state as multi-line text. */
   public static String of(GroupReport.Detail detail, CommandHints commands) {
     return advice(detail, commands).toString();
   }
 
-  /** Returns the explanation as separate parts. */
+  /** Returns the explanation with the description and the suggested commands as separate parts. */
   public static Advice advice(GroupReport.Detail detail, CommandHints commands) {
     Advice advice = new Explanation(detail, commands).advice();
     return QueueGroup.matches(detail.group().key().name())
@@ -59,7 +59,7 @@ public final class Explanation {
                   group.changedBy()
                       + " paused it at "
                       + group.changedAt()
-                      + because()
+                      + pauseReason()
                       + ". "
                       + heldMessages())
               .option("To continue it:", commands.group("groups resume", key));
@@ -274,7 +274,7 @@ public final class Explanation {
         : held + ", followed by " + CountText.of(detail.deferred(), "deferred message") + ".";
   }
 
-  private String because() {
+  private String pauseReason() {
     return detail.actions().stream()
         .findFirst()
         .map(action -> ", because: " + action.reason())

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 
 /** The sequence numbers that a group is missing. Immutable. */
 public final class Gaps {
-  /** Longer gaps are written as ranges. */
+  /** The longest gap that is listed number by number. Longer gaps are formatted as ranges. */
   private static final int MAX_LISTED_NUMBERS = 4;
 
   private final List<Gap> gaps;

@@ -39,7 +39,7 @@ public final class GroupOperations {
     this(jdbi, CommandHints.PLAIN);
   }
 
-  /** Creates operations whose errors suggest commands with the given hints. */
+  /** Creates an instance that uses {@code commands} to suggest commands in its error messages. */
   public GroupOperations(Jdbi jdbi, CommandHints commands) {
     this.jdbi = jdbi;
     this.commands = commands;
@@ -159,8 +159,8 @@ public final class GroupOperations {
         message.lastError());
     actions.record(handle, key, Action.SKIP_HEAD, operator, 1);
     String skipped = "the head " + message.dedupKey() + " is a dead letter now";
-    // A message that belongs to another group or is a conflict does not advance the sequence of
-    // this group.
+    // Skipping a conflicting message, or one that belongs to another group, does not advance this
+    // group's sequence number.
     boolean ofThisGroup =
         message.reason() != Reason.MISROUTED && message.reason() != Reason.CONFLICT;
     if (ofThisGroup) {
@@ -202,7 +202,8 @@ public final class GroupOperations {
   }
 
   /**
-   * Restores the payload with which a parked group's head arrived. Corrections are kept as history.
+   * Restores the payload with which a parked group's head arrived. The corrected payloads are kept
+   * as history.
    *
    * @throws NotPossibleException if the head is not corrected, or cannot be replaced
    */

@@ -171,7 +171,10 @@ public final class GroupReport {
         });
   }
 
-  /** Describes a group whose row is not committed, because its first message is still running. */
+  /**
+   * Returns a placeholder for a group that has no committed row yet, because its first message is
+   * still being processed.
+   */
   private static Group newGroup(Handle handle, GroupKey key) {
     return new Group(
         key,
@@ -210,7 +213,7 @@ public final class GroupReport {
   }
 
   private static Optional<ProducerHints.Hint> hint(Handle handle, GroupKey key, HeldMessage head) {
-    // Hints suggest a value for --dedup-key, so they do not help with other errors.
+    // The suggested settings fix a wrong --dedup-key, so offer them only for such errors.
     boolean needsOtherRules =
         !head.hasKeys() && head.lastError().orElse("").contains("--dedup-key");
     return needsOtherRules

@@ -24,8 +24,8 @@ final class HeadEffectCheck {
   }
 
   /**
-   * Requires that no call is running. Otherwise later messages could overtake the head, or a new
-   * payload could be committed with the old call's result.
+   * Checks that the head's external call is not running. Otherwise later messages could overtake
+   * the head, or a new payload could be committed with the old call's result.
    *
    * @throws NotPossibleException if a process holds the lease for the head's call
    */
@@ -45,7 +45,8 @@ final class HeadEffectCheck {
   }
 
   /**
-   * Requires that the effect did not happen, because a new payload would reuse its idempotency key.
+   * Checks that the effect did not happen. A call with a new payload would reuse the idempotency
+   * key, so the service would treat it as a duplicate.
    *
    * @throws NotPossibleException if the head's effect may have happened
    */

@@ -14,7 +14,8 @@ import java.util.Optional;
  * A held message, a dead letter or the original of a message that an operator replaced, without its
  * payload. Immutable.
  *
- * @param status {@code held}, {@code dead}, or {@code history} for a replaced original
+ * @param status {@code held}, {@code dead}, {@code discarded}, or {@code history} for a replaced
+ *     original
  * @param isCorrected whether its payload was replaced and not processed since
  */
 public record HeldSummary(
@@ -33,14 +34,14 @@ public record HeldSummary(
 
   static HeldSummary read(ResultSet row) throws SQLException {
     long sequence = row.getLong("sequence");
-    Optional<Long> place = row.wasNull() ? Optional.empty() : Optional.of(sequence);
+    Optional<Long> optionalSequence = row.wasNull() ? Optional.empty() : Optional.of(sequence);
     String reason = row.getString("why");
     return new HeldSummary(
         row.getLong("position"),
         reason.equals(Reason.REPLACED.label()) ? HISTORY : row.getString("status"),
         reason,
         new DedupKey(row.getString("source"), row.getString("event_id")),
-        place,
+        optionalSequence,
         row.getInt("attempts"),
         Optional.ofNullable(row.getString("last_error")),
         row.getTimestamp("held_at").toInstant(),
@@ -49,7 +50,10 @@ public record HeldSummary(
         false);
   }
 
-  /** Returns the rows of a group, without errors that belong to a replaced payload. */
+  /**
+   * Returns the given rows, with the error removed from each message whose payload was replaced
+   * after that error.
+   */
   static List<HeldSummary> current(List<HeldSummary> rows) {
     List<HeldSummary> history = rows.stream().filter(row -> row.status.equals(HISTORY)).toList();
     return rows.stream()
@@ -78,7 +82,10 @@ public record HeldSummary(
         .isPresent();
   }
 
-  /** Returns whether this message replaced the original and has had no attempt since. */
+  /**
+   * Returns whether this message is a correction of the given original, and has not been attempted
+   * since the correction.
+   */
   private boolean isCorrectionOf(HeldSummary original) {
     return isWaiting()
         && messageId.equals(original.messageId)

@@ -51,8 +51,9 @@ public final class HistoryReport {
   }
 
   /**
-   * Puts the arrival of each message before its first failure. The tables only have the time of the
-   * last delivery, and none for a message that is still being retried.
+   * Moves or inserts each message's arrival event so that it precedes the message's first failure.
+   * This is needed because the database stores only the time of the last delivery, and no arrival
+   * time for a message that is still being retried.
    */
   private static List<Timeline.Entry> withArrivalsFirst(
       List<Timeline.Entry> entries, boolean isComplete) {

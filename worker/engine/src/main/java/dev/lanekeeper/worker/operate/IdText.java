@@ -11,8 +11,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Converts between percent-encoded ids and readable ones. A CloudEvents source is a URI, so it
- * encodes every character outside ASCII. Stateless.
+ * Converts between percent-encoded ids and readable ones. The source in a dedup key is a URI, as in
+ * CloudEvents, so its non-ASCII characters are percent-encoded. Stateless.
  */
 public final class IdText {
   private static final Pattern ENCODED_NON_ASCII = Pattern.compile("(?:%[89A-F][0-9A-F])+");
@@ -21,7 +21,7 @@ public final class IdText {
 
   private IdText() {}
 
-  /** Decodes the visible characters outside ASCII. All other escapes stay, such as {@code %2F}. */
+  /** Decodes printable non-ASCII characters. Keeps all other escapes, such as {@code %2F}. */
   public static String readable(String text) {
     return ENCODED_NON_ASCII
         .matcher(text)
@@ -33,8 +33,8 @@ public final class IdText {
   }
 
   /**
-   * Formats a dedup key for a command's output. JSON has the exact key, because programs compare
-   * it.
+   * Formats a dedup key for a command's output. In JSON output the key stays encoded, because
+   * programs compare it.
    */
   public static String of(DedupKey key, OutputFormat format) {
     return format == OutputFormat.JSON ? key.toString() : readable(key.toString());

@@ -134,7 +134,10 @@ public final class KnownGroups {
         key + " was never seen by consumer group " + key.consumerGroup() + topicHint(key));
   }
 
-  /** Creates the exception for a group that is not parked, perhaps because the topic is wrong. */
+  /**
+   * Creates the exception for a group that is not parked. If the group exists only in other topics,
+   * the message lists them.
+   */
   public NotPossibleException notParked(GroupKey key) {
     return new NotPossibleException(key + " is not parked" + topicHint(key));
   }
@@ -146,7 +149,7 @@ public final class KnownGroups {
         : "; there is a group of this name with --topic " + String.join(" or ", topics);
   }
 
-  /** Returns another topic of which the consumer group has processed messages. */
+  /** Returns another topic from which the consumer group has processed messages. */
   public Optional<String> otherTopic(String consumerGroup, String topic) {
     return jdbi.withHandle(
         handle ->

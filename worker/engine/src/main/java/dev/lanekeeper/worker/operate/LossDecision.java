@@ -7,7 +7,10 @@ package dev.lanekeeper.worker.operate;
 public enum LossDecision {
   /** No decision was given, so a consumer group with lost commits stays paused. */
   NONE,
-  /** The offsets were reset with another tool. Workers check this at the next deliveries. */
+  /**
+   * The operator has reset the broker's offsets with another tool. Workers report a new loss if the
+   * next deliveries show that the reset did not go back far enough.
+   */
   OFFSETS_RESET,
   /** The consumer group continues without the lost messages. */
   ACCEPT

@@ -23,9 +23,9 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * Finds messages by their group, event id, RocketMQ key or RocketMQ message id. It uses every index
- * that the inbox has, and also scans the newest rows. The result states the time range of those
- * rows. Thread-safe.
+ * Finds messages by their group, event id, RocketMQ key or RocketMQ message id. A search uses the
+ * inbox's indexes where they exist, and also scans the newest rows. The result states the time
+ * range that the scan covered. Thread-safe.
  */
 public final class MessageSearch {
   /** The number of rows per table that a search scans if the caller sets no period. */
@@ -45,7 +45,7 @@ public final class MessageSearch {
   /**
    * What to search for. Immutable.
    *
-   * @param text a complete name or id
+   * @param text a complete group name, key or id
    * @param period how far to look back from {@code until}; if empty, the scan is limited to {@link
    *     #DEFAULT_SCANNED_ROWS} rows
    * @param until the end of the period to search; if empty, the current time

@@ -7,7 +7,7 @@ import java.util.Optional;
 import tools.jackson.core.JacksonException;
 
 /**
- * A payload with which an operator replaces that of a held message. Callers must not modify the
+ * A replacement payload that an operator provides for a held message. Callers must not modify the
  * array.
  */
 public record Payload(byte[] body) {

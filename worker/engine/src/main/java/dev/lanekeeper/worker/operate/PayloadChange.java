@@ -11,15 +11,15 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * A short comparison of two payloads. Immutable.
  *
- * @param before the changed and removed members as JSON, or the whole payload if it was not an
- *     object
- * @param after the changed and added members
+ * @param before the old values of changed and removed JSON members, or the whole old payload if
+ *     either payload is not a JSON object
+ * @param after the new values of changed and added members, or the whole new payload
  */
 public record PayloadChange(String before, String after) {
   private static final int MAX_LENGTH = 200;
   private static final String EMPTY_OBJECT = "{}";
 
-  /** Compares two payloads, of which the new one is a JSON object. */
+  /** Compares two payloads, member by member if both are JSON objects. */
   static PayloadChange of(byte[] old, byte[] corrected) {
     Optional<ObjectNode> before = object(old);
     Optional<ObjectNode> after = object(corrected);

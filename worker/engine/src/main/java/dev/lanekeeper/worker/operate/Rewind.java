@@ -87,7 +87,7 @@ public final class Rewind {
   }
 
   /**
-   * Plans a reset to the checkpoints. A queue without a checkpoint returns to its first message.
+   * Plans a reset to the checkpoints. A queue without a checkpoint is reset to its first message.
    *
    * @throws NotPossibleException if the database has no checkpoint
    * @throws IOException if a broker is missing, is unavailable or refuses the call
@@ -135,9 +135,9 @@ public final class Rewind {
   }
 
   /**
-   * Returns the names of the brokers that have served the topic. A database restored from an
-   * earlier version has no {@link KnownBrokers}, so the names are then taken from its queue names,
-   * {@code BROKER/QUEUE}.
+   * Returns the names of the brokers that have served the topic. A backup from an earlier
+   * Lanekeeper version has no list of brokers. The names are then taken from the checkpoints' queue
+   * names, {@code BROKER/QUEUE}.
    */
   private List<String> knownBrokers(Handle handle) {
     List<KnownBroker> known = new KnownBrokers().list(handle, consumerGroup, topic);
@@ -166,12 +166,14 @@ public final class Rewind {
   }
 
   /**
-   * Resets the offsets as planned. If every queue returns to its checkpoint, a recorded loss of
-   * commits is marked as resolved.
+   * Resets the offsets as planned. If every queue is reset to its checkpoint or earlier, a recorded
+   * loss of commits is marked as resolved.
    *
    * @param force whether the plan may go back further than the inbox retention
-   * @throws NotPossibleException if a worker is still processing messages, or force is needed
-   * @throws IOException if a broker is unavailable or refuses the call; repeating it is safe
+   * @throws NotPossibleException if a worker is still processing messages, or the plan exceeds the
+   *     inbox retention and {@code force} is false
+   * @throws IOException if a broker is unavailable or refuses the call; the reset can safely be
+   *     repeated
    */
   public void run(Plan plan, Operator operator, boolean force) throws IOException {
     run(plan, operator, force, handle -> {});

@@ -28,7 +28,9 @@ public record SettledContent(String fingerprint, Optional<String> text) {
          and not (source = :source and event_id = :event_id)
       """;
 
-  /** Finds the content that a held message contradicts, by its dedup key or its sequence. */
+  /**
+   * Finds the inbox content with which a held message conflicts, by dedup key or sequence number.
+   */
   static Optional<SettledContent> contradictedBy(Handle handle, GroupKey key, HeldMessage message) {
     return Columns.bindGroup(handle.createQuery(CONTENT), key)
         .bind("source", message.dedupKey().source())

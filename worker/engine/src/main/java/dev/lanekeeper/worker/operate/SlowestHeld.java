@@ -10,8 +10,8 @@ import org.jdbi.v3.core.Jdbi;
  * A blocked group and its waiting time. Immutable.
  *
  * @param waited the age of its oldest held message, by the database's clock
- * @param attempts the number of attempts on its head, the held message that blocks it
- * @param held the number of held messages, including the head
+ * @param attempts the highest number of attempts among its held messages
+ * @param held the number of its held messages
  */
 public record SlowestHeld(
     GroupKey key, GroupState state, Duration waited, int attempts, long held) {

@@ -21,9 +21,9 @@ import org.jdbi.v3.core.Handle;
 public final class Timeline {
 
   /**
-   * Arrivals come from the inbox and from held messages; a message in both counts once. The stored
-   * original of a corrected message is a copy, not an arrival. Within a transaction, the column
-   * {@code place} sorts causes before their results.
+   * Selects the events of one group. A message gets one {@code received} event, even if it is both
+   * held and in the inbox, or if its original payload was kept after a correction. The column
+   * {@code place} orders events with the same timestamp, so that a cause precedes its result.
    */
   private static final String OF_GROUP =
       """
@@ -133,7 +133,7 @@ public final class Timeline {
       return event.equals(RECEIVED);
     }
 
-    /** Returns an arrival of this event's message, at the time of this event. */
+    /** Returns a {@code received} event for the same message and time. */
     Entry asArrival() {
       return new Entry(firstAt, firstAt, RECEIVED, "", sequence, id, 0, 1, "", "");
     }

@@ -11,15 +11,15 @@ import java.util.stream.Stream;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * Records the handlers and the {@code --on-unknown-effect} policy of a consumer group's workers,
- * for operators' commands. The policy decides whether an external call with an unknown outcome is
- * repeated. Thread-safe.
+ * Records the handlers and the {@code --on-unknown-effect} policy of a consumer group's workers, so
+ * that operator commands can read them. The policy decides whether an external call with an unknown
+ * outcome is repeated. Thread-safe.
  */
 public final class WorkerSettings {
   /**
-   * An SQL condition that is true if the policy allows repeating the call of the held message with
-   * the alias {@code held}. Under {@code auto} the handler decides, and its refusal is the last
-   * error of the message.
+   * An SQL condition that is true if the policy allows repeating a held message's external call.
+   * The query must give the message's row the alias {@code held}. With the policy {@code auto}, the
+   * handler decides; the condition detects a refusal from the message's last error.
    */
   public static final String MAY_CALL_AGAIN =
       """
@@ -103,7 +103,8 @@ public final class WorkerSettings {
   }
 
   /**
-   * Returns the policy of the worker that started last; empty if only earlier versions have run.
+   * Returns the policy of the worker that started last; empty if only older worker versions, which
+   * do not record it, have run.
    */
   public Optional<OnUnknownEffect> effectPolicy() {
     return query(POLICY).stream()
@@ -111,7 +112,7 @@ public final class WorkerSettings {
         .map(name -> OnUnknownEffect.valueOf(name.toUpperCase(Locale.ROOT)));
   }
 
-  /** Returns the handlers of the worker that reported last. */
+  /** Returns the handlers of the worker with the latest heartbeat. */
   public List<String> currentHandlers() {
     return jdbi.withHandle(handle -> new WorkerRows().lastHandlers(handle, consumerGroup));
   }

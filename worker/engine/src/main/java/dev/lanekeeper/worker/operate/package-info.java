@@ -1,4 +1,6 @@
-/** Reports and actions for operators. Every change of a group holds the lock on its row. */
+/**
+ * Reports and actions for operators. Every change to a group is made under the group's row lock.
+ */
 @NullMarked
 package dev.lanekeeper.worker.operate;
 

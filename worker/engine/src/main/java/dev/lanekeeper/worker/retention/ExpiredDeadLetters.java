@@ -30,10 +30,7 @@ final class ExpiredDeadLetters {
          and status = 'discarded'
       """;
 
-  /**
-   * The inbox row only records that the message was not applied, so it is deleted with the dead
-   * letter.
-   */
+  /** Deletes a dead letter's inbox row, which only records that the message was not applied. */
   private static final String DELETE_INBOX_ROW =
       """
       delete from inbox

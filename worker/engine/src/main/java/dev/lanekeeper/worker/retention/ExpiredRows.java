@@ -12,8 +12,8 @@ import org.jdbi.v3.core.statement.PreparedBatch;
 import org.jdbi.v3.core.statement.Query;
 
 /**
- * Deletes expired rows, one batch at a time. Rows that may still need an operator stay, whatever
- * their age. Each method returns how many rows it removed. Stateless and thread-safe.
+ * Deletes expired rows, one batch at a time. Rows that an operator may still need are kept,
+ * regardless of their age. Each method returns how many rows it removed. Stateless and thread-safe.
  */
 final class ExpiredRows {
 
@@ -25,7 +25,7 @@ final class ExpiredRows {
 
   /**
    * Selects expired inbox rows. Keeps a row whose dedup key or sequence number is shared by a held
-   * message or a dead letter, because it shows what that message conflicts with.
+   * message or a dead letter, because the row shows the content with which that message conflicts.
    */
   static final String FIND_MESSAGES =
       """
@@ -49,7 +49,10 @@ final class ExpiredRows {
        fetch first :batch rows only
       """;
 
-  /** Each fate has its own query, so that an index returns the rows in order. */
+  /**
+   * Selects the expired rows of stale messages. Each fate has its own query, so that an index can
+   * return the rows oldest first.
+   */
   static final String FIND_STALE = FIND_MESSAGES.replace("'applied'", "'stale'");
 
   static final String FIND_IGNORED = FIND_MESSAGES.replace("'applied'", "'ignored'");
@@ -64,8 +67,8 @@ final class ExpiredRows {
       """;
 
   /**
-   * Keeps the records of external calls made for held messages and dead letters, so that the calls
-   * are not repeated.
+   * Selects expired records of external calls. Keeps the records of calls made for held messages
+   * and dead letters, so that the calls are not repeated.
    */
   static final String FIND_EFFECTS =
       """
@@ -93,7 +96,10 @@ final class ExpiredRows {
          and state = 'done'
       """;
 
-  /** Keeps a group's history while it is needed to explain a held message or a dead letter. */
+  /**
+   * Selects expired history rows. Keeps those of a group with a held message or a dead letter,
+   * because they explain what happened to that message.
+   */
   private static final String FIND_HISTORY =
       """
       select number
@@ -114,8 +120,9 @@ final class ExpiredRows {
       "delete from group_history where consumer_group = :consumer_group and number = :number";
 
   /**
-   * The inbox rows that mark skipped sequence numbers are needed to recognize those messages if
-   * they arrive late, so they are deleted only with their group.
+   * Matches expired ended groups without stored messages. Ignores the inbox rows that mark sequence
+   * numbers skipped by an operator. Those rows are needed to recognize late arrivals, so they are
+   * deleted only with their group.
    */
   private static final String ENDED_AND_EMPTY =
       """
@@ -171,7 +178,7 @@ final class ExpiredRows {
       """;
 
   /**
-   * Removes inbox rows of messages that were applied, stale or ignored before a time, and their
+   * Removes inbox rows of messages that were applied, stale or ignored before the cutoff, and their
    * history.
    */
   int purgeMessages(Handle handle, String consumerGroup, Instant before) {

@@ -6,8 +6,8 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * Deletes rows that are past their retention by the database's clock, one small batch per
- * transaction. Never deletes unfinished or held messages, or dead letters that no operator has
+ * Deletes rows whose retention period has passed according to the database's clock, one small batch
+ * per transaction. Never deletes unfinished or held messages, or dead letters that no operator has
  * discarded. A group keeps its last sequence number, so duplicates with a sequence number are still
  * detected afterwards (sql/README.md). Thread-safe.
  */
@@ -42,8 +42,8 @@ public final class Purge {
     if (done > 0) {
       return new PurgeResult(0, 0, done, true);
     }
-    int closed = batch(retention.inbox(), deadLetters::purge);
-    return closed > 0 ? new PurgeResult(0, 0, true) : PurgeResult.EMPTY;
+    int discarded = batch(retention.inbox(), deadLetters::purge);
+    return discarded > 0 ? new PurgeResult(0, 0, true) : PurgeResult.EMPTY;
   }
 
   private interface Batch {

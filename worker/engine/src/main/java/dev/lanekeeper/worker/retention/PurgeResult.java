@@ -3,9 +3,9 @@ package dev.lanekeeper.worker.retention;
 /**
  * The numbers of rows that one batch deleted. Immutable.
  *
- * @param inboxRows rows of applied messages
+ * @param inboxRows inbox rows of applied, stale and ignored messages
  * @param groups ended message groups
- * @param effects records of completed effects
+ * @param effects records of completed calls to external services
  * @param moreMayFollow whether another batch may find more rows
  */
 public record PurgeResult(int inboxRows, int groups, int effects, boolean moreMayFollow) {

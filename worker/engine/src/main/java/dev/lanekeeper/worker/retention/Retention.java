@@ -5,8 +5,9 @@ import java.time.Duration;
 /**
  * The retention periods of processed messages and ended groups. Immutable.
  *
- * @param inbox how long the inbox row of an applied message stays
- * @param groups how long the row of an ended message group stays; others stay forever
+ * @param inbox how long the inbox row of an applied message is kept
+ * @param groups how long the row of an ended message group is kept; groups that have not ended are
+ *     kept forever
  */
 public record Retention(Duration inbox, Duration groups) {
 

@@ -46,8 +46,8 @@ import java.util.stream.Stream;
 import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 
 /**
- * The settings of one consumer, from which each part of the engine gets its own record. Methods
- * throw a {@link ProgramException} that names the option if a value is invalid. Immutable.
+ * The settings of one consumer. Builds the settings object of each of the engine's components.
+ * Methods throw a {@link ProgramException} that names the option if a value is invalid. Immutable.
  *
  * @param values the settings that the user has given; the others have their defaults
  */
@@ -80,7 +80,8 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
   }
 
   /**
-   * Checks all settings except those of the {@link #session}, and reports the problems together.
+   * Checks all settings except those of the database {@link #session}, and reports the problems
+   * together.
    */
   public void check(String topic, String consumerGroup, Duration requestTimeout) {
     checkTypes();
@@ -134,7 +135,10 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
         duration(EngineSetting.WATCHDOG));
   }
 
-  /** Returns the tags to receive, or an empty list for all. Accepts RocketMQ's own syntax too. */
+  /**
+   * Returns the tags to receive, or an empty list for all. Tags may be separated by commas or, as
+   * in RocketMQ, by {@code ||}.
+   */
   public List<String> tags() {
     String tags = values.getOrDefault(EngineSetting.TAGS, "").strip();
     return tags.isEmpty() || tags.equals("*")
@@ -142,7 +146,7 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
         : Stream.of(tags.split(",|\\|\\|", -1)).map(String::strip).sorted().toList();
   }
 
-  /** Returns the NameServers, which get the same credentials as the proxy. */
+  /** Returns the configured NameServers, with the credentials of the given broker connection. */
   public Optional<NameServers> nameServers(BrokerConnection broker) {
     return find(EngineSetting.ADMIN_ENDPOINT, Endpoints.class)
         .map(
@@ -150,7 +154,7 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
                 new NameServers(endpoints, broker.clientConfiguration().getCredentialsProvider()));
   }
 
-  /** Returns the settings for lanes whose handlers may use this number of connections. */
+  /** Returns the lane settings, given the number of database connections available to handlers. */
   public LaneSettings lanes(int connections) {
     int maxDeferred = get(EngineSetting.MAX_DEFERRED, Integer.class);
     OptionalDouble maxRate =
@@ -181,7 +185,8 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
   /**
    * Returns the time allowed for a shutdown, which must be enough for the last receive call.
    *
-   * @param requestTimeout the time that a push client adds to its long polls
+   * @param requestTimeout the client's request timeout, by which a receive call of RocketMQ's
+   *     {@code PushConsumer} can outlast its long poll
    */
   public DrainTime drainTime(Duration requestTimeout) {
     Duration lastReceive =
@@ -258,10 +263,10 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
     return new ConsumerRules(rules);
   }
 
-  /** Checks each rule, and then their combination. */
+  /** Checks each key and sequence rule, and then their combination. */
   public static void checkKeyRules(ConsumerRules rules) {
-    // Validate each rule separately with the sequence rule "rising", which is compatible with
-    // every valid key, so that an error here is caused by that rule alone.
+    // Check each rule alone, with defaults for the others. The sequence rule "rising" is used
+    // because it is compatible with every valid key, and so causes no errors of its own.
     ConsumerRules lenient = ConsumerRules.DEFAULT.with(Rule.SEQUENCE_RULE, "rising");
     Problems problems = new Problems();
     for (Rule rule : Rule.values()) {
@@ -308,7 +313,7 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
     }
   }
 
-  /** Returns the delays of automatic redrives in their order; empty for never. */
+  /** Returns the delays of automatic redrives in order; empty if they are disabled. */
   public List<Duration> redriveAfter() {
     List<Duration> delays =
         SettingValues.durations(values.getOrDefault(EngineSetting.REDRIVE_AFTER, ""));
@@ -334,7 +339,10 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
     return SendPolicy.of(get(EngineSetting.RELAY_IN_FLIGHT, Integer.class));
   }
 
-  /** Checks the relay's topics, and the settings of {@link #relay} and {@link #sendPolicy}. */
+  /**
+   * Checks the topics and settings of the relay, which sends an outbox table's messages to
+   * RocketMQ. See {@link #relay} and {@link #sendPolicy}.
+   */
   public void checkRelay(Set<String> topics) {
     checkTypes();
     Problems problems = new Problems();
@@ -386,7 +394,7 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
         nameServers(broker));
   }
 
-  /** Returns whether a start applies pending migrations. */
+  /** Returns whether pending schema migrations are applied at startup. */
   public boolean migrates(boolean isEmbedded) {
     return find(EngineSetting.MIGRATE, Boolean.class).orElse(isEmbedded);
   }

@@ -3,11 +3,11 @@ package dev.lanekeeper.worker.settings;
 import java.time.Duration;
 
 /**
- * The two parts of the time that a worker has to stop. Immutable.
+ * A worker's shutdown timeout, split into its two phases. Immutable.
  *
- * @param work the time for running messages and open receive calls
- * @param disconnectTimeout the time for returning interrupted messages, disconnecting and closing
- *     the database
+ * @param work the time for messages in progress and open receive calls to finish
+ * @param disconnectTimeout the time for returning interrupted messages to the broker, disconnecting
+ *     and closing the database
  */
 public record DrainTime(Duration work, Duration disconnectTimeout) {
   private static final Duration MAX_DISCONNECT_TIMEOUT = Duration.ofSeconds(5);
@@ -20,7 +20,10 @@ public record DrainTime(Duration work, Duration disconnectTimeout) {
     return new DrainTime(total.minus(disconnectTimeout), disconnectTimeout);
   }
 
-  /** Returns the smallest total in whole seconds that leaves this time for work. */
+  /**
+   * Returns the shortest total timeout, in whole seconds, whose first phase lasts at least {@code
+   * work}.
+   */
   static Duration minimumTotal(Duration work) {
     Duration fourth = work.dividedBy(4);
     Duration disconnectTimeout =

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The engine's settings. Except for the relay's, each has an option of the same name in {@code
- * worker.jar run}.
+ * The engine's settings. Each has an option of the same name in {@code worker.jar run}, except for
+ * the settings that control sending from an outbox.
  */
 public enum EngineSetting {
   CONCURRENCY(SettingValues::integer, null),

@@ -2,8 +2,8 @@ package dev.lanekeeper.worker.settings;
 
 /** How messages are received. */
 public enum Mode {
-  /** A SimpleConsumer, with loops that receive, process and acknowledge. */
+  /** The worker polls for messages with RocketMQ's {@code SimpleConsumer}. */
   SIMPLE,
-  /** A PushConsumer's listener. */
+  /** RocketMQ's {@code PushConsumer} passes messages to the worker's listener. */
   PUSH
 }

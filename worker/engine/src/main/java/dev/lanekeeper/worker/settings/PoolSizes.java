@@ -8,14 +8,17 @@ import dev.lanekeeper.worker.store.Dialect;
 /** Relates the size of a connection pool to the number of handlers. Stateless. */
 public final class PoolSizes {
   /**
-   * The connection reserved for storing deferred messages, maintenance and outage recovery, which
-   * handlers never take.
+   * The number of connections that handlers never take. They are reserved for storing deferred
+   * messages, for maintenance and for outage recovery.
    */
   private static final int RESERVED_CONNECTIONS = 1;
 
   private static final int MIN_SIZE = RESERVED_CONNECTIONS + 1;
 
-  /** The default number of additional connections, for held messages and maintenance. */
+  /**
+   * The number of connections that a default pool has in addition to one per handler. They are used
+   * for held messages and maintenance.
+   */
   private static final int EXTRA_CONNECTIONS = 3;
 
   private PoolSizes() {}

@@ -1,8 +1,8 @@
 package dev.lanekeeper.worker.settings;
 
-/** The modes of the checks before a start. */
+/** How a worker treats the checks of the broker, the database and its settings at startup. */
 public enum Preflight {
-  /** Refuse a start that would not be safe. */
+  /** Refuse to start if a check finds that it would not be safe. */
   ENFORCE,
   /** Log the findings, and start anyway. */
   WARN,

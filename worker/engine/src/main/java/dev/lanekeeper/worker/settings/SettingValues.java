@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 public final class SettingValues {
   private SettingValues() {}
 
-  /** Returns a value as it can be written on the command line. */
+  /** Formats a value in command-line syntax. */
   public static String text(Object value) {
     return value instanceof Collection<?> values
         ? values.stream().map(String::valueOf).collect(Collectors.joining(","))

@@ -29,7 +29,9 @@ public record BlockedGroup(
     Optional<String> error,
     boolean isCorrected) {
 
-  /** The reason of a parked group whose redrive has processed some of its messages, but not all. */
+  /**
+   * The parking reason of a group whose redrive has processed some of its messages, but not all.
+   */
   public static final String UNFINISHED_REDRIVE = "unfinished redrive";
 
   /** Identifies a held message, its payload and its latest attempt. Immutable. */
@@ -61,7 +63,8 @@ public record BlockedGroup(
   }
 
   /**
-   * Returns a text that changes with the state, the reason, the head, its payload or its attempts.
+   * Returns a token for detecting changes. The token differs whenever the group's state, reason or
+   * head, or the head's payload or number of attempts, differs.
    */
   public String version() {
     return String.join(

@@ -70,15 +70,18 @@ public final class BlockedSearch {
        fetch first :max_rows rows only
       """;
 
-  /** Appended to a prefix, this gives the upper bound of a range in byte order. */
-  private static final String END = new String(Character.toChars(Character.MAX_CODE_POINT));
+  /**
+   * The highest Unicode character. Appended to a name prefix, it gives an upper bound for the names
+   * with that prefix.
+   */
+  private static final String MAX_CHARACTER =
+      new String(Character.toChars(Character.MAX_CODE_POINT));
 
   /**
    * The criteria of a search. Immutable.
    *
-   * @param error the error text to look for. This class does not compare it: if it is present, the
-   *     query merely omits groups without held messages, which have no error. The caller must
-   *     filter the returned groups by the text
+   * @param error the error text to look for. The caller must filter the results by this text; the
+   *     query only omits groups without held messages, which have no error
    * @param longerThan the minimum time in the current state
    * @param name a prefix of the name
    * @param period the period in which the group entered its state
@@ -154,7 +157,7 @@ public final class BlockedSearch {
       query
           .bindList("topics", topics)
           .bind("name", filter.name().get())
-          .bind("name_end", filter.name().get() + END);
+          .bind("name_end", filter.name().get() + MAX_CHARACTER);
     }
     query
         .setFetchSize(GroupHeads.FETCH_SIZE)

@@ -17,8 +17,9 @@ import org.jdbi.v3.core.Handle;
 public final class GroupHeads {
 
   /**
-   * Selects the first held message that is held for the reason for which its group is blocked, or
-   * else the first held message. The placeholder is the expression for that reason.
+   * Selects a group's head: the first held message that has the same reason as its group (such as a
+   * conflict), or else the first held message. {@code %s} stands for the SQL expression of the
+   * group's reason.
    */
   private static final String HEAD_FIRST =
       """
@@ -37,8 +38,9 @@ public final class GroupHeads {
           + String.format(Locale.ROOT, HEAD_FIRST, ":why");
 
   /**
-   * After an operator has replaced its payload, a head counts as corrected until its next attempt
-   * or until the change is reverted, because its error belongs to the old payload.
+   * The columns of a blocked group and its head. {@code is_corrected} is true if an operator has
+   * replaced the head's payload since its last attempt, and has not reverted the change. The head's
+   * error then belongs to the old payload.
    */
   private static final String BLOCKED_COLUMNS =
       """

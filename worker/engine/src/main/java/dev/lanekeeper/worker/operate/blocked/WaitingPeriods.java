@@ -7,8 +7,8 @@ import org.jdbi.v3.core.Handle;
 
 /**
  * Partitions parked, waiting or paused groups into periods by the time at which they entered that
- * state. This lets a search by error text read one period at a time. No index supports that search,
- * so reading all groups at once can take seconds. Stateless and thread-safe.
+ * state. A search by error text reads one period at a time, because no index covers the error text,
+ * and reading all groups at once can take seconds. Stateless and thread-safe.
  */
 public final class WaitingPeriods {
   private static final String END =

@@ -1,4 +1,4 @@
-/** Queries for blocked groups and their heads. */
+/** Queries for waiting, parked and paused groups, and for the held messages that block them. */
 @NullMarked
 package dev.lanekeeper.worker.operate.blocked;
 

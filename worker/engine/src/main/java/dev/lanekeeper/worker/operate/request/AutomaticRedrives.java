@@ -23,7 +23,9 @@ public final class AutomaticRedrives {
   private final RedriveSchedule schedule = new RedriveSchedule();
 
   /**
-   * @param delays the delay before the first redrive, followed by those after each failed one
+   * Creates the task.
+   *
+   * @param delays the delay before each redrive of a group: the first, the second, and so on
    */
   public AutomaticRedrives(
       Jdbi jdbi,
@@ -46,8 +48,8 @@ public final class AutomaticRedrives {
   }
 
   /**
-   * Redrives the due groups that have had this number of redrives, until the database or a service
-   * is unavailable.
+   * Redrives the due groups that have already had the given number of automatic redrives. Stops
+   * early if the database or a service is unavailable.
    */
   private void redriveGroupsWith(int redrives) {
     Operator operator =
@@ -67,7 +69,8 @@ public final class AutomaticRedrives {
   }
 
   /**
-   * Stores the request and takes its lease. Returns false if another worker has taken the group.
+   * Stores the request and claims it for this worker. Returns false if another worker has taken the
+   * group.
    */
   private boolean submit(Handle handle, Request request, GroupKey key, int redrives) {
     Optional<BlockedGroup> group = schedule.claim(handle, key, redrives, delays.get(redrives));

@@ -9,7 +9,7 @@ import org.jdbi.v3.core.Handle;
  * external call. Works in steps of at most one message. Implementations are thread-safe.
  */
 interface ItemAction {
-  /** Performs the next step. No transaction may be open. */
+  /** Performs the next step. Must be called outside a transaction. */
   StepResult step(ItemContext context);
 
   /** The result of one step. */
@@ -29,8 +29,8 @@ interface ItemAction {
     ItemRows.Row row();
 
     /**
-     * Returns whether a process that executed the request earlier started the item, and may have
-     * died while working on it.
+     * Returns whether the item was started by an earlier execution of the request, whose process
+     * may have crashed.
      */
     boolean isResumed();
 

@@ -16,7 +16,7 @@ public record ItemOutcome(Status status, String detail) {
   public enum Status {
     DONE,
     FAILED,
-    /** The database or a service was unavailable, which ends the request. */
+    /** The database or a service was unavailable. This outcome ends the whole request. */
     UNAVAILABLE,
     /** The item is unfinished, because the request was stopped. */
     STOPPED

@@ -17,7 +17,7 @@ import org.jdbi.v3.core.statement.Update;
 
 /**
  * Reads and writes the items of one operator request: the groups, dead letters or external calls
- * that it acts on. Positions start at 0. Thread-safe.
+ * that it acts on. Items are numbered by position, starting at 0. Thread-safe.
  */
 final class ItemRows {
   private static final int BATCH_SIZE = 1000;

@@ -23,9 +23,8 @@ import org.jdbi.v3.core.Jdbi;
 /** Processes the held messages of a parked group in order, until one fails. Thread-safe. */
 final class RedriveAction implements ItemAction {
   /**
-   * Marks a parked group as partly redriven once no held message has the group's parking reason.
-   * That reason described a message that has now been processed, and would be wrong for the next
-   * one.
+   * Changes a group's parking reason to "unfinished redrive" once the messages that caused the
+   * parking have been processed. The old reason would be wrong for the remaining messages.
    */
   private static final String MARK_UNFINISHED =
       """
@@ -58,8 +57,8 @@ final class RedriveAction implements ItemAction {
     if (!context.row().isStarted() && hasChanged(item)) {
       return finish(key, SelectedGroups.CHANGED_SINCE_SELECTION);
     }
-    // Repeating a partly applied message needs an operator's decision. Stop if another process has
-    // run the handler since that decision.
+    // A message is partly applied if its handler committed by itself. Each further attempt needs an
+    // operator's approval, so stop if the group has changed since this redrive was requested.
     if (isPartlyApplied(key) && hasChanged(item)) {
       return finish(key, headError(key, Reason.PARTLY_APPLIED));
     }

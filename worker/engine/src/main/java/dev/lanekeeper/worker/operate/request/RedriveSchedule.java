@@ -80,7 +80,10 @@ final class RedriveSchedule {
   private final MessageGroups groups = new MessageGroups();
   private final GroupHeads heads = new GroupHeads();
 
-  /** Returns up to 100 groups that have had this number of redrives, and waited for the delay. */
+  /**
+   * Returns up to 100 groups that have had the given number of redrives, and whose delay has
+   * passed.
+   */
   List<GroupKey> due(Handle handle, String consumerGroup, int redrives, Duration delay) {
     return query(handle, OLDEST_DUE, consumerGroup, redrives, delay)
         .map(
@@ -100,7 +103,7 @@ final class RedriveSchedule {
         .flatMap(due -> updateHead(handle, key, 0));
   }
 
-  /** Locks a group and uses up one of its redrives. */
+  /** Locks a group and counts a failed redrive toward its limit. */
   void countFailure(Handle handle, GroupKey key) {
     groups.lock(handle, key);
     updateHead(handle, key, 1);

@@ -12,7 +12,10 @@ import java.util.OptionalLong;
 import org.jdbi.v3.core.Jdbi;
 import org.jdbi.v3.core.JdbiException;
 
-/** Makes one attempt on a dead letter, which remains a dead letter if that fails. Thread-safe. */
+/**
+ * Runs the handler once for a dead letter. If the attempt fails, the message remains a dead letter.
+ * Thread-safe.
+ */
 final class ReplayAction implements ItemAction {
   private static final Finished APPLIED = new Finished(ItemOutcome.done("applied"));
   private static final Duration CLAIM_POLL_INTERVAL = Duration.ofSeconds(1);
@@ -29,8 +32,8 @@ final class ReplayAction implements ItemAction {
   @Override
   public StepResult step(ItemContext context) {
     if (context.row().processed() > 0) {
-      // A process that executed this request earlier committed the message, but died before it
-      // recorded the item's result.
+      // An earlier execution of this request applied the message, but crashed before it recorded
+      // the result.
       return APPLIED;
     }
     RequestItem item = context.row().item();

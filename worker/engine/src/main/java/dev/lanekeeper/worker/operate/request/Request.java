@@ -31,7 +31,8 @@ public record Request(String id, Kind kind, Operator operator, Limits limits) {
   /**
    * The limits of a redrive. Immutable.
    *
-   * @param canaries the number of groups that must succeed before the others start
+   * @param canaries the number of groups that are redriven first as a trial; the others follow only
+   *     if all of these succeed
    */
   public record Limits(Optional<Integer> canaries, Optional<Double> messagesPerSecond) {
     public static final Limits NONE = new Limits(Optional.empty(), Optional.empty());

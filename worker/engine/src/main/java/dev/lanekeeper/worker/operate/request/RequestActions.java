@@ -14,7 +14,9 @@ public final class RequestActions {
   private final ItemAction replay;
   private final ItemAction reconcile;
 
-  /** Creates the actions. The decoder and the handler must be those of {@code processing}. */
+  /**
+   * Creates the actions. The decoder and the handler must be the ones that {@code processing} uses.
+   */
   public RequestActions(Jdbi jdbi, Processing processing, Decoder decoder, MessageHandler handler) {
     this.redrive = new RedriveAction(jdbi, processing.heldMessages());
     this.replay = new ReplayAction(jdbi, processing.deadLetters());

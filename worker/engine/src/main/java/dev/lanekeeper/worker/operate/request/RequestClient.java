@@ -17,16 +17,17 @@ import java.util.function.Supplier;
 
 /**
  * Submits an operator's requests, such as redrives, and tracks their progress. If no worker can
- * take a request, or the operator has chosen a handler, the client executes the request itself.
- * Thread-safe.
+ * take a request, or the operator has specified a handler for the command, the client executes the
+ * request itself. Thread-safe.
  */
 public final class RequestClient implements AutoCloseable {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
   /**
-   * How long the client waits for a worker to take a request. Possibly none will: a crashed worker
-   * appears alive in the database for a while, and old versions take no requests.
+   * How long the client waits for a worker to take a request. The wait is limited, because a
+   * crashed worker appears alive in the database for a while, and old worker versions do not
+   * execute requests.
    */
   private static final Duration CLAIM_TIMEOUT = Duration.ofSeconds(5);
 
@@ -42,6 +43,8 @@ public final class RequestClient implements AutoCloseable {
   private final RequestRunner runner;
 
   /**
+   * Creates a client.
+   *
    * @param prefersLocal whether this process executes requests even if workers are running
    * @param localActions loads the handler, or throws a {@link ProgramException} if this process
    *     cannot or must not run it

@@ -13,9 +13,10 @@ import java.util.function.BooleanSupplier;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Executes an operator's request, such as a redrive, whose lease this process holds. Starts at the
- * first unfinished item (a group, dead letter or external call). All progress is stored, so another
- * process can continue after any step. One thread runs it; any thread may stop it.
+ * Executes an operator's request, such as a redrive, that this process has claimed with a lease in
+ * the database. Starts at the first unfinished item (a group, dead letter or external call). All
+ * progress is stored, so another process can continue after any step. One thread runs the
+ * execution; any thread may stop it.
  */
 final class RequestExecution {
   /**
@@ -41,8 +42,11 @@ final class RequestExecution {
   private Duration rateDelay = Duration.ZERO;
 
   /**
+   * Creates an execution.
+   *
    * @param stepPermits limits the concurrent steps of all requests of this process
-   * @param mayRun false if this process has to leave the request to others
+   * @param mayRun returns false while this process is paused or shutting down, so that the request
+   *     is left to other processes
    */
   RequestExecution(
       SqlDatabase database,
@@ -159,7 +163,8 @@ final class RequestExecution {
   }
 
   /**
-   * Waits for the delay and takes a permit. Returns false, without a permit, if no step may follow.
+   * Waits for the delay and takes a permit. Returns false, without a permit, if the request was
+   * stopped or must be left to another process.
    */
   private boolean awaitPermit(Duration delay) throws InterruptedException {
     long start = System.nanoTime();
@@ -194,7 +199,8 @@ final class RequestExecution {
   private void record(CurrentItem item, ItemOutcome outcome) {
     ItemRows.Row row = item.row();
     GroupKey key = row.item().group();
-    // Only a new failure of the same message counts toward the limit on automatic redrives.
+    // An automatic redrive counts toward the limit only if it failed without processing any
+    // message.
     boolean usesUpRedrive =
         request.kind() == Request.Kind.AUTOMATIC_REDRIVE
             && outcome.status() == ItemOutcome.Status.FAILED
@@ -263,7 +269,10 @@ final class RequestExecution {
       items.start(handle, row.position(), actionNumber);
     }
 
-    /** Leaves the request's row unlocked, because the transaction may go on to run the handler. */
+    /**
+     * Counts a message without renewing the lease. A renewal would lock the request's row, possibly
+     * for as long as the handler runs in this transaction.
+     */
     @Override
     public void countMessage(Handle handle) {
       items.countMessage(handle, row.position());

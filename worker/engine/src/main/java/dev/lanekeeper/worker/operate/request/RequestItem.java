@@ -10,9 +10,8 @@ import java.util.Optional;
  * A group, dead letter or effect (call to an external service) that an operator's request acts on.
  * Immutable.
  *
- * @param target the name of the dead letter, or the idempotency key of the effect. For a group, it
- *     is a {@linkplain BlockedGroup#version summary of its state} when it was selected, which
- *     reveals later changes
+ * @param target the name of the dead letter, or the idempotency key of the effect. For a group, its
+ *     {@link BlockedGroup#version} at the time of selection, which is used to detect later changes
  * @param parkedFor the reason for which the group was parked when it was selected for a redrive
  */
 public record RequestItem(GroupKey group, String target, Optional<String> parkedFor) {

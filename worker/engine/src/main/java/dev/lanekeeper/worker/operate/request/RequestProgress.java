@@ -10,7 +10,8 @@ import java.util.Optional;
  * @param finished the number of items (groups, dead letters or external calls) that have succeeded
  *     or failed
  * @param processed the number of redriven messages
- * @param crashes how often an owner has disappeared since the last progress
+ * @param crashes how often an owner's lease has expired, for example in a crash, since the request
+ *     last made progress
  */
 public record RequestProgress(
     Request request,
@@ -47,8 +48,8 @@ public record RequestProgress(
   }
 
   /**
-   * Returns whether the state is final. A slow process can still renew the lease of an abandoned
-   * request.
+   * Returns whether the state is final. {@code ABANDONED} is not final, because a slow process can
+   * still renew the expired lease.
    */
   boolean hasEnded() {
     return !isOpen() && state != State.ABANDONED;

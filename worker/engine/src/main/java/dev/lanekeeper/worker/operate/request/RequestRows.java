@@ -16,8 +16,8 @@ import org.jdbi.v3.core.statement.Update;
  */
 final class RequestRows {
   /**
-   * Matches open requests. A local request, which the submitting process executes itself, ends with
-   * that process.
+   * An SQL condition that matches open requests. A request that the submitting process executes
+   * itself is open only while that process keeps renewing its lease.
    */
   static final String IS_OPEN =
       """

@@ -24,10 +24,11 @@ import org.slf4j.LoggerFactory;
 /**
  * Executes operator requests, such as redrives. Claims each request by taking a lease in the
  * database, and keeps renewing that lease. Each request has its own thread, so a long redrive does
- * not delay a later request. Together they use only a few connections, and none of the threads that
- * process new messages.
+ * not delay a later request. All requests together use only a few database connections, and none of
+ * the threads that process new messages.
  *
- * <p>The threads are never interrupted, because that can close an embedded database. Thread-safe.
+ * <p>The threads are never interrupted, because an interrupt can close an embedded database.
+ * Thread-safe.
  */
 public final class RequestRunner {
   private static final Logger log = LoggerFactory.getLogger(RequestRunner.class);
@@ -50,7 +51,10 @@ public final class RequestRunner {
   private volatile boolean isShutDown;
 
   /**
-   * @param isPaused while true, requests are released after their current message
+   * Creates a runner.
+   *
+   * @param isPaused whether the consumer group is paused; the runner then gives up the lease of
+   *     each request after its current message
    */
   public RequestRunner(SqlDatabase database, String consumerGroup, BooleanSupplier isPaused) {
     this.database = database;
@@ -107,7 +111,7 @@ public final class RequestRunner {
   synchronized CompletableFuture<RequestProgress.State> start(
       Request request, RequestActions actions) {
     if (isShutDown) {
-      // A worker continues the request when the lease has expired.
+      // This runner has shut down. Another worker continues the request after the lease expires.
       return CompletableFuture.completedFuture(RequestProgress.State.STARTED);
     }
     RequestExecution execution =

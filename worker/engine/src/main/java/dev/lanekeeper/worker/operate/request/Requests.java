@@ -62,7 +62,10 @@ public final class Requests {
         .withHandle(handle -> new ItemRows(consumerGroup, id).failures(handle, limit));
   }
 
-  /** Returns the items that were not started, and the one in which the request was stopped. */
+  /**
+   * Returns the items that were not started, and the item that was in progress when the request was
+   * stopped.
+   */
   public List<RequestItem> unfinished(String id) {
     return database.reading().withHandle(new ItemRows(consumerGroup, id)::unfinished);
   }

@@ -1,7 +1,8 @@
 /**
  * Operator actions that need a handler. An action is stored as a request, which a worker executes
- * with its own handlers and settings. A lease assigns a request to one process. It only avoids
- * repeated work: the lock on a group's row guarantees that messages are applied once and in order.
+ * with its own handlers and settings. A lease assigns a request to one process. The lease only
+ * avoids repeated work: the lock on a group's row guarantees that messages are applied once and in
+ * order.
  */
 @NullMarked
 package dev.lanekeeper.worker.operate.request;
