@@ -5,5 +5,5 @@
   <p class="empty">Payloads are hidden here.</p>
 @else
   <pre class="body" tabindex="0" aria-label="Payload">${body.get().text()}</pre>
-  @if(!body.get().isWhole())<p><small>Only the beginning is shown.</small></p>@endif
+  @if(!body.get().isComplete())<p><small>Only the beginning is shown.</small></p>@endif
 @endif

@@ -1,26 +1,26 @@
-@import dev.lanekeeper.worker.console.Frame
+@import dev.lanekeeper.worker.console.PageLayout
 @import dev.lanekeeper.worker.console.Links
 @import dev.lanekeeper.worker.console.Text
 @import dev.lanekeeper.worker.operate.BlockedGroups
 @import dev.lanekeeper.worker.store.GroupState
 @import java.util.List
-@param Frame frame
+@param PageLayout layout
 @param List<BlockedGroups.Cause> causes
 <table class="rows">
-  <thead><tr><th scope="col" class="right">Groups</th><th scope="col">Error</th><th scope="col">State</th><th scope="col">Waiting for</th>@if(frame.visitor().mayChange())<th scope="col"><span class="unseen">Action</span></th>@endif</tr></thead>
+  <thead><tr><th scope="col" class="right">Groups</th><th scope="col">Error</th><th scope="col">State</th><th scope="col">Waiting for</th>@if(layout.user().mayChange())<th scope="col"><span class="unseen">Action</span></th>@endif</tr></thead>
   <tbody>
   @for(BlockedGroups.Cause cause : causes)
     <tr>
       <td class="right big" data-label="Groups">${Text.number(cause.groups())}</td>
-      <td data-label="Error"><a class="open" href="${Links.cause(cause.state().label(), cause.reason(), cause.error())}">${cause.error().isEmpty() ? Text.reason(cause.reason()) : cause.error()}</a>
+      <td data-label="Error"><a class="open" href="${Links.groupSearch(cause.state().label(), cause.reason(), cause.error())}">${cause.error().isEmpty() ? Text.reason(cause.reason()) : cause.error()}</a>
         @if(!cause.error().isEmpty())<small>${Text.reason(cause.reason())}</small>@endif</td>
       <td data-label="State">@template.state(label = cause.state().label())</td>
-      <td data-label="Waiting for"><time datetime="${Text.isoTime(cause.oldest())}" title="${Text.time(cause.oldest())} UTC">${frame.age(cause.oldest())}</time></td>
-      @if(frame.visitor().mayChange())
+      <td data-label="Waiting for"><time datetime="${Text.isoTime(cause.oldest())}" title="${Text.time(cause.oldest())} UTC">${layout.age(cause.oldest())}</time></td>
+      @if(layout.user().mayChange())
         <td class="right act">
           @if(cause.state() == GroupState.PARKED && cause.isSingleError())
             <form method="post" action="select-redrive">
-              <input type="hidden" name="page" value="${frame.visitor().page()}">
+              <input type="hidden" name="page" value="${layout.user().page()}">
               <input type="hidden" name="topic" value="${cause.topic()}">
               <input type="hidden" name="why" value="${cause.reason()}">
               <input type="hidden" name="error" value="${cause.error()}">

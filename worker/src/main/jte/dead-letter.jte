@@ -1,17 +1,17 @@
 @import dev.lanekeeper.worker.console.PayloadText
-@import dev.lanekeeper.worker.console.Frame
+@import dev.lanekeeper.worker.console.PageLayout
 @import dev.lanekeeper.worker.console.Links
 @import dev.lanekeeper.worker.console.Text
 @import dev.lanekeeper.worker.operate.DeadLetters
 @import java.util.Map
 @import java.util.Optional
 @import java.util.TreeMap
-@param Frame frame
+@param PageLayout layout
 @param DeadLetters.DeadLetter letter
 @param Optional<PayloadText> body
 @param String replay
 @param String discard
-@template.layout(frame = frame, content = @`
+@template.layout(layout = layout, content = @`
   <p class="path"><a href="dead-letters">Dead letters</a> / <a href="${Links.group(letter.key())}">${letter.key().name()}</a></p>
   <h1 class="name">${letter.name()}</h1>
   <section class="card why" aria-label="What to do">
@@ -21,13 +21,13 @@
       <p>${letter.discarded().get().author()} discarded it at ${Text.time(letter.discarded().get().doneAt())} UTC: ${letter.discarded().get().reason()}</p>
     @else
       <p>It was not applied: ${Text.reason(letter.message().reason().label())}. To apply it now, after later messages of its group:</p>
-      @if(frame.visitor().mayChange())
+      @if(layout.user().mayChange())
         <div class="changes">
-          @template.change(frame = frame, route = "replay-dead-letter", about = Links.about(letter), label = "Replay", button = "Replay it now", content = @`<input type="hidden" name="next" value="dead-letters">`)
+          @template.change(layout = layout, route = "replay-dead-letter", about = Links.hiddenFields(letter), label = "Replay", button = "Replay it now", content = @`<input type="hidden" name="next" value="dead-letters">`)
         </div>
         <p>If it does not need to be applied:</p>
         <div class="changes">
-          @template.change(frame = frame, route = "discard-dead-letter", about = Links.about(letter), label = "Discard", button = "Discard it")
+          @template.change(layout = layout, route = "discard-dead-letter", about = Links.hiddenFields(letter), label = "Discard", button = "Discard it")
         </div>
       @else
         <pre class="command" tabindex="0" aria-label="Command">${replay}</pre>
@@ -42,7 +42,7 @@
     <div><dt>Sent</dt><dd>${Text.time(letter.message().raw().bornAt())} UTC</dd></div>
   </dl>
   @if(letter.message().lastError().isPresent())
-    <pre class="error" tabindex="0" aria-label="Error">${frame.error(letter.message().lastError().get())}</pre>
+    <pre class="error" tabindex="0" aria-label="Error">${layout.error(letter.message().lastError().get())}</pre>
   @endif
   <h2>Payload</h2>
   @template.body(body = body)

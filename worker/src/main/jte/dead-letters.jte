@@ -1,12 +1,12 @@
-@import dev.lanekeeper.worker.console.Frame
+@import dev.lanekeeper.worker.console.PageLayout
 @import dev.lanekeeper.worker.console.Links
 @import dev.lanekeeper.worker.console.Text
 @import dev.lanekeeper.worker.operate.NewestDeadLetters
 @import java.util.List
-@param Frame frame
+@param PageLayout layout
 @param List<NewestDeadLetters.Row> letters
 @param boolean isCut
-@template.layout(frame = frame, isLive = true, content = @`
+@template.layout(layout = layout, isLive = true, content = @`
   <h1>Dead letters</h1>
   <p class="lead">These messages were not applied, and their groups continued without them.</p>
   @if(letters.isEmpty())
@@ -20,8 +20,8 @@
           <td data-label="Name"><a class="open name" href="${Links.deadLetter(letter.group(), letter.position())}">${letter.name()}</a> <small>${letter.group().topic()}</small></td>
           <td data-label="Why">${Text.reason(letter.reason())}</td>
           <td data-label="Attempts" class="right">${letter.attempts()}</td>
-          <td data-label="Held for"><time datetime="${Text.isoTime(letter.heldAt())}" title="${Text.time(letter.heldAt())} UTC">${frame.age(letter.heldAt())}</time></td>
-          <td data-label="Error" class="error">${frame.brief(letter.lastError())}</td>
+          <td data-label="Held for"><time datetime="${Text.isoTime(letter.heldAt())}" title="${Text.time(letter.heldAt())} UTC">${layout.age(letter.heldAt())}</time></td>
+          <td data-label="Error" class="error">${layout.brief(letter.lastError())}</td>
         </tr>
       @endfor
       </tbody>

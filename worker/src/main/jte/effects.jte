@@ -1,12 +1,12 @@
-@import dev.lanekeeper.worker.console.Frame
+@import dev.lanekeeper.worker.console.PageLayout
 @import dev.lanekeeper.worker.console.Links
 @import dev.lanekeeper.worker.console.Text
 @import dev.lanekeeper.worker.operate.EffectReport
 @import java.util.List
-@param Frame frame
+@param PageLayout layout
 @param List<EffectReport.Effect> effects
 @param boolean isCut
-@template.layout(frame = frame, isLive = true, content = @`
+@template.layout(layout = layout, isLive = true, content = @`
   <h1>Effects</h1>
   <p class="lead">Calls to other services that have not ended, or have an unknown result.</p>
   @if(effects.isEmpty())
@@ -19,8 +19,8 @@
         <tr>
           <td data-label="Message"><a class="open name" href="${Links.effect(effect)}">${Text.id(effect.key().dedupKey())}</a></td>
           <td data-label="Group"><a class="name" href="${Links.group(effect.group())}">${effect.group().name()}</a></td>
-          <td data-label="State">@template.state(label = Text.word(effect.state().label()))</td>
-          <td data-label="Since"><time datetime="${Text.isoTime(effect.changedAt())}" title="${Text.time(effect.changedAt())} UTC">${frame.age(effect.changedAt())}</time></td>
+          <td data-label="State">@template.state(label = Text.humanize(effect.state().label()))</td>
+          <td data-label="Since"><time datetime="${Text.isoTime(effect.changedAt())}" title="${Text.time(effect.changedAt())} UTC">${layout.age(effect.changedAt())}</time></td>
           <td data-label="Called by">${effect.owner()}</td>
         </tr>
       @endfor

@@ -1,8 +1,8 @@
-@import dev.lanekeeper.worker.console.Frame
-@param Frame frame
+@import dev.lanekeeper.worker.console.PageLayout
+@param PageLayout layout
 @param String text
-@template.plain(frame = frame, content = @`
-  <h1>${frame.title()}</h1>
+@template.plain(layout = layout, content = @`
+  <h1>${layout.title()}</h1>
   <p>${text}</p>
-  <p><a href="${frame.links().root()}">Overview</a>@if(frame.visitor().canSignIn() && !frame.visitor().mayChange()) · <a href="sign-in">Sign in</a>@endif</p>
+  <p><a href="${layout.links().root()}">Overview</a>@if(layout.user().canSignIn() && !layout.user().mayChange()) · <a href="sign-in">Sign in</a>@endif</p>
 `)

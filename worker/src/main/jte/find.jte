@@ -1,4 +1,4 @@
-@import dev.lanekeeper.worker.console.Frame
+@import dev.lanekeeper.worker.console.PageLayout
 @import dev.lanekeeper.worker.console.Links
 @import dev.lanekeeper.worker.console.MessageView
 @import dev.lanekeeper.worker.console.Text
@@ -6,7 +6,7 @@
 @import dev.lanekeeper.worker.operate.blocked.BlockedGroup
 @import dev.lanekeeper.worker.store.FoundMessage
 @import java.util.List
-@param Frame frame
+@param PageLayout layout
 @param String text
 @param String since
 @param String until
@@ -14,7 +14,7 @@
 @param List<MessageView> expanded
 @param List<BlockedGroup> groups
 @param boolean hasMoreGroups
-@template.layout(frame = frame, content = @`
+@template.layout(layout = layout, content = @`
   <h1>Search</h1>
   <form class="filters" action="find">
     <label class="wide">Group, event ID, key or RocketMQ message ID <input type="search" name="q" value="${text}" required autocomplete="off" spellcheck="false"></label>
@@ -26,14 +26,14 @@
     <p class="more">${result.limitation().get()} A longer period searches further back, and takes more time.</p>
   @endif
   @if(!expanded.isEmpty())
-    @template.message-copy(frame = frame, view = expanded.get(0))
+    @template.message-copy(layout = layout, view = expanded.get(0))
   @elseif(!result.messages().isEmpty())
     <h2>Messages</h2>
     <table class="rows" id="messages">
       <thead><tr><th scope="col">ID</th><th scope="col">Group</th><th scope="col">Type</th><th scope="col">State</th><th scope="col" class="right">Attempts</th><th scope="col">Time (UTC)</th></tr></thead>
       <tbody>
       @for(FoundMessage message : result.messages())
-        !{String consumer = frame.links().consumer(message.group().consumerGroup());}
+        !{String consumer = layout.links().consumer(message.group().consumerGroup());}
         <tr>
           <td data-label="ID"><a class="open name" href="${consumer}${Links.message(message.dedupKey())}">${Text.id(message.dedupKey())}</a></td>
           <td data-label="Group"><a class="name" href="${consumer}${Links.group(message.group())}">${message.group().name()}</a> <small>${message.group().consumerGroup()}</small></td>
@@ -56,7 +56,7 @@
       <tbody>
       @for(BlockedGroup group : groups)
         <tr>
-          <td data-label="Group"><a class="open name" href="${frame.links().consumer(group.key().consumerGroup())}${Links.group(group.key())}">${group.key().name()}</a> <small>${group.key().topic()}</small></td>
+          <td data-label="Group"><a class="open name" href="${layout.links().consumer(group.key().consumerGroup())}${Links.group(group.key())}">${group.key().name()}</a> <small>${group.key().topic()}</small></td>
           <td data-label="Consumer">${group.key().consumerGroup()}</td>
           <td data-label="State">@template.state(label = group.state().label())</td>
           <td data-label="Held" class="right">${Text.number(group.heldCount())}</td>

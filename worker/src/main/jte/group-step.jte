@@ -1,47 +1,47 @@
 @import dev.lanekeeper.program.output.ShellCommand
-@import dev.lanekeeper.worker.console.Frame
+@import dev.lanekeeper.worker.console.PageLayout
 @import dev.lanekeeper.worker.console.Links
 @import dev.lanekeeper.worker.console.PayloadText
-@import dev.lanekeeper.worker.console.Visitor
+@import dev.lanekeeper.worker.console.ConsoleUser
 @import dev.lanekeeper.worker.operate.GroupReport
 @import java.util.Map
 @import java.util.Optional
-@param Frame frame
+@param PageLayout layout
 @param GroupReport.Detail detail
 @param Optional<PayloadText> body
 @param ShellCommand command
-<%-- Shows a command, or the equivalent form if the visitor may make changes. --%>
-!{Visitor visitor = frame.visitor();}
-!{Map<String, String> group = Links.about(detail.group().key());}
-!{Map<String, String> head = Links.about(detail.group().key(), detail.firstMessage());}
-!{String does = visitor.mayChange() ? command.words().get(0) : "";}
+<%-- Shows a command, or the equivalent form if the user may make changes. --%>
+!{ConsoleUser user = layout.user();}
+!{Map<String, String> group = Links.hiddenFields(detail.group().key());}
+!{Map<String, String> head = Links.hiddenFields(detail.group().key(), detail.firstMessage());}
+!{String does = user.mayChange() ? command.words().get(0) : "";}
 @if(does.endsWith("groups redrive"))
-  @template.change(frame = frame, route = "redrive-group", about = group, label = "Redrive", button = "Redrive the group", needsReason = false, key = "r")
+  @template.change(layout = layout, route = "redrive-group", about = group, label = "Redrive", button = "Redrive the group", needsReason = false, key = "r")
 @elseif(does.endsWith("groups revert-head"))
-  @template.change(frame = frame, route = "revert-head", about = head, label = "Revert the correction", button = "Restore the original")
+  @template.change(layout = layout, route = "revert-head", about = head, label = "Revert the correction", button = "Restore the original")
 @elseif(does.endsWith("groups skip-head") && detail.group().missingSequence().isPresent())
   !{String label = "Continue without " + detail.gaps().first();}
-  @template.change(frame = frame, route = "skip-head", about = head, label = label, button = label)
+  @template.change(layout = layout, route = "skip-head", about = head, label = label, button = label)
 @elseif(does.endsWith("groups skip-head"))
-  @template.change(frame = frame, route = "skip-head", about = head, label = "Skip the first message", button = "Skip it")
+  @template.change(layout = layout, route = "skip-head", about = head, label = "Skip the first message", button = "Skip it")
 @elseif(does.endsWith("groups replace-head") && body.filter(PayloadText::isEditable).isPresent())
-  @template.change(frame = frame, route = "replace-head", about = head, label = "Correct the first message", button = "Save the payload", content = @`
+  @template.change(layout = layout, route = "replace-head", about = head, label = "Correct the first message", button = "Save the payload", content = @`
     <label>Payload
 <textarea name="body" rows="${Math.min(30, 2 + (int) body.get().text().lines().count())}" spellcheck="false" autocomplete="off">
-${visitor.problem("replace-head").isEmpty() ? body.get().text() : visitor.typed("replace-head", "body")}</textarea></label>
+${user.formError("replace-head").isEmpty() ? body.get().text() : user.submittedValue("replace-head", "body")}</textarea></label>
   `)
 @elseif(does.endsWith("groups accept-head"))
-  @template.change(frame = frame, route = "accept-head", about = group, label = "Use the latest content", button = "Use it")
+  @template.change(layout = layout, route = "accept-head", about = group, label = "Use the latest content", button = "Use it")
 @elseif(does.endsWith("effects list") && detail.firstMessage().isPresent())
   <a class="go" href="${Links.effect(detail.group().key(), detail.firstMessage().get())}">Open the effect</a>
 @elseif(does.endsWith("effects resolve"))
   <%-- Effects are resolved on the effect's page. --%>
 @elseif(does.endsWith("groups pause"))
-  @template.change(frame = frame, route = "pause-group", about = group, label = "Pause", button = "Pause the group")
+  @template.change(layout = layout, route = "pause-group", about = group, label = "Pause", button = "Pause the group")
 @elseif(does.endsWith("groups resume"))
-  @template.change(frame = frame, route = "resume-group", about = group, label = "Resume", button = "Resume the group", needsReason = false)
+  @template.change(layout = layout, route = "resume-group", about = group, label = "Resume", button = "Resume the group", needsReason = false)
 @elseif(does.endsWith("groups reopen"))
-  @template.change(frame = frame, route = "reopen-group", about = group, label = "Reopen", button = "Reopen the group", needsReason = false)
+  @template.change(layout = layout, route = "reopen-group", about = group, label = "Reopen", button = "Reopen the group", needsReason = false)
 @else
   <pre class="command" tabindex="0" aria-label="Command">${command.toString()}</pre>
 @endif

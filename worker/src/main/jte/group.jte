@@ -1,5 +1,5 @@
 @import dev.lanekeeper.program.output.ShellCommand
-@import dev.lanekeeper.worker.console.Frame
+@import dev.lanekeeper.worker.console.PageLayout
 @import dev.lanekeeper.worker.console.Links
 @import dev.lanekeeper.worker.console.PayloadText
 @import dev.lanekeeper.worker.console.Text
@@ -11,31 +11,31 @@
 @import dev.lanekeeper.worker.store.HeldMessage
 @import java.util.List
 @import java.util.Optional
-@param Frame frame
+@param PageLayout layout
 @param GroupReport.Detail detail
 @param Advice advice
 @param List<ShellCommand> others
 @param Optional<HeldMessage> head
 @param Optional<PayloadText> body
 @param HistoryReport.History history
-@template.layout(frame = frame, isLive = true, content = @`
+@template.layout(layout = layout, isLive = true, content = @`
   <p class="path"><a href="groups">Groups</a> / ${detail.group().key().topic()}</p>
   <h1><span class="name">${detail.group().key().name()}</span> @template.state(label = detail.group().state().label())</h1>
   <section class="card why" aria-label="What to do">
-    <p>${frame.error(advice.situation())}</p>
+    <p>${layout.error(advice.situation())}</p>
     @for(Advice.Remedy remedy : advice.remedies())
       <p>${remedy.purpose()}</p>
       <div class="changes">
         @for(ShellCommand command : remedy.commands())
-          @template.group-step(frame = frame, detail = detail, body = body, command = command)
+          @template.group-step(layout = layout, detail = detail, body = body, command = command)
         @endfor
       </div>
     @endfor
-    @if(frame.visitor().mayChange() && !others.isEmpty())
+    @if(layout.user().mayChange() && !others.isEmpty())
       <p>Other actions:</p>
       <div class="changes">
         @for(ShellCommand command : others)
-          @template.group-step(frame = frame, detail = detail, body = body, command = command)
+          @template.group-step(layout = layout, detail = detail, body = body, command = command)
         @endfor
       </div>
     @endif
@@ -50,12 +50,12 @@
         <div><dt>Sent</dt><dd>${Text.time(head.get().raw().bornAt())} UTC</dd></div>
       </dl>
       @if(head.get().lastError().isPresent())
-        <pre class="error" tabindex="0" aria-label="Error">${frame.error(head.get().lastError().get())}</pre>
+        <pre class="error" tabindex="0" aria-label="Error">${layout.error(head.get().lastError().get())}</pre>
       @endif
       @template.body(body = body)
       @if(body.isPresent() && detail.originalPayload().isPresent())
         <h2>Difference from the original</h2>
-        @template.difference(original = frame.payload(detail.originalPayload().get()).orElseThrow(), corrected = body.get())
+        @template.difference(original = layout.payload(detail.originalPayload().get()).orElseThrow(), corrected = body.get())
       @endif
     </section>
   @endif
@@ -71,8 +71,8 @@
             <td data-label="ID" class="name"><a href="${Links.message(held.dedupKey())}">${Text.id(held.dedupKey())}</a></td>
             <td data-label="Why">${held.status().equals("held") ? Text.reason(held.reason()) : held.status().equals("dead") ? "dead letter" : "replaced"}</td>
             <td data-label="Attempts" class="right">${held.attempts()}</td>
-            <td data-label="Held for">${frame.age(held.heldAt())}</td>
-            <td data-label="Error" class="error">${frame.brief(held.lastError())}</td>
+            <td data-label="Held for">${layout.age(held.heldAt())}</td>
+            <td data-label="Error" class="error">${layout.brief(held.lastError())}</td>
           </tr>
         @endfor
         </tbody>
@@ -86,13 +86,13 @@
     <ol class="history" reversed>
       @for(Timeline.Entry entry : Text.newestFirst(history.entries()))
         <li><time datetime="${Text.isoTime(entry.firstAt())}">${Text.time(entry.firstAt())}</time>
-          <div><strong>${Text.word(entry.event())}</strong>@if(entry.times() > 1) ${entry.times()} times@endif
+          <div><strong>${Text.humanize(entry.event())}</strong>@if(entry.times() > 1) ${entry.times()} times@endif
           @if(entry.sequence().isPresent()) sequence ${entry.sequence().getAsLong()}@endif
           @if(entry.id().isPresent()) <a class="name" href="${Links.message(entry.id().get())}">${Text.id(entry.id().get())}</a>@endif
             @if(!entry.author().isEmpty()) by ${entry.author()}@endif
           @if(entry.detail().contains("\n"))
-              <details><summary>${frame.brief(Optional.of(entry.detail()))}</summary><pre class="error">${frame.error(entry.detail())}</pre></details>
-            @elseif(!entry.detail().isEmpty())<small>${frame.brief(Optional.of(entry.detail()))}</small>@endif</div></li>
+              <details><summary>${layout.brief(Optional.of(entry.detail()))}</summary><pre class="error">${layout.error(entry.detail())}</pre></details>
+            @elseif(!entry.detail().isEmpty())<small>${layout.brief(Optional.of(entry.detail()))}</small>@endif</div></li>
       @endfor
     </ol>
     @if(!history.isComplete())<p class="more">The last ${history.entries().size()} events are shown.</p>@endif

@@ -1,4 +1,4 @@
-@import dev.lanekeeper.worker.console.Frame
+@import dev.lanekeeper.worker.console.PageLayout
 @import dev.lanekeeper.worker.console.GroupQuery
 @import dev.lanekeeper.worker.console.Links
 @import dev.lanekeeper.worker.console.Text
@@ -8,12 +8,12 @@
 @import java.time.Instant
 @import java.util.List
 @import java.util.Optional
-@param Frame frame
+@param PageLayout layout
 @param GroupQuery query
 @param List<BlockedGroup> groups
 @param boolean isCut
 @param Optional<Instant> searched
-@template.layout(frame = frame, isLive = true, content = @`
+@template.layout(layout = layout, isLive = true, content = @`
   <h1>Groups</h1>
   <form class="filters" action="groups">
     <label>Name begins with <input type="search" name="name" value="${query.name()}" autocomplete="off" spellcheck="false"></label>
@@ -44,9 +44,9 @@
   @elseif(groups.isEmpty())
     <p class="empty">${query.isEmpty() ? "Every group moves." : "No group matches."}</p>
   @else
-    @if(frame.visitor().mayChange() && (query.state().isEmpty() || query.state().equals("parked")))
+    @if(layout.user().mayChange() && (query.state().isEmpty() || query.state().equals("parked")))
       <form class="selection" id="selection" method="post" action="select-redrive">
-        <input type="hidden" name="page" value="${frame.visitor().page()}">
+        <input type="hidden" name="page" value="${layout.user().page()}">
         <input type="hidden" name="name" value="${query.name()}">
         <input type="hidden" name="reason" value="${query.reason()}">
         <input type="hidden" name="error" value="${query.error()}">
@@ -56,18 +56,18 @@
       </form>
     @endif
     <table class="rows">
-      <thead><tr>@if(frame.visitor().mayChange())<th scope="col" class="pick"><span class="unseen">Selected</span></th>@endif<th scope="col">Group</th><th scope="col">State</th><th scope="col">Since</th><th scope="col" class="right">Held</th><th scope="col">Error</th></tr></thead>
+      <thead><tr>@if(layout.user().mayChange())<th scope="col" class="pick"><span class="unseen">Selected</span></th>@endif<th scope="col">Group</th><th scope="col">State</th><th scope="col">Since</th><th scope="col" class="right">Held</th><th scope="col">Error</th></tr></thead>
       <tbody>
       @for(BlockedGroup group : groups)
         <tr>
-          @if(frame.visitor().mayChange())
+          @if(layout.user().mayChange())
             <td class="pick">@if(group.state() == GroupState.PARKED)<input type="checkbox" name="group" form="selection" value="${group.key().topic()}/${group.key().name()}" aria-label="Select ${group.key().name()}">@endif</td>
           @endif
           <td data-label="Group"><a class="open name" href="${Links.group(group.key())}">${group.key().name()}</a> <small>${group.key().topic()}</small></td>
           <td data-label="State">@template.state(label = group.state().label())</td>
-          <td data-label="Since"><time datetime="${Text.isoTime(group.changedAt())}" title="${Text.time(group.changedAt())} UTC">${frame.age(group.changedAt())}</time></td>
+          <td data-label="Since"><time datetime="${Text.isoTime(group.changedAt())}" title="${Text.time(group.changedAt())} UTC">${layout.age(group.changedAt())}</time></td>
           <td data-label="Held" class="right">${Text.number(group.heldCount())}</td>
-          <td data-label="Error" class="error">${group.isCorrected() ? "corrected, and not processed since" : frame.brief(group.error())}
+          <td data-label="Error" class="error">${group.isCorrected() ? "corrected, and not processed since" : layout.brief(group.error())}
             @if(group.reason().isPresent())<small>${Text.reason(group.reason().get())}</small>@endif</td>
         </tr>
       @endfor
@@ -77,7 +77,7 @@
       <p class="more">Groups that stopped after ${Text.time(searched.get())} UTC were not searched. <a href="${query.after(searched.get())}">Search them</a></p>
     @endif
     @if(isCut)
-      <p class="more">The first ${groups.size()} are shown. @if(!query.isLong())<a href="${query.more()}">Show up to 1000</a>@else Use the filters to see others.@endif</p>
+      <p class="more">The first ${groups.size()} are shown. @if(!query.showsMore())<a href="${query.more()}">Show up to 1000</a>@else Use the filters to see others.@endif</p>
     @endif
   @endif
 `)

@@ -1,12 +1,12 @@
-@import dev.lanekeeper.worker.console.Frame
+@import dev.lanekeeper.worker.console.PageLayout
 @import dev.lanekeeper.worker.console.Links
 @import dev.lanekeeper.worker.console.Text
 @import dev.lanekeeper.worker.operate.ActionLog
 @import java.util.List
-@param Frame frame
+@param PageLayout layout
 @param List<ActionLog.Row> actions
 @param String older
-@template.layout(frame = frame, isLive = true, content = @`
+@template.layout(layout = layout, isLive = true, content = @`
   <h1>Log of actions</h1>
   @if(actions.isEmpty())
     <p class="empty">No operator has changed anything.</p>
@@ -18,8 +18,8 @@
         <tr>
           <td data-label="Time (UTC)">${Text.time(action.entry().doneAt())}</td>
           <td data-label="Who">${action.entry().author()}</td>
-          <td data-label="Action">${Text.word(action.entry().action())}</td>
-          <td data-label="Group">@if(action.isAboutAll())<em>all workers</em>@else<a class="open name" href="${Links.group(action.group())}">${action.group().name()}</a>@endif</td>
+          <td data-label="Action">${Text.humanize(action.entry().action())}</td>
+          <td data-label="Group">@if(action.appliesToConsumerGroup())<em>all workers</em>@else<a class="open name" href="${Links.group(action.group())}">${action.group().name()}</a>@endif</td>
           <td data-label="Messages" class="right">${action.entry().messages()}</td>
           <td data-label="Reason">${action.entry().reason()}</td>
         </tr>

@@ -1,12 +1,12 @@
-@import dev.lanekeeper.worker.console.Frame
+@import dev.lanekeeper.worker.console.PageLayout
 @import dev.lanekeeper.worker.console.Links
 @import dev.lanekeeper.worker.console.MessageView
 @import dev.lanekeeper.worker.console.Text
 @import dev.lanekeeper.worker.store.FoundMessage
-@param Frame frame
+@param PageLayout layout
 @param MessageView view
 !{FoundMessage message = view.message();}
-!{String consumer = frame.links().consumer(message.group().consumerGroup());}
+!{String consumer = layout.links().consumer(message.group().consumerGroup());}
 <section class="card copy">
   <h2><span class="name">${Text.id(message.dedupKey())}</span> @template.state(label = message.state())</h2>
   <dl class="facts">
@@ -27,16 +27,16 @@
     <p><a href="${consumer}${Links.deadLetter(message.group(), message.position())}">Replay or discard this dead letter</a></p>
   @endif
   @if(view.content().error().isPresent())
-    <pre class="error" tabindex="0" aria-label="Error">${frame.error(view.content().error().get())}</pre>
+    <pre class="error" tabindex="0" aria-label="Error">${layout.error(view.content().error().get())}</pre>
   @endif
   <h3>Payload</h3>
   @if(view.content().payload().isPresent())
-    @template.body(body = frame.payload(view.content().payload().get()))
+    @template.body(body = layout.payload(view.content().payload().get()))
   @else
     <p class="empty">Only the fingerprint of the payload is stored.</p>
   @endif
   @if(view.content().result().isPresent())
     <h3>Result</h3>
-    <pre class="body" tabindex="0" aria-label="Result">${frame.result(view.content().result().get())}</pre>
+    <pre class="body" tabindex="0" aria-label="Result">${layout.result(view.content().result().get())}</pre>
   @endif
 </section>

@@ -1,11 +1,11 @@
-@import dev.lanekeeper.worker.console.Frame
+@import dev.lanekeeper.worker.console.PageLayout
 @import dev.lanekeeper.worker.console.MessageView
 @import java.util.List
-@param Frame frame
+@param PageLayout layout
 @param List<MessageView> copies
-@template.layout(frame = frame, isLive = true, content = @`
+@template.layout(layout = layout, isLive = true, content = @`
   <h1>Message</h1>
   @for(MessageView copy : copies)
-    @template.message-copy(frame = frame, view = copy)
+    @template.message-copy(layout = layout, view = copy)
   @endfor
 `)

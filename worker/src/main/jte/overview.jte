@@ -1,5 +1,5 @@
 @import dev.lanekeeper.worker.console.BarChart
-@import dev.lanekeeper.worker.console.Frame
+@import dev.lanekeeper.worker.console.PageLayout
 @import dev.lanekeeper.worker.console.Links
 @import dev.lanekeeper.worker.console.Text
 @import dev.lanekeeper.worker.consumer.Condition
@@ -11,7 +11,7 @@
 @import dev.lanekeeper.worker.store.GroupState
 @import java.util.List
 @import java.util.Map
-@param Frame frame
+@param PageLayout layout
 @param ConsumerStatus status
 @param GroupCounts counts
 @param List<ConsumerStatus> others
@@ -19,12 +19,12 @@
 @param BarChart failed
 @param List<BlockedGroups.Cause> causes
 @param int moreCauses
-@template.layout(frame = frame, isLive = true, content = @`
-  @template.headline(frame = frame, conditions = status.conditions(), prefix = others.isEmpty() ? "" : status.consumerGroup() + ": ")
+@template.layout(layout = layout, isLive = true, content = @`
+  @template.headline(layout = layout, conditions = status.conditions(), prefix = others.isEmpty() ? "" : status.consumerGroup() + ": ")
   @if(!others.isEmpty())
     <p class="elsewhere">Other consumer groups need attention.
       @for(ConsumerStatus other : others)
-        <a href="${frame.links().consumer(other.consumerGroup())}">${other.consumerGroup()}</a>: ${other.headline().summary()}.
+        <a href="${layout.links().consumer(other.consumerGroup())}">${other.consumerGroup()}</a>: ${other.headline().summary()}.
       @endfor
     </p>
   @endif
@@ -39,7 +39,7 @@
   @if(!causes.isEmpty())
     <section>
       <h2>What is stuck</h2>
-      @template.causes(frame = frame, causes = causes)
+      @template.causes(layout = layout, causes = causes)
       @if(moreCauses > 0)
         <p><a href="failures">${moreCauses} more</a></p>
       @endif
@@ -85,18 +85,18 @@
                 @for(Condition condition : worker.health().map(health -> health.conditions()).orElse(List.of()))<small>${condition.summary()}</small>@endfor
               @endif</td>
             <td data-label="Messages in work" class="right">${worker.running()}</td>
-            <td data-label="Last heartbeat">${frame.age(worker.heartbeatAt())} ago</td>
-            <td data-label="Runs for">${frame.age(worker.startedAt())}</td>
+            <td data-label="Last heartbeat">${layout.age(worker.heartbeatAt())} ago</td>
+            <td data-label="Runs for">${layout.age(worker.startedAt())}</td>
           </tr>
         @endfor
         </tbody>
       </table>
     @endif
-    @if(frame.visitor().mayChange() && frame.pause().isEmpty())
+    @if(layout.user().mayChange() && layout.pause().isEmpty())
       <div class="changes">
-        @template.change(frame = frame, route = "pause-workers", about = Map.of(), label = "Pause all workers", button = "Pause them", content = @`
+        @template.change(layout = layout, route = "pause-workers", about = Map.of(), label = "Pause all workers", button = "Pause them", content = @`
           <p>They finish the messages that they are processing. Then they close their connections to the database, so that you can stop it.</p>
-          <label>Continue after (optional) <input name="for" value="${frame.visitor().typed("pause-workers", "for")}" placeholder="10m" autocomplete="off"></label>
+          <label>Continue after (optional) <input name="for" value="${layout.user().submittedValue("pause-workers", "for")}" placeholder="10m" autocomplete="off"></label>
         `)
       </div>
     @endif

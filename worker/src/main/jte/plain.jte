@@ -1,6 +1,6 @@
-@import dev.lanekeeper.worker.console.Frame
+@import dev.lanekeeper.worker.console.PageLayout
 @import gg.jte.Content
-@param Frame frame
+@param PageLayout layout
 @param Content content
 <!doctype html>
 <html lang="en">
@@ -8,10 +8,10 @@
   <meta charset="utf-8">
   <meta name="viewport" content="width=device-width, initial-scale=1">
   <meta name="color-scheme" content="light dark">
-  <title>${frame.title()} · Lanekeeper</title>
+  <title>${layout.title()} · Lanekeeper</title>
   <link rel="icon" href="data:,">
-  <link rel="stylesheet" href="${frame.links().css()}">
-  <script src="${frame.links().script()}" defer></script>
+  <link rel="stylesheet" href="${layout.links().css()}">
+  <script src="${layout.links().script()}" defer></script>
 </head>
 <body>
 <main id="content" class="alone">

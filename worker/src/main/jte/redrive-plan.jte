@@ -1,33 +1,33 @@
 @import dev.lanekeeper.program.output.CountText
-@import dev.lanekeeper.worker.console.Frame
+@import dev.lanekeeper.worker.console.PageLayout
 @import dev.lanekeeper.worker.console.Links
 @import dev.lanekeeper.worker.console.RedrivePlan
 @import dev.lanekeeper.worker.console.Text
-@import dev.lanekeeper.worker.console.Visitor
+@import dev.lanekeeper.worker.console.ConsoleUser
 @import dev.lanekeeper.worker.operate.blocked.BlockedGroup
 @import java.util.Map
-@param Frame frame
+@param PageLayout layout
 @param RedrivePlan plan
-!{Visitor visitor = frame.visitor();}
+!{ConsoleUser user = layout.user();}
 !{String groups = CountText.of(plan.groups().size(), "group");}
-@template.layout(frame = frame, content = @`
+@template.layout(layout = layout, content = @`
   <p class="path"><a href="groups">Groups</a> / Redrive</p>
   <h1>Redrive ${groups}</h1>
   <p class="lead">${CountText.of(plan.messages(), "held message")} will be processed in order. A group stops at its first failure and stays parked. Groups that are not in this list are not touched, and a group that changes before its turn is left alone.</p>
-  @if(visitor.mayChange())
+  @if(user.mayChange())
     <form class="card plan" method="post" action="start-redrive" hx-disabled-elt="find button">
-      <input type="hidden" name="page" value="${visitor.page()}">
+      <input type="hidden" name="page" value="${user.page()}">
       <input type="hidden" name="id" value="${plan.id()}">
       @if(plan.groups().size() > 1)
         <label>Groups to try first
-          <input name="canaries" value="${visitor.problem("start-redrive").isEmpty() ? "1" : visitor.typed("start-redrive", "canaries")}" inputmode="numeric" size="6" autocomplete="off">
+          <input name="canaries" value="${user.formError("start-redrive").isEmpty() ? "1" : user.submittedValue("start-redrive", "canaries")}" inputmode="numeric" size="6" autocomplete="off">
           <small>The others follow only if all of these succeed.</small></label>
       @endif
       <label>Messages per second
-        <input name="rate" value="${visitor.typed("start-redrive", "rate")}" placeholder="no limit" inputmode="decimal" size="6" autocomplete="off">
+        <input name="rate" value="${user.submittedValue("start-redrive", "rate")}" placeholder="no limit" inputmode="decimal" size="6" autocomplete="off">
         <small>A limit protects services that the messages need.</small></label>
       <label class="wide">Reason (optional)
-        <input name="reason" value="${visitor.typed("start-redrive", "reason")}" maxlength="1000" autocomplete="off"></label>
+        <input name="reason" value="${user.submittedValue("start-redrive", "reason")}" maxlength="1000" autocomplete="off"></label>
       <button>Redrive ${groups}</button>
     </form>
   @endif
@@ -51,7 +51,7 @@
     @for(BlockedGroup group : plan.groups().stream().limit(100).toList())
       <tr>
         <td data-label="Group"><a class="open name" href="${Links.group(group.key())}">${group.key().name()}</a> <small>${group.key().topic()}</small></td>
-        <td data-label="Since">${frame.age(group.changedAt())}</td>
+        <td data-label="Since">${layout.age(group.changedAt())}</td>
         <td data-label="Held" class="right">${Text.number(group.heldCount())}</td>
         <td data-label="Error" class="error">${group.error().orElse("")}</td>
       </tr>

@@ -1,15 +1,15 @@
 @import dev.lanekeeper.program.output.CountText
-@import dev.lanekeeper.worker.console.Frame
+@import dev.lanekeeper.worker.console.PageLayout
 @import dev.lanekeeper.worker.console.Links
 @import dev.lanekeeper.worker.console.RedriveView
 @import dev.lanekeeper.worker.console.Text
 @import dev.lanekeeper.worker.operate.request.ItemResult
-@param Frame frame
+@param PageLayout layout
 @param RedriveView redrive
-!{boolean canStop = redrive.isRunning() && frame.visitor().mayChange();}
-@template.layout(frame = frame, isLive = true, isQuick = redrive.isRunning(), fixed = !canStop ? null : @`
+!{boolean canStop = redrive.isRunning() && layout.user().mayChange();}
+@template.layout(layout = layout, isLive = true, isQuick = redrive.isRunning(), fixed = !canStop ? null : @`
   <form method="post" action="stop-redrive">
-    <input type="hidden" name="page" value="${frame.visitor().page()}">
+    <input type="hidden" name="page" value="${layout.user().page()}">
     <input type="hidden" name="id" value="${redrive.progress().request().id()}">
     <button>Stop</button>
   </form>
@@ -27,7 +27,7 @@
     </dl>
     @if(redrive.isRunning())
       <p><small>You can close this page. The progress is stored in the database, and groups that were not tried stay parked.</small></p>
-    @elseif(redrive.left() > 0 && frame.visitor().mayChange())
+    @elseif(redrive.left() > 0 && layout.user().mayChange())
       <form method="post" action="select-redrive">
         <input type="hidden" name="id" value="${redrive.progress().request().id()}">
         <button name="of" value="rest" class="second">Redrive the other ${CountText.of(redrive.left(), "group")}</button>
@@ -43,7 +43,7 @@
         <tr>
           <td data-label="Group"><a class="open name" href="${Links.group(failure.item().group())}">${failure.item().group().name()}</a> <small>${failure.item().group().topic()}</small></td>
           <td data-label="Still held" class="right">${Text.number(failure.heldCount())}</td>
-          <td data-label="Error" class="error">${frame.error(failure.outcome().detail())}</td>
+          <td data-label="Error" class="error">${layout.error(failure.outcome().detail())}</td>
         </tr>
       @endfor
       </tbody>

@@ -1,9 +1,9 @@
-@import dev.lanekeeper.worker.console.Frame
-@param Frame frame
+@import dev.lanekeeper.worker.console.PageLayout
+@param PageLayout layout
 @param String page
 @param String name
 @param String problem
-@template.plain(frame = frame, content = @`
+@template.plain(layout = layout, content = @`
   <h1>Sign in to make changes</h1>
   <form class="sign-in" method="post" action="sign-in">
     @if(!problem.isEmpty())<p class="problem" role="alert">${problem}</p>@endif

@@ -61,10 +61,10 @@ final class Broker implements Closeable {
         Poll.until(
             REGISTRATION_TIMEOUT,
             () -> {
-              if (!nameServer.knows(BrokerSettings.CLUSTER_NAME)) {
+              if (!nameServer.hasRoute(BrokerSettings.CLUSTER_NAME)) {
                 controller.registerBrokerAll(true, false, true);
               }
-              return nameServer.knows(BrokerSettings.CLUSTER_NAME);
+              return nameServer.hasRoute(BrokerSettings.CLUSTER_NAME);
             });
     if (!registered) {
       throw new RefusedException(

@@ -24,9 +24,9 @@ final class Catalog {
 
   private static final String MESSAGE_TYPE = "message.type";
   private final BrokerController broker;
-  private final ServedRoutes servedRoutes;
+  private final ProxyRouteWaiter servedRoutes;
 
-  Catalog(BrokerController broker, ServedRoutes servedRoutes) {
+  Catalog(BrokerController broker, ProxyRouteWaiter servedRoutes) {
     this.broker = broker;
     this.servedRoutes = servedRoutes;
   }

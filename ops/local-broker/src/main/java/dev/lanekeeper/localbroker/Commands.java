@@ -22,16 +22,16 @@ final class Commands {
    * Executes a command and returns a reply of one line. Failures become replies that start with
    * {@code error}.
    */
-  String answer(String line) {
+  String execute(String line) {
     try {
-      return answer(List.of(SPACES.split(line.strip())));
+      return execute(List.of(SPACES.split(line.strip())));
     } catch (Exception e) {
       String message = e.getMessage() == null ? e.toString() : e.getMessage();
       return "error " + message.lines().findFirst().orElse("");
     }
   }
 
-  private String answer(List<String> words) throws Exception {
+  private String execute(List<String> words) throws Exception {
     return switch (words.get(0) + "/" + (words.size() - 1)) {
       case "topic/1" -> "created topic " + catalog.create(TopicSpec.parse(words.get(1)));
       case "group/1" -> "created group " + catalog.create(GroupSpec.parse(words.get(1)));

@@ -12,7 +12,7 @@ final class GrpcLogging {
 
   private GrpcLogging() {}
 
-  static void log() {
+  static void suppressInfoLogs() {
     ROOT.setLevel(Level.WARNING);
   }
 }

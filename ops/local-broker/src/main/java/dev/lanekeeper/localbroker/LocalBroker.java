@@ -175,8 +175,8 @@ public final class LocalBroker implements Callable<Integer> {
     DataFolder folder = DataFolder.open(data);
     System.err.println(NOTE + (credentials.isPresent() ? "" : ", no access control"));
     SystemProperties.set(folder, logLevel);
-    GrpcLogging.log();
-    SmallHeap.request();
+    GrpcLogging.suppressInfoLogs();
+    HeapTuning.apply();
     Runtime.getRuntime().addShutdownHook(new Thread(new ShutdownHook(servers), "stop"));
     Catalog catalog =
         servers.start(

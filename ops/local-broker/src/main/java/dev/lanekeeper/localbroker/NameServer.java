@@ -23,7 +23,7 @@ final class NameServer {
     return new NameServer(controller);
   }
 
-  boolean knows(String topic) {
+  boolean hasRoute(String topic) {
     return controller.getRouteInfoManager().pickupTopicRouteData(topic) != null;
   }
 }

@@ -20,7 +20,7 @@ final class Servers implements Closeable {
   Catalog start(DataFolder folder, Ports ports, ServerOptions options) throws Exception {
     add(folder);
     announceVersion();
-    HeaderScan.narrow();
+    ProtocolHeaderScanFilter.install();
     // NameServer and broker need no TLS on loopback, and generating certificates is slow.
     TlsSystemConfig.tlsMode = TlsMode.DISABLED;
     NameServer nameServer = NameServer.start(ports);
@@ -29,7 +29,7 @@ final class Servers implements Closeable {
     // global setting for each new connection.
     TlsSystemConfig.tlsMode = options.tls();
     Proxy proxy = add(Proxy.start(folder, ports, broker, options));
-    return new Catalog(broker.controller(), new ServedRoutes(proxy.processor(), ports));
+    return new Catalog(broker.controller(), new ProxyRouteWaiter(proxy.processor(), ports));
   }
 
   /**

@@ -25,7 +25,7 @@ final class StandardInput {
         return true;
       }
       if (!line.isBlank()) {
-        replies.println(commands.answer(line));
+        replies.println(commands.execute(line));
         replies.flush();
       }
     }

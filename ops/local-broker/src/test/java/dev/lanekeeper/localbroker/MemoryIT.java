@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A plain {@code java -jar} stays small on a machine with much memory. Without {@link SmallHeap},
+ * A plain {@code java -jar} stays small on a machine with much memory. Without {@link HeapTuning},
  * the process takes 580 MiB here instead of 370.
  */
 @Tag("long")

@@ -173,10 +173,10 @@ class RunningBrokerIT {
   private static Stream<String> commandsOfMessages() {
     return Stream.of(
         Mqadmin.createTopic("managed"),
-        Mqadmin.openTopic("managed"),
+        Mqadmin.makeReadWrite("managed"),
         Mqadmin.newGroup("managing", "managed"),
         Mqadmin.brokerSettings(),
-        Mqadmin.versions());
+        Mqadmin.listClusters());
   }
 
   private static String filledIn(String command) {

@@ -98,7 +98,7 @@ final class CrossRecordCheck implements AutoCloseable {
    * Reads the files again to register the records of orders that may contain duplicate sequence
    * numbers.
    */
-  void addRereadOrders(Map<String, OrderCheck> orderChecks) {
+  void collectDuplicateSequences(Map<String, OrderCheck> orderChecks) {
     conflicts.read(files, orderChecks);
   }
 

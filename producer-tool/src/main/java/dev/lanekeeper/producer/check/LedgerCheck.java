@@ -85,7 +85,7 @@ public final class LedgerCheck {
         check.read(i, files.get(i), reader, crossCheck);
       }
       if (check.orders.values().stream().anyMatch(OrderCheck::mayRepeat)) {
-        crossCheck.addRereadOrders(check.orders);
+        crossCheck.collectDuplicateSequences(check.orders);
       }
       // The lifecycle checks verify, for example, that an order is created before it is changed.
       // Skip them if a general problem, such as a reversed file, already prevents sending: they

@@ -70,8 +70,10 @@ final class TimeOrderCheck {
   }
 
   private boolean haveAllRisen() {
-    return trends.values().stream().anyMatch(TimeTrend::isCertain)
-        && trends.values().stream().filter(TimeTrend::isCertain).allMatch(TimeTrend::hasRisen);
+    return trends.values().stream().anyMatch(TimeTrend::isTimestampField)
+        && trends.values().stream()
+            .filter(TimeTrend::isTimestampField)
+            .allMatch(TimeTrend::hasRisen);
   }
 
   private void addLedgerRecord(LedgerRecord record) {
@@ -143,8 +145,8 @@ final class TimeOrderCheck {
       return Optional.empty();
     }
     for (TimeTrend trend : trends.values()) {
-      if (trend.fall().isPresent()) {
-        if (trend.isCertain()) {
+      if (trend.firstDecrease().isPresent()) {
+        if (trend.isTimestampField()) {
           return Optional.of(start + ": " + describe(trend));
         }
         notes.addWarning(
@@ -155,14 +157,16 @@ final class TimeOrderCheck {
   }
 
   private boolean provesRightOrder(TimeTrend trend) {
-    return trend.isCertain() && trend.mayBeRising() && (reversed || trend.fall().isEmpty());
+    return trend.isTimestampField()
+        && trend.mayBeRising()
+        && (reversed || trend.firstDecrease().isEmpty());
   }
 
   private String describe(TimeTrend trend) {
     if (reversed) {
       return "the oldest record is first already; leave out --newest-first";
     }
-    String fall = trend.fall().orElseThrow();
+    String fall = trend.firstDecrease().orElseThrow();
     return trend.mayBeRising()
         ? "the newest record may be first: "
             + fall

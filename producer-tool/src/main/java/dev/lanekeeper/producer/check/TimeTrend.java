@@ -77,7 +77,7 @@ final class TimeTrend {
   /**
    * Returns whether the field's name or one of its values shows that the field contains timestamps.
    */
-  boolean isCertain() {
+  boolean isTimestampField() {
     return certain;
   }
 
@@ -100,7 +100,7 @@ final class TimeTrend {
    * Describes the first decrease if the timestamps never increase under some remaining
    * interpretation. Otherwise returns empty.
    */
-  Optional<String> fall() {
+  Optional<String> firstDecrease() {
     return interpretations()
         .filter(interpretation -> !interpretation.hasRisen)
         .flatMap(interpretation -> Stream.ofNullable(interpretation.firstFall))

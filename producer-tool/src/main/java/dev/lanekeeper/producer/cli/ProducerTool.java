@@ -27,7 +27,7 @@ public final class ProducerTool {
    * Builds the picocli command line; see {@link Subcommands#of}. The subcommand {@code config}
    * shows the settings of the subcommand {@code replay}.
    */
-  public static CommandLine line(String... arguments) {
+  public static CommandLine commandLine(String... arguments) {
     return new Subcommands()
         .add("replay", ReplayCommand::new)
         .add("validate", ValidateCommand::new)
@@ -36,12 +36,12 @@ public final class ProducerTool {
         .add("relay", RelayCommand::new)
         .add("generate", GenerateCommand::new)
         .add("balances", BalancesCommand::new)
-        .add("config", () -> ConfigCommand.line("producer-tool.jar", new ReplayCommand()))
+        .add("config", () -> ConfigCommand.commandLine("producer-tool.jar", new ReplayCommand()))
         .of(new ProducerTool(), arguments)
-        .addSubcommand(Completion.line("producer-tool.jar"));
+        .addSubcommand(Completion.commandLine("producer-tool.jar"));
   }
 
   public static void main(String... arguments) {
-    System.exit(Program.ofThisProcess().run(ProducerTool::line, arguments));
+    System.exit(Program.ofThisProcess().run(ProducerTool::commandLine, arguments));
   }
 }

@@ -67,7 +67,7 @@ public final class ReconnectingOutbox implements OutboxDatabase, AutoCloseable {
   }
 
   @Override
-  public void reopen() {
+  public void invalidate() {
     close();
   }
 

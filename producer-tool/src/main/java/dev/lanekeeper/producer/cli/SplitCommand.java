@@ -3,7 +3,7 @@ package dev.lanekeeper.producer.cli;
 import dev.lanekeeper.producer.send.SendResult.Failure;
 import dev.lanekeeper.producer.split.LedgerBatch;
 import dev.lanekeeper.producer.split.LedgerConsumer;
-import dev.lanekeeper.producer.split.LedgerSplit;
+import dev.lanekeeper.producer.split.LedgerSplitter;
 import dev.lanekeeper.producer.split.SplitCounts;
 import dev.lanekeeper.producer.split.SplitLoop;
 import dev.lanekeeper.producer.split.SplitOutcome;
@@ -92,7 +92,7 @@ final class SplitCommand implements Callable<Integer> {
       SplitLoop loop =
           new SplitLoop(
               consumer,
-              new LedgerSplit(
+              new LedgerSplitter(
                   sender,
                   policy,
                   sender.maxBodyBytes(),

@@ -89,7 +89,7 @@ final class FolderEntries {
       return "a subfolder; name it on the command line";
     }
     if (WORKBOOK.matcher(name).find()) {
-      return "a workbook" + ForeignFormat.SAVE_AS_CSV;
+      return "a workbook" + UnsupportedFormatDetector.SAVE_AS_CSV;
     }
     if (ARCHIVE.matcher(name).find()) {
       return "an archive; unpack it";

@@ -175,7 +175,7 @@ public final class LedgerFile {
       }
       return first.isPresent()
               && first.get() instanceof ParsedRecord.Invalid invalid
-              && FieldNames.isAboutOtherData(invalid.problems().get(0))
+              && FieldNames.isNonLedgerProblem(invalid.problems().get(0))
           ? Optional.of(invalid.problems().get(0))
           : Optional.empty();
     } catch (IOException failure) {

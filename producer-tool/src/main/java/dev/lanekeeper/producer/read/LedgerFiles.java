@@ -42,7 +42,7 @@ public final class LedgerFiles {
       List<LedgerFile> files =
           content
               .filter(FolderEntries::looksLikeData)
-              .sorted(new FolderOrder())
+              .sorted(new NaturalPathComparator())
               .map(file -> LedgerFile.inFolder(file, rules))
               .toList();
       if (files.isEmpty()) {

@@ -51,7 +51,7 @@ final class LedgerRowParser implements CsvRowParser {
   @Override
   public List<String> readHeader(Position position, List<String> names) {
     Optional<String> otherData =
-        FieldNames.otherDataProblem("the first lines have no column", names);
+        FieldNames.nonLedgerProblem("the first lines have no column", names);
     if (otherData.isPresent()) {
       return List.of(otherData.get());
     }

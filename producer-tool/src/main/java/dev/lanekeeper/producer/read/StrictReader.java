@@ -64,7 +64,7 @@ final class StrictReader extends Reader {
         new StrictReader(
             in, mark.map(ByteOrderMark::encoding).orElse(declared), bytes.position(length), length);
     reader.refusal =
-        ForeignFormat.problem(bytes.array(), bytes.limit())
+        UnsupportedFormatDetector.problem(bytes.array(), bytes.limit())
             .or(
                 () ->
                     mark.isEmpty() && declared.equals(UTF_8)

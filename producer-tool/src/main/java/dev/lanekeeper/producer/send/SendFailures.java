@@ -27,7 +27,7 @@ public final class SendFailures {
             "a broker of topic '%s', or the proxy %s, does not answer in time; to find the broker: %s",
             start.topic(),
             start.endpoints(),
-            Mqadmin.versions()),
+            Mqadmin.listClusters()),
         failure);
   }
 }

@@ -23,7 +23,7 @@ public final class SplitLoop {
   private static final Logger log = LoggerFactory.getLogger(SplitLoop.class);
 
   private final LedgerConsumer consumer;
-  private final LedgerSplit splitter;
+  private final LedgerSplitter splitter;
   private final UnorderedLedgers unordered;
   private final StopSignal stop;
   private final Backoff receiveBackoff;
@@ -38,7 +38,7 @@ public final class SplitLoop {
    */
   public SplitLoop(
       LedgerConsumer consumer,
-      LedgerSplit splitter,
+      LedgerSplitter splitter,
       UnorderedLedgers unordered,
       StopSignal stop,
       Backoff receiveBackoff,
@@ -120,9 +120,9 @@ public final class SplitLoop {
       return Optional.empty();
     }
     SplitOutcome outcome =
-        unorderedHandle.map(unordered::isInTurn).orElse(true)
+        unorderedHandle.map(unordered::isNextInQueue).orElse(true)
             ? splitter.split(batch)
-            : new SplitOutcome.OutOfTurn();
+            : new SplitOutcome.OutOfOrder();
     if (outcome instanceof SplitOutcome.Confirmed confirmed) {
       counts = counts.plusConfirmed(confirmed.operations());
       if (!finish(delivery)) {

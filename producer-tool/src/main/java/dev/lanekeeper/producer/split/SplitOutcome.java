@@ -29,7 +29,7 @@ public sealed interface SplitOutcome {
    * The broker delivered the message without its ordering guarantee, and earlier messages of its
    * queue may not have been split yet.
    */
-  record OutOfTurn() implements SplitOutcome {}
+  record OutOfOrder() implements SplitOutcome {}
 
   /** A stop was requested before all records were sent. */
   record Stopped(long confirmed) implements SplitOutcome {}

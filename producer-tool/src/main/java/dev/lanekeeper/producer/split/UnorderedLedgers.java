@@ -39,7 +39,7 @@ public final class UnorderedLedgers {
   }
 
   /** Returns whether this process knows that all earlier messages of the queue are split. */
-  boolean isInTurn(ReceiptHandle handle) {
+  boolean isNextInQueue(ReceiptHandle handle) {
     return !handle.fromRetryTopic()
         && handle.queueOffset() <= nextOffsets.getOrDefault(queue(handle), 0L);
   }

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class CompletionTest extends CompletionContract {
   CompletionTest() {
-    super(ProducerTool::line);
+    super(ProducerTool::commandLine);
   }
 
   @Test

@@ -4,6 +4,6 @@ import dev.lanekeeper.program.testing.HelpTextsContract;
 
 class HelpTextsTest extends HelpTextsContract {
   HelpTextsTest() {
-    super(ProducerTool::line, "source|--id-field|--out");
+    super(ProducerTool::commandLine, "source|--id-field|--out");
   }
 }

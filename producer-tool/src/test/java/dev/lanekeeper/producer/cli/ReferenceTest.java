@@ -23,7 +23,7 @@ class ReferenceTest {
 
   @Test
   void pageIsUpToDate() throws Exception {
-    CommandSpec tool = ProducerTool.line().getCommandSpec();
+    CommandSpec tool = ProducerTool.commandLine().getCommandSpec();
 
     new ReferencePage("producer-tool", INTRODUCTION)
         .section("Commands", CommandTable.of(tool))

@@ -17,7 +17,7 @@ class SettingNamesTest {
   @Test
   void namesAreKnownToAllPrograms() {
     assertThat(SettingNames.ofAllPrograms())
-        .containsAll(names(ProducerTool.line().getCommandSpec()));
+        .containsAll(names(ProducerTool.commandLine().getCommandSpec()));
   }
 
   private static Set<String> names(CommandSpec command) {

@@ -25,7 +25,7 @@ public record ToolRun(int exitCode, String out, String err) {
             .toArray(String[]::new);
     int code =
         new Program(environment, new PrintWriter(out), new PrintWriter(err))
-            .run(ProducerTool.line(), line);
+            .run(ProducerTool.commandLine(), line);
     return new ToolRun(code, out.toString(), err.toString());
   }
 }

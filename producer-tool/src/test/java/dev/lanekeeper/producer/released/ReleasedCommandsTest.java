@@ -6,6 +6,6 @@ import java.io.IOException;
 
 class ReleasedCommandsTest extends ReleasedCommandsContract {
   ReleasedCommandsTest() throws IOException {
-    super(ProducerTool.line(), ReleasedReplayTest.released("commands.txt"));
+    super(ProducerTool.commandLine(), ReleasedReplayTest.released("commands.txt"));
   }
 }

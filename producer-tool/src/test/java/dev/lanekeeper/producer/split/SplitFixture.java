@@ -60,9 +60,9 @@ final class SplitFixture {
     return splitter().split(batch);
   }
 
-  LedgerSplit splitter() {
+  LedgerSplitter splitter() {
     SendPolicy policy = new SendPolicy(1, 0, 5, 5, Duration.ZERO, Duration.ZERO);
-    return new LedgerSplit(
+    return new LedgerSplitter(
         sender, policy, maxBodyBytes, bodies(), new Backoff("sending", stop, System::nanoTime));
   }
 

@@ -57,7 +57,7 @@ final class RelayFixture implements AutoCloseable {
   }
 
   void mark(List<OutboxRow> rows) {
-    outbox.jdbi().useHandle(handle -> new SentMarks(TOPIC).mark(handle, rows));
+    outbox.jdbi().useHandle(handle -> new SentRowMarker(TOPIC).mark(handle, rows));
   }
 
   /** A relay that ends when it has had nothing to do for a moment. */

@@ -8,9 +8,9 @@ import dev.lanekeeper.program.StopSignal;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.help.InSection;
 import dev.lanekeeper.program.help.Section;
+import dev.lanekeeper.worker.cli.groups.ConsumerGroupOptions;
 import dev.lanekeeper.worker.cli.groups.LocalHandler;
 import dev.lanekeeper.worker.cli.groups.LocalHandlerOptions;
-import dev.lanekeeper.worker.cli.groups.Session;
 import dev.lanekeeper.worker.config.Login;
 import dev.lanekeeper.worker.config.LoginOptions;
 import dev.lanekeeper.worker.console.Console;
@@ -52,7 +52,7 @@ final class ConsoleCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private CommonOptions common = new CommonOptions();
-  @Mixin private Session session = new Session();
+  @Mixin private ConsumerGroupOptions groupOptions = new ConsumerGroupOptions();
 
   @Option(
       names = "--http-host",
@@ -114,10 +114,10 @@ final class ConsoleCommand implements Callable<Integer> {
     }
   }
 
-  private Integer run(Session.DatabaseCallback<Integer> callback) throws Exception {
-    return session.namesConsumerGroup(spec)
-        ? session.run(CONNECTIONS, callback)
-        : session.runForAll(CONNECTIONS, callback);
+  private Integer run(ConsumerGroupOptions.DatabaseCallback<Integer> callback) throws Exception {
+    return groupOptions.hasExplicitConsumerGroup(spec)
+        ? groupOptions.run(CONNECTIONS, callback)
+        : groupOptions.runForAll(CONNECTIONS, callback);
   }
 
   /**
@@ -126,7 +126,7 @@ final class ConsoleCommand implements Callable<Integer> {
    * wrong for the others.
    */
   private RequestClient newClient(LocalHandler handler, Database database, String consumerGroup) {
-    if (consumerGroup.equals(session.consumerGroup())) {
+    if (consumerGroup.equals(groupOptions.consumerGroup())) {
       return handler.newClient(database, consumerGroup);
     }
     return new RequestClient(
@@ -151,14 +151,14 @@ final class ConsoleCommand implements Callable<Integer> {
     stop.install();
     ConsoleSettings settings =
         new ConsoleSettings(
-            session.consumerGroup(),
-            !session.namesConsumerGroup(spec),
+            groupOptions.consumerGroup(),
+            !groupOptions.hasExplicitConsumerGroup(spec),
             host,
             port,
             Optional.ofNullable(publicUrl),
             hidesBodies,
             authentication);
-    try (Console console = new Console(settings, database, session.hints(spec), clients)) {
+    try (Console console = new Console(settings, database, groupOptions.hints(spec), clients)) {
       spec.commandLine().getOut().println("console: " + console.url());
       console.signInUrl().ifPresent(url -> printSignIn(url, authentication));
       spec.commandLine().getOut().flush();

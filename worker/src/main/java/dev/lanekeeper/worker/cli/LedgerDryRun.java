@@ -158,7 +158,7 @@ final class LedgerDryRun implements AutoCloseable {
   }
 
   /** Returns the orders that the dry run skipped. */
-  SkippedOrders leftOut() {
+  SkippedOrders skippedOrders() {
     return skipped;
   }
 

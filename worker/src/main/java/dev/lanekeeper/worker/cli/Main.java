@@ -11,7 +11,8 @@ public final class Main {
     System.exit(
         Program.ofThisProcess()
             .run(
-                commandArguments -> WorkerCommand.line(new LedgerHandler(), commandArguments),
+                commandArguments ->
+                    WorkerCommand.commandLine(new LedgerHandler(), commandArguments),
                 arguments));
   }
 }

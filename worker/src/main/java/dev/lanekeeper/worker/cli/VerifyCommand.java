@@ -6,7 +6,7 @@ import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.output.OutputOptions;
-import dev.lanekeeper.worker.cli.groups.Session;
+import dev.lanekeeper.worker.cli.groups.ConsumerGroupOptions;
 import dev.lanekeeper.worker.verify.ReceiptsFile;
 import dev.lanekeeper.worker.verify.Verification;
 import dev.lanekeeper.worker.verify.VerificationTotals;
@@ -41,7 +41,7 @@ import picocli.CommandLine.Spec;
 final class VerifyCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private CommonOptions common = new CommonOptions();
-  @Mixin private Session session = new Session();
+  @Mixin private ConsumerGroupOptions groupOptions = new ConsumerGroupOptions();
   @Mixin private OutputOptions output = new OutputOptions();
 
   @Option(
@@ -83,7 +83,7 @@ final class VerifyCommand implements Callable<Integer> {
       return verify(receipts, SkippedOrders.NONE);
     }
     try (LedgerDryRun dryRun = LedgerDryRun.of(ledger, producerTool, spec.commandLine().getErr())) {
-      return verify(dryRun.receipts(), dryRun.leftOut());
+      return verify(dryRun.receipts(), dryRun.skippedOrders());
     }
   }
 
@@ -107,7 +107,8 @@ final class VerifyCommand implements Callable<Integer> {
   private int verify(Path sent, SkippedOrders skipped) throws Exception {
     try (ReceiptsFile file = ReceiptsFile.open(sent);
         VerifyReport report = VerifyReport.open(details)) {
-      VerificationTotals totals = session.read(spec, database -> compare(database, file, report));
+      VerificationTotals totals =
+          groupOptions.read(spec, database -> compare(database, file, report));
       report.print(totals, skipped, spec.commandLine().getOut(), output.format());
       return (totals.isSuccessful() ? ExitCode.OK : ExitCode.DATA).code();
     }
@@ -115,7 +116,10 @@ final class VerifyCommand implements Callable<Integer> {
 
   private VerificationTotals compare(Database database, ReceiptsFile file, VerifyReport report) {
     return new Verification(
-            database.reading(), session.consumerGroup(), session.topic(), report::take)
+            database.reading(),
+            groupOptions.consumerGroup(),
+            groupOptions.topic(),
+            report::onFinding)
         .compare(file::next);
   }
 }

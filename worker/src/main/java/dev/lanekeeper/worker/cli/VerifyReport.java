@@ -53,7 +53,7 @@ final class VerifyReport implements AutoCloseable {
     }
   }
 
-  void take(Finding finding) {
+  void onFinding(Finding finding) {
     findingCount++;
     if (firstFindings.size() < MAX_PRINTED_FINDINGS) {
       firstFindings.add(finding);
@@ -108,7 +108,7 @@ final class VerifyReport implements AutoCloseable {
         totals.appliedCorrectly());
     for (Kind kind : Kind.values()) {
       if (totals.of(kind) > 0) {
-        out.printf(Locale.ROOT, "%-13s %d%n", kind.words(), totals.of(kind));
+        out.printf(Locale.ROOT, "%-13s %d%n", kind.displayName(), totals.of(kind));
       }
     }
     firstFindings.forEach(finding -> out.println("  " + finding));

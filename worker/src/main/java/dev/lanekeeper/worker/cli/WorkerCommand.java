@@ -41,7 +41,7 @@ public final class WorkerCommand implements Callable<Integer> {
    * Builds the worker's command line, with {@code ledger} as the built-in ledger handler. If the
    * first argument names a subcommand, only that subcommand is built.
    */
-  public static CommandLine line(MessageHandler ledger, String... arguments) {
+  public static CommandLine commandLine(MessageHandler ledger, String... arguments) {
     List<HandlerProvider> builtIn = List.of(new LedgerProvider(ledger));
     return new Subcommands()
         .add("run", () -> new RunCommand(builtIn))
@@ -55,16 +55,16 @@ public final class WorkerCommand implements Callable<Integer> {
         .add("resume", ResumeConsumer::new)
         .add("rewind", RewindConsumer::new)
         .add("brokers", BrokersCommand::new)
-        .add("groups", () -> GroupsCommand.line(builtIn))
-        .add("dead-letters", () -> DeadLettersCommand.line(builtIn))
-        .add("effects", () -> EffectsCommand.line(builtIn))
+        .add("groups", () -> GroupsCommand.commandLine(builtIn))
+        .add("dead-letters", () -> DeadLettersCommand.commandLine(builtIn))
+        .add("effects", () -> EffectsCommand.commandLine(builtIn))
         .add("find", FindCommand::new)
         .add("history", HistoryCommand::new)
         .add("verify", VerifyCommand::new)
         .add("orders", OrdersCommand::new)
-        .add("config", () -> ConfigCommand.line("worker.jar", new RunCommand(builtIn)))
+        .add("config", () -> ConfigCommand.commandLine("worker.jar", new RunCommand(builtIn)))
         .of(new WorkerCommand(), arguments)
-        .addSubcommand(Completion.line("worker.jar"));
+        .addSubcommand(Completion.commandLine("worker.jar"));
   }
 
   @Override

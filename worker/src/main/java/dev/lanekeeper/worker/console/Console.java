@@ -56,9 +56,9 @@ public final class Console implements AutoCloseable {
       Optional<Function<String, RequestClient>> clients) {
     this.settings = settings;
 
-    Visitors visitors = new Visitors(settings.login());
-    this.guard = new RequestGuard(settings, visitors);
-    this.renderer = new Renderer(settings, assets, visitors);
+    UserSessions userSessions = new UserSessions(settings.login());
+    this.guard = new RequestGuard(settings, userSessions);
+    this.renderer = new Renderer(settings, assets, userSessions);
     VisibleConsumers consumers = new VisibleConsumers(settings, database.reading(), queries);
     this.router =
         new Router(
@@ -104,7 +104,7 @@ public final class Console implements AutoCloseable {
     config.startup.showOldJavalinVersionWarning = false;
     config.startup.startupWatcherEnabled = false;
     config.jetty.modifyHttpConfiguration(http -> http.setSendServerVersion(false));
-    config.jetty.modifyServletContextHandler(context -> Visitors.protect(context, settings));
+    config.jetty.modifyServletContextHandler(context -> UserSessions.protect(context, settings));
     config.routes.before(guard::check);
     // A reverse proxy may keep or strip the path prefix of the public URL, so serve both forms.
     Set<String> prefixes = new LinkedHashSet<>();
@@ -134,7 +134,7 @@ public final class Console implements AutoCloseable {
         404,
         "*",
         request -> {
-          if (!renderer.hasAnswered(request)) {
+          if (!renderer.hasRendered(request)) {
             renderer.error(request, 404, "There is no such page", "Go back to the overview.");
           }
         });

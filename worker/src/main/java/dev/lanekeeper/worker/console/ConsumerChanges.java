@@ -20,7 +20,7 @@ final class ConsumerChanges {
     this.consumer = new ConsumerOperations(jdbi);
   }
 
-  Map<String, Changes.Change> byRoute() {
+  Map<String, FormHandlers.Change> byRoute() {
     return Map.of("pause-workers", this::pause, "resume-workers", this::resume);
   }
 

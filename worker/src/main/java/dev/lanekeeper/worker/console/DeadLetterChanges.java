@@ -27,7 +27,7 @@ final class DeadLetterChanges {
     this.background = background;
   }
 
-  Map<String, Changes.Change> byRoute() {
+  Map<String, FormHandlers.Change> byRoute() {
     return Map.of("discard-dead-letter", this::discard, "replay-dead-letter", this::replay);
   }
 

@@ -34,7 +34,7 @@ final class DeadLetterPages {
     pages.show(
         request,
         "dead-letters",
-        pages.frame(request, "Dead letters", Frame.Section.DEAD_LETTERS),
+        pages.layout(request, "Dead letters", PageLayout.Section.DEAD_LETTERS),
         Map.of(
             "letters", found.stream().limit(MAX_ROWS).toList(), "isCut", found.size() > MAX_ROWS));
   }
@@ -53,7 +53,7 @@ final class DeadLetterPages {
     pages.show(
         request,
         "dead-letter",
-        pages.frame(request, letter.name(), Frame.Section.DEAD_LETTERS),
+        pages.layout(request, letter.name(), PageLayout.Section.DEAD_LETTERS),
         Map.of(
             "letter",
             letter,

@@ -23,7 +23,7 @@ final class EffectChanges {
     this.effects = new EffectOperations(jdbi);
   }
 
-  Map<String, Changes.Change> byRoute() {
+  Map<String, FormHandlers.Change> byRoute() {
     return Map.of("resolve-effect", this::resolve);
   }
 

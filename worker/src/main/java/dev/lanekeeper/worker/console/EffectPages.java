@@ -43,7 +43,7 @@ final class EffectPages {
     pages.show(
         request,
         "effects",
-        pages.frame(request, "Effects", Frame.Section.EFFECTS),
+        pages.layout(request, "Effects", PageLayout.Section.EFFECTS),
         Map.of(
             "effects", found.stream().limit(MAX_ROWS).toList(), "isCut", found.size() > MAX_ROWS));
   }
@@ -56,8 +56,8 @@ final class EffectPages {
     pages.show(
         request,
         "effect",
-        pages.frame(
-            request, "Effect of " + Text.id(effect.key().dedupKey()), Frame.Section.EFFECTS),
+        pages.layout(
+            request, "Effect of " + Text.id(effect.key().dedupKey()), PageLayout.Section.EFFECTS),
         Map.of(
             "effect",
             effect,

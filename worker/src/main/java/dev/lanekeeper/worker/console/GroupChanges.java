@@ -19,7 +19,7 @@ final class GroupChanges {
     this.conflicts = new ConflictResolution(jdbi, commands);
   }
 
-  Map<String, Changes.Change> byRoute() {
+  Map<String, FormHandlers.Change> byRoute() {
     return Map.of(
         "pause-group",
         this::pause,

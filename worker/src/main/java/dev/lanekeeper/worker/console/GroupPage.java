@@ -56,7 +56,8 @@ final class GroupPage {
             ? Optional.empty()
             : detail.firstMessage().map(head -> PayloadText.of(head.raw().body())));
     values.put("history", history.of(key, MAX_EVENTS));
-    pages.show(request, "group", pages.frame(request, key.name(), Frame.Section.GROUPS), values);
+    pages.show(
+        request, "group", pages.layout(request, key.name(), PageLayout.Section.GROUPS), values);
   }
 
   /**

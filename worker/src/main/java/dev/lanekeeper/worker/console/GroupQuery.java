@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param after the paging cursor of a search by error: only groups that became blocked (waiting,
  *     parked or paused) after this time are searched
- * @param isLong whether the user has asked for more rows than the default
+ * @param showsMore whether the user has asked for more rows than the default
  */
 public record GroupQuery(
     String name,
@@ -29,7 +29,7 @@ public record GroupQuery(
     String error,
     String age,
     String after,
-    boolean isLong) {
+    boolean showsMore) {
   private static final Set<GroupState> BLOCKED =
       EnumSet.of(GroupState.WAITING, GroupState.PARKED, GroupState.PAUSED);
 
@@ -92,7 +92,7 @@ public record GroupQuery(
     return !error.isEmpty() && name.isEmpty();
   }
 
-  Instant beginning() {
+  Instant startTime() {
     try {
       return after.isEmpty() ? Instant.EPOCH : Instant.parse(after);
     } catch (DateTimeParseException noTime) {

@@ -35,15 +35,15 @@ final class GroupsPage {
   void show(Context request) {
     GroupQuery query = GroupQuery.of(request::queryParam);
     BlockedSearch.Filter filter = query.filter();
-    int limit = query.isLong() ? MAX_ROWS : DEFAULT_ROWS;
-    Frame frame = pages.frame(request, "Groups", Frame.Section.GROUPS);
+    int limit = query.showsMore() ? MAX_ROWS : DEFAULT_ROWS;
+    PageLayout layout = pages.layout(request, "Groups", PageLayout.Section.GROUPS);
     Optional<WaitingPeriods.Period> period =
         query.isSearchedByPeriod()
             ? Optional.of(
                 jdbi.withHandle(
                     handle ->
                         periods.next(
-                            handle, pages.consumerGroup(), query.beginning(), GROUPS_PER_PERIOD)))
+                            handle, pages.consumerGroup(), query.startTime(), GROUPS_PER_PERIOD)))
             : Optional.empty();
     List<BlockedGroup> found =
         blocked.find(
@@ -51,7 +51,7 @@ final class GroupsPage {
     pages.show(
         request,
         "groups",
-        frame,
+        layout,
         Map.of(
             "query",
             query,

@@ -53,8 +53,8 @@ public record Links(String css, String script, String htmx, String root, boolean
    * Returns the URL of the banner that shows whether the workers are paused. The URL names the
    * current page, to which the banner's form redirects.
    */
-  public static String banner(Visitor visitor) {
-    return "banner?page=" + encoded(visitor.page());
+  public static String banner(ConsoleUser user) {
+    return "banner?page=" + encoded(user.page());
   }
 
   /** Returns the URL of a search. */
@@ -73,23 +73,23 @@ public record Links(String css, String script, String htmx, String root, boolean
   }
 
   /** Returns the URL of the sign-in page, which redirects to the current page afterwards. */
-  public static String signIn(Visitor visitor) {
-    return SignInPage.ROUTE + "?page=" + encoded(visitor.page());
+  public static String signIn(ConsoleUser user) {
+    return SignInPage.ROUTE + "?page=" + encoded(user.page());
   }
 
   /** Returns the hidden form fields that identify a group. */
-  public static Map<String, String> about(GroupKey key) {
+  public static Map<String, String> hiddenFields(GroupKey key) {
     return Map.of("topic", key.topic(), "name", key.name());
   }
 
   /** Returns the hidden form fields that identify a dead letter. */
-  public static Map<String, String> about(DeadLetters.DeadLetter letter) {
+  public static Map<String, String> hiddenFields(DeadLetters.DeadLetter letter) {
     return Map.of("topic", letter.key().topic(), "name", letter.name());
   }
 
   /** Returns the hidden form fields that identify a group and its first held message. */
-  public static Map<String, String> about(GroupKey key, Optional<HeldMessage> head) {
-    Map<String, String> fields = new TreeMap<>(about(key));
+  public static Map<String, String> hiddenFields(GroupKey key, Optional<HeldMessage> head) {
+    Map<String, String> fields = new TreeMap<>(hiddenFields(key));
     head.map(ConditionalHeadChanges::identity).ifPresent(identity -> fields.put("head", identity));
     return fields;
   }
@@ -114,7 +114,7 @@ public record Links(String css, String script, String htmx, String root, boolean
   }
 
   /** Returns the URL of the search for groups with the given state, reason and error. */
-  public static String cause(String state, String reason, String error) {
+  public static String groupSearch(String state, String reason, String error) {
     return "groups?state="
         + encoded(state)
         + "&reason="
@@ -124,7 +124,7 @@ public record Links(String css, String script, String htmx, String root, boolean
   }
 
   /** Returns the relative URL of the current page, with its query. */
-  static String here(Context request) {
+  static String currentPage(Context request) {
     String name = request.path().substring(request.path().lastIndexOf('/') + 1);
     String query = request.queryString();
     return (name.isEmpty() ? OVERVIEW : name) + (query == null ? "" : "?" + query);

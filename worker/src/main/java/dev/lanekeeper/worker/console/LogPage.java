@@ -25,7 +25,7 @@ final class LogPage {
     pages.show(
         request,
         "log",
-        pages.frame(request, "Log of actions", Frame.Section.ACTIONS),
+        pages.layout(request, "Log of actions", PageLayout.Section.ACTIONS),
         Map.of(
             "actions",
             shown,

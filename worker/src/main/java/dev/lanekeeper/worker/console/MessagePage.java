@@ -31,7 +31,7 @@ final class MessagePage {
     pages.show(
         request,
         "message",
-        pages.frame(request, Text.id(key), Frame.Section.GROUPS),
+        pages.layout(request, Text.id(key), PageLayout.Section.GROUPS),
         Map.of("copies", copies));
   }
 }

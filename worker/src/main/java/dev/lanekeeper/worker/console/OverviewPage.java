@@ -44,7 +44,7 @@ final class OverviewPage {
   }
 
   void show(Context request) {
-    Frame frame = pages.frame(request, "Overview", Frame.Section.OVERVIEW);
+    PageLayout layout = pages.layout(request, "Overview", PageLayout.Section.OVERVIEW);
     ConsumerStatus status = consumers.status(pages.consumerGroup());
     GroupCounts groupCounts = counts.get();
     RecentActivity recent = activity.get();
@@ -52,7 +52,7 @@ final class OverviewPage {
     pages.show(
         request,
         "overview",
-        frame,
+        layout,
         Map.of(
             "status",
             status,
@@ -85,7 +85,7 @@ final class OverviewPage {
     pages.show(
         request,
         "failures",
-        pages.frame(request, "Failures", Frame.Section.FAILURES),
+        pages.layout(request, "Failures", PageLayout.Section.FAILURES),
         Map.of("causes", causes.get()));
   }
 }

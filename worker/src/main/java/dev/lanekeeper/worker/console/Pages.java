@@ -37,8 +37,8 @@ final class Pages {
     return consumerGroup;
   }
 
-  Visitors visitors() {
-    return renderer.visitors();
+  UserSessions userSessions() {
+    return renderer.userSessions();
   }
 
   Requests requests() {
@@ -57,22 +57,22 @@ final class Pages {
   }
 
   /** Reads the data for the shared page layout, such as whether the workers are paused. */
-  Frame frame(Context request, String title, Frame.Section section) {
+  PageLayout layout(Context request, String title, PageLayout.Section section) {
     Optional<RequestProgress> redrive = bulkRedrive();
     return jdbi.withHandle(
         handle ->
-            renderer.frame(
+            renderer.layout(
                 request,
                 title,
                 Dialect.of(handle).now(handle),
                 Optional.of(
-                    new Frame.Scope(
+                    new PageLayout.Scope(
                         consumerGroup, section, pauses.current(handle, consumerGroup), redrive))));
   }
 
   /** Renders a template as the response. */
-  void show(Context request, String template, Frame frame, Map<String, Object> values) {
-    renderer.show(request, template, frame, values);
+  void show(Context request, String template, PageLayout layout, Map<String, Object> values) {
+    renderer.show(request, template, layout, values);
   }
 
   /**
@@ -80,6 +80,6 @@ final class Pages {
    * the banner without reloading its content.
    */
   void showBanner(Context request) {
-    show(request, "banner", frame(request, "", Frame.Section.OVERVIEW), Map.of());
+    show(request, "banner", layout(request, "", PageLayout.Section.OVERVIEW), Map.of());
   }
 }

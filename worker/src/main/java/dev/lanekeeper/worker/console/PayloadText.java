@@ -17,9 +17,9 @@ import tools.jackson.databind.json.JsonMapper;
  * A payload formatted for display. Immutable.
  *
  * @param text indented JSON, plain text, or hexadecimal digits
- * @param isWhole false if the text is truncated
+ * @param isComplete false if the text is truncated
  */
-public record PayloadText(Format format, String text, boolean isWhole) {
+public record PayloadText(Format format, String text, boolean isComplete) {
   private static final int MAX_CHARACTERS = 100_000;
   private static final int MAX_BYTES_IN_HEX = 2_000;
   private static final int CONTEXT_LINES = 3;
@@ -46,7 +46,7 @@ public record PayloadText(Format format, String text, boolean isWhole) {
 
   /** Returns whether the text is complete and can be edited in a form. */
   public boolean isEditable() {
-    return isWhole && format != Format.BYTES;
+    return isComplete && format != Format.BYTES;
   }
 
   /** Returns the changed lines and their neighbors, each with the prefix of a unified diff. */

@@ -25,10 +25,10 @@ final class RedrivePage {
   }
 
   void show(Context request) {
-    Frame frame = pages.frame(request, "Redrive", Frame.Section.GROUPS);
+    PageLayout layout = pages.layout(request, "Redrive", PageLayout.Section.GROUPS);
     String id =
         Optional.ofNullable(request.queryParam("id"))
-            .or(() -> frame.redrive().map(open -> open.request().id()))
+            .or(() -> layout.redrive().map(open -> open.request().id()))
             .or(plans::lastStarted)
             .orElse("");
     Optional<RedrivePlan> plan = plans.find(id);
@@ -36,11 +36,11 @@ final class RedrivePage {
     if (progress.isPresent()) {
       RedriveView view =
           new RedriveView(progress.get(), pages.requests().failures(id, MAX_FAILURES));
-      pages.show(request, "redrive-progress", frame, Map.of("redrive", view));
+      pages.show(request, "redrive-progress", layout, Map.of("redrive", view));
     } else if (plan.isPresent()) {
-      pages.show(request, "redrive-plan", frame, Map.of("plan", plan.get()));
+      pages.show(request, "redrive-plan", layout, Map.of("plan", plan.get()));
     } else {
-      pages.show(request, "redrive-unknown", frame, Map.of());
+      pages.show(request, "redrive-unknown", layout, Map.of());
     }
   }
 }

@@ -36,7 +36,7 @@ final class RedriveSelection {
    * @return the URL of the plan
    * @throws NotPossibleException if none of the groups is parked
    */
-  String open(Form form) {
+  String execute(Form form) {
     List<BlockedGroup> groups =
         switch (form.required("of")) {
           case "selected" -> selected(form);

@@ -19,39 +19,39 @@ final class Renderer {
           null, ContentType.Html, Renderer.class.getClassLoader(), TEMPLATES);
   private final ConsoleSettings settings;
   private final Assets assets;
-  private final Visitors visitors;
+  private final UserSessions userSessions;
 
-  Renderer(ConsoleSettings settings, Assets assets, Visitors visitors) {
+  Renderer(ConsoleSettings settings, Assets assets, UserSessions userSessions) {
     this.settings = settings;
     this.assets = assets;
-    this.visitors = visitors;
+    this.userSessions = userSessions;
   }
 
-  Visitors visitors() {
-    return visitors;
+  UserSessions userSessions() {
+    return userSessions;
   }
 
   /**
    * Returns the layout data for a page that needs nothing from the database, such as an error page.
    */
-  Frame frame(Context request, String title) {
-    return frame(request, title, Instant.EPOCH, Optional.empty());
+  PageLayout layout(Context request, String title) {
+    return layout(request, title, Instant.EPOCH, Optional.empty());
   }
 
-  Frame frame(Context request, String title, Instant now, Optional<Frame.Scope> scope) {
-    return new Frame(
+  PageLayout layout(Context request, String title, Instant now, Optional<PageLayout.Scope> scope) {
+    return new PageLayout(
         title,
         now,
         scope,
         Links.of(assets, request, settings.showsAll()),
-        visitors.of(request),
+        userSessions.of(request),
         settings.hidesBodies());
   }
 
   /** Renders a template as the response. */
-  void show(Context request, String template, Frame frame, Map<String, Object> values) {
+  void show(Context request, String template, PageLayout layout, Map<String, Object> values) {
     Map<String, Object> all = new HashMap<>(values);
-    all.put("frame", frame);
+    all.put("layout", layout);
     StringOutput html = new StringOutput();
     templates.render(template + ".jte", all, html);
     request.html(html.toString());
@@ -59,12 +59,12 @@ final class Renderer {
   }
 
   /** Returns whether a page was rendered for this request. */
-  boolean hasAnswered(Context request) {
+  boolean hasRendered(Context request) {
     return request.attribute(RENDERED) != null;
   }
 
   void error(Context request, int status, String title, String text) {
     request.status(status);
-    show(request, "error", frame(request, title), Map.of("text", text));
+    show(request, "error", layout(request, title), Map.of("text", text));
   }
 }

@@ -22,13 +22,13 @@ final class RequestGuard {
   private final boolean isLocal;
   private final Optional<URI> publicUrl;
   private final Optional<Login> login;
-  private final Visitors visitors;
+  private final UserSessions userSessions;
 
-  RequestGuard(ConsoleSettings settings, Visitors visitors) {
+  RequestGuard(ConsoleSettings settings, UserSessions userSessions) {
     this.isLocal = isLoopback(settings.host());
     this.publicUrl = settings.publicUrl();
     this.login = settings.login();
-    this.visitors = visitors;
+    this.userSessions = userSessions;
   }
 
   /**
@@ -65,7 +65,7 @@ final class RequestGuard {
               + ", which is not this console. If a proxy serves the console there, start it with"
               + " --public-url URL.");
     }
-    if (visitors.operator(request).isEmpty() && !isSignIn(request)) {
+    if (userSessions.operator(request).isEmpty() && !isSignIn(request)) {
       throw new UnauthorizedResponse(
           login
               .flatMap(Login::userHeader)
@@ -94,7 +94,7 @@ final class RequestGuard {
   }
 
   private static boolean isSignIn(Context request) {
-    return Links.here(request).equals(SignInPage.ROUTE);
+    return Links.currentPage(request).equals(SignInPage.ROUTE);
   }
 
   private boolean isPublic(String host) {

@@ -86,7 +86,7 @@ final class Router implements AutoCloseable {
     renderer.show(
         request,
         "consumers",
-        renderer.frame(request, "Consumer groups", statuses.get(0).now(), Optional.empty()),
+        renderer.layout(request, "Consumer groups", statuses.get(0).now(), Optional.empty()),
         Map.of("statuses", statuses));
   }
 
@@ -104,8 +104,8 @@ final class Router implements AutoCloseable {
     search.show(
         request,
         hasScope
-            ? routesOf(request).pages().frame(request, "Search", Frame.Section.GROUPS)
-            : renderer.frame(request, "Search"),
+            ? routesOf(request).pages().layout(request, "Search", PageLayout.Section.GROUPS)
+            : renderer.layout(request, "Search"),
         consumers.names());
   }
 
@@ -120,7 +120,8 @@ final class Router implements AutoCloseable {
     } else {
       redirect(
           request,
-          Links.consumerPath(consumers.statuses().get(0).consumerGroup()) + Links.here(request));
+          Links.consumerPath(consumers.statuses().get(0).consumerGroup())
+              + Links.currentPage(request));
     }
   }
 
@@ -146,7 +147,7 @@ final class Router implements AutoCloseable {
    * it.
    */
   private static void redirect(Context request, String url) {
-    if (Visitors.isRefresh(request)) {
+    if (UserSessions.isRefresh(request)) {
       request.header("HX-Redirect", url);
     } else {
       request.redirect(url);

@@ -68,7 +68,7 @@ final class Routes implements AutoCloseable {
   }
 
   private void addChanges(Jdbi jdbi, CommandHints commands) {
-    Changes changes = new Changes(pages);
+    FormHandlers changes = new FormHandlers(pages);
     Stream.of(
             new GroupChanges(jdbi, commands).byRoute(),
             new DeadLetterChanges(jdbi, background).byRoute(),
@@ -81,13 +81,13 @@ final class Routes implements AutoCloseable {
 
   private void addRedrives(RedrivePlans plans, BackgroundRequests requests) {
     RedriveChanges redrives = new RedriveChanges(pages, plans, requests);
-    Changes changes = new Changes(pages);
+    FormHandlers changes = new FormHandlers(pages);
 
     formHandlers.put(
         "select-redrive",
         changes.pageAction(
             new RedriveSelection(pages.consumerGroup(), pages.blocked(), plans, pages.requests())
-                ::open));
+                ::execute));
     formHandlers.put("start-redrive", changes.pageAction(redrives::start));
     formHandlers.put("stop-redrive", changes.handler(redrives::stop));
     formHandlers.put("redrive-group", changes.handler(redrives::redriveOne));

@@ -33,7 +33,7 @@ final class SearchPage {
     this.groups = new BlockedGroups(jdbi);
   }
 
-  void show(Context request, Frame frame, List<String> consumerGroups) {
+  void show(Context request, PageLayout layout, List<String> consumerGroups) {
     Optional<String> text = parameter(request, "q");
     Optional<String> since = parameter(request, "since");
     Optional<String> until = parameter(request, "until");
@@ -52,7 +52,7 @@ final class SearchPage {
     renderer.show(
         request,
         "find",
-        frame,
+        layout,
         Map.of(
             "text",
             text.orElse(""),

@@ -23,7 +23,7 @@ final class SignInPage {
   private static final int MAX_NAME_LENGTH = 100;
 
   private final Renderer renderer;
-  private final Visitors visitors;
+  private final UserSessions userSessions;
   private final byte[] token;
   private final RateLimiter attempts =
       RateLimiter.of(
@@ -36,7 +36,7 @@ final class SignInPage {
 
   SignInPage(Renderer renderer, String token) {
     this.renderer = renderer;
-    this.visitors = renderer.visitors();
+    this.userSessions = renderer.userSessions();
     this.token = token.getBytes(UTF_8);
   }
 
@@ -54,13 +54,13 @@ final class SignInPage {
       show(request, Links.page(form.text("page")), name, refusal.getMessage());
       return;
     }
-    visitors.signIn(request, name);
-    Changes.redirectBack(request);
+    userSessions.signIn(request, name);
+    FormHandlers.redirectBack(request);
   }
 
   void signOut(Context request) {
-    visitors.signOut(request);
-    Changes.redirectBack(request);
+    userSessions.signOut(request);
+    FormHandlers.redirectBack(request);
   }
 
   private void check(String name, String given) {
@@ -81,7 +81,7 @@ final class SignInPage {
     renderer.show(
         request,
         "sign-in",
-        renderer.frame(request, "Sign in"),
+        renderer.layout(request, "Sign in"),
         Map.of("page", page, "name", name, "problem", problem));
   }
 }

@@ -59,7 +59,7 @@ public final class Text {
   /**
    * Returns the CSS class that colors a consumer group's health condition as good, warning or bad.
    */
-  public static String tone(Condition condition) {
+  public static String cssClass(Condition condition) {
     if (condition.kind() == Condition.Kind.UNKNOWN || condition.kind() == Condition.Kind.PAUSED) {
       return "warn";
     }
@@ -107,12 +107,12 @@ public final class Text {
   }
 
   /** Replaces the hyphens and underscores of a label with spaces. */
-  public static String word(String label) {
+  public static String humanize(String label) {
     return label.replace('-', ' ').replace('_', ' ');
   }
 
   /** Capitalizes the first letter. */
-  static String sentence(String text) {
+  static String capitalize(String text) {
     return text.isEmpty() ? text : Character.toUpperCase(text.charAt(0)) + text.substring(1);
   }
 }

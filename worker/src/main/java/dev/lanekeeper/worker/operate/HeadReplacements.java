@@ -69,7 +69,8 @@ public final class HeadReplacements {
             parked.keySet(),
             (record, sequence, line) -> {
               BlockedGroup group = parked.get(record.orderId());
-              if (group == null || group.head().filter(head -> head.isNumber(sequence)).isEmpty()) {
+              if (group == null
+                  || group.head().filter(head -> head.hasSequenceOrEventId(sequence)).isEmpty()) {
                 return;
               }
               Long before = lines.putIfAbsent(record.orderId(), line);

@@ -119,21 +119,25 @@ final class Comparison {
               receipt,
               "applied with the fingerprint " + inboxEntry.fingerprint()));
     }
-    if (inboxEntry.times() > 1) {
+    if (inboxEntry.appliedCount() > 1) {
       findings.add(
           new Finding(
               Kind.TWICE,
               receipt,
               String.format(
-                  Locale.ROOT, "%d messages were applied under its sequence", inboxEntry.times())));
+                  Locale.ROOT,
+                  "%d messages were applied under its sequence",
+                  inboxEntry.appliedCount())));
     }
-    if (inboxEntry.overtaken() > 0) {
+    if (inboxEntry.overtakenSequence() > 0) {
       findings.add(
           new Finding(
               Kind.OUT_OF_ORDER,
               receipt,
               String.format(
-                  Locale.ROOT, "applied before sequence %d of its group", inboxEntry.overtaken())));
+                  Locale.ROOT,
+                  "applied before sequence %d of its group",
+                  inboxEntry.overtakenSequence())));
     }
     return findings;
   }

@@ -41,7 +41,7 @@ public record Finding(Kind kind, Receipt receipt, String detail) {
     }
 
     /** Returns the name used in text output. */
-    public String words() {
+    public String displayName() {
       return label().replace('_', ' ').replace("dead lettered", "dead-lettered");
     }
   }
@@ -69,6 +69,6 @@ public record Finding(Kind kind, Receipt receipt, String detail) {
         receipt.sequence() > 0
             ? Long.toString(receipt.sequence())
             : "id '" + receipt.dedupKey().id() + "'";
-    return receipt.messageGroup() + " " + message + ": " + kind.words() + ": " + detail;
+    return receipt.messageGroup() + " " + message + ": " + kind.displayName() + ": " + detail;
   }
 }

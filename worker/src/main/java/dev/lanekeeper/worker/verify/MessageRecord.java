@@ -27,17 +27,17 @@ record MessageRecord(
    * A row of the inbox.
    *
    * @param sequence the sequence number, or 0 if there is none
-   * @param times how many messages were applied with this sequence number
-   * @param overtaken the sequence number of this message's predecessor, if the predecessor was
-   *     applied after this message; otherwise 0
+   * @param appliedCount how many messages were applied with this sequence number
+   * @param overtakenSequence the sequence number of this message's predecessor, if the predecessor
+   *     was applied after this message; otherwise 0
    */
   record InboxEntry(
       Fate fate,
       String messageGroup,
       long sequence,
       String fingerprint,
-      int times,
-      long overtaken) {}
+      int appliedCount,
+      long overtakenSequence) {}
 
   /** A row of a held message or dead letter. */
   record HeldEntry(

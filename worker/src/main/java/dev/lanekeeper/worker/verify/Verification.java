@@ -29,7 +29,7 @@ public final class Verification {
 
   /** Receives each discrepancy as it is found. */
   public interface FindingListener {
-    void take(Finding finding);
+    void onFinding(Finding finding);
   }
 
   /** Supplies receipts one at a time, and an empty value at the end. */
@@ -70,7 +70,7 @@ public final class Verification {
     for (int i = 0; i < batch.size(); i++) {
       Receipt receipt = batch.get(i);
       List<Finding> found = Comparison.of(receipt, records.get(i));
-      found.forEach(findings::take);
+      found.forEach(findings::onFinding);
       long[] key = digest.of(receipt.dedupKey().source(), receipt.dedupKey().id());
       messages.add(key[0], key[1], VerificationTotals.bits(found));
     }

@@ -72,7 +72,7 @@ class BlockedQueuesTest {
   void outageDoesNotCountAsBlocked() {
     queues.update(List.of(queue(0, 9, 4)));
     advance(THRESHOLD.multipliedBy(5));
-    queues.skipTime();
+    queues.restartTimers();
     queues.update(List.of(queue(0, 9, 4)));
     assertThat(events).isEmpty();
     advance(THRESHOLD.plusSeconds(1));

@@ -52,7 +52,7 @@ public record CommandRun(int exitCode, String out, String err) {
     StringWriter err = new StringWriter();
     int exitCode =
         new Program(Map.of(), new PrintWriter(out), new PrintWriter(err))
-            .run(WorkerCommand.line(handler), all.toArray(String[]::new));
+            .run(WorkerCommand.commandLine(handler), all.toArray(String[]::new));
     return new CommandRun(exitCode, out.toString(), err.toString());
   }
 }

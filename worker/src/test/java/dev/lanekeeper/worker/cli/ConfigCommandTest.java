@@ -208,7 +208,7 @@ class ConfigCommandTest {
     StringWriter err = new StringWriter();
     int exitCode =
         new Program(environment, new PrintWriter(out), new PrintWriter(err))
-            .run(WorkerCommand.line((message, handle) -> Optional.empty()), all);
+            .run(WorkerCommand.commandLine((message, handle) -> Optional.empty()), all);
     return new Result(exitCode, out.toString(), err.toString());
   }
 

@@ -32,7 +32,7 @@ class DatabasePasswordTest {
         int code =
             new Program(settings, printed, printed)
                 .run(
-                    WorkerCommand.line((message, handle) -> Optional.empty()),
+                    WorkerCommand.commandLine((message, handle) -> Optional.empty()),
                     command,
                     "--verbose",
                     "--db",

@@ -5,6 +5,6 @@ import java.util.Optional;
 
 class HelpTextsTest extends HelpTextsContract {
   HelpTextsTest() {
-    super(() -> WorkerCommand.line((message, handle) -> Optional.empty()), "source");
+    super(() -> WorkerCommand.commandLine((message, handle) -> Optional.empty()), "source");
   }
 }

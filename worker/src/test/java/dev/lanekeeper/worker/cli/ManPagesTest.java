@@ -20,7 +20,8 @@ import picocli.codegen.docgen.manpage.ManPageGenerator;
 class ManPagesTest {
   private static final Path FOLDER = Path.of("target", "man");
 
-  private final CommandLine worker = WorkerCommand.line((message, handle) -> Optional.empty());
+  private final CommandLine worker =
+      WorkerCommand.commandLine((message, handle) -> Optional.empty());
 
   @Test
   void everyCommandHasAPage() throws Exception {

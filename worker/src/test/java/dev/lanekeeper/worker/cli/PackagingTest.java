@@ -106,7 +106,7 @@ class PackagingTest {
     int exitCode =
         new Program(localEnvironment, new PrintWriter(out), new PrintWriter(err))
             .run(
-                WorkerCommand.line((message, handle) -> Optional.empty()),
+                WorkerCommand.commandLine((message, handle) -> Optional.empty()),
                 "config",
                 "check",
                 "--config",

@@ -36,7 +36,8 @@ class ReferenceTest {
 
   @Test
   void pageIsUpToDate() throws Exception {
-    CommandSpec worker = WorkerCommand.line((message, handle) -> Optional.empty()).getCommandSpec();
+    CommandSpec worker =
+        WorkerCommand.commandLine((message, handle) -> Optional.empty()).getCommandSpec();
     CommandSpec run = requireNonNull(worker.subcommands().get("run")).getCommandSpec();
     Set<String> settings =
         run.options().stream()

@@ -77,7 +77,7 @@ class VerifyCommandTest {
     StringWriter err = new StringWriter();
     int code =
         new Program(Map.of(), new PrintWriter(out), new PrintWriter(err))
-            .run(WorkerCommand.line((message, handle) -> Optional.empty()), line);
+            .run(WorkerCommand.commandLine((message, handle) -> Optional.empty()), line);
     return new Result(code, err.toString());
   }
 

@@ -51,19 +51,21 @@ class ReceivingPeriodsTest {
                 periods.confirm(handle, "a");
                 periods.confirm(handle, "a");
                 assertThat(count(handle)).isEqualTo(1);
-                assertThat(periods.timeToReceiveFor(handle, "a", Duration.ofMinutes(1))).isEmpty();
+                assertThat(periods.elapsedTimeCovering(handle, "a", Duration.ofMinutes(1)))
+                    .isEmpty();
 
                 handle.execute(
                     "update receiving_period set began_at = began_at - interval '2' hour,"
                         + " ended_at = ended_at - interval '1' hour");
                 periods.confirm(handle, "a");
                 assertThat(count(handle)).isEqualTo(2);
-                assertThat(periods.timeToReceiveFor(handle, "a", Duration.ofMinutes(30)))
+                assertThat(periods.elapsedTimeCovering(handle, "a", Duration.ofMinutes(30)))
                     .hasValueSatisfying(
                         back ->
                             assertThat(back)
                                 .isBetween(Duration.ofMinutes(89), Duration.ofMinutes(91)));
-                assertThat(periods.timeToReceiveFor(handle, "b", Duration.ofMinutes(30))).isEmpty();
+                assertThat(periods.elapsedTimeCovering(handle, "b", Duration.ofMinutes(30)))
+                    .isEmpty();
               });
     }
   }
@@ -73,7 +75,7 @@ class ReceivingPeriodsTest {
   }
 
   private static Optional<Duration> timeToReceiveForTenMinutes(Period... latestFirst) {
-    return ReceivingPeriods.timeToReceiveFor(TEN_MINUTES, List.of(latestFirst));
+    return ReceivingPeriods.elapsedTimeCovering(TEN_MINUTES, List.of(latestFirst));
   }
 
   /** Returns a period that began and ended the given numbers of minutes ago. */

@@ -89,17 +89,17 @@ class ClusterChecksTest {
   }
 
   private static ProbeResult<TopicRoute> route(Map<String, Integer> brokers) {
-    return new ProbeResult.Given<>(new TopicRoute(16, brokers, Set.of("FIFO"), "h:1"));
+    return new ProbeResult.Success<>(new TopicRoute(16, brokers, Set.of("FIFO"), "h:1"));
   }
 
   private static BrokerResponses responses(GroupSettings settings) {
     return new BrokerResponses(
         List.of(new BrokerResponses.ProxyResponse("h:1", route(Map.of("a", 1)))),
-        new ProbeResult.Given<>(settings));
+        new ProbeResult.Success<>(settings));
   }
 
   private static Check cluster(Member... brokers) {
-    return new ClusterCheck(new ProbeResult.Given<>(List.of(brokers)), "group");
+    return new ClusterCheck(new ProbeResult.Success<>(List.of(brokers)), "group");
   }
 
   private static void assertShows(Check check, Severity severity, String... texts) {

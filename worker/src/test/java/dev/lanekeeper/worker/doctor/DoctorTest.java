@@ -59,7 +59,7 @@ class DoctorTest {
     Finding unsafe = Finding.error("b", "unsafe", "", "");
     Diagnosis diagnosis = new Diagnosis(List.of(unreachable, unsafe));
     assertThat(diagnosis.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
-    assertThat(diagnosis.obstacle()).contains(unsafe);
+    assertThat(diagnosis.worstBlockingFinding()).contains(unsafe);
     assertThat(new Diagnosis(List.of(Finding.warning("c", "so so", "", ""))).exitCode())
         .isEqualTo(ExitCode.OK);
   }
@@ -136,7 +136,7 @@ class DoctorTest {
     TopicRoute route = new TopicRoute(16, Map.of("a", 1), Set.of("FIFO"), "h:1");
     BrokerResponses responses =
         new BrokerResponses(
-            List.of(new BrokerResponses.ProxyResponse("h:1", new ProbeResult.Given<>(route))),
+            List.of(new BrokerResponses.ProxyResponse("h:1", new ProbeResult.Success<>(route))),
             new ProbeResult.Failed<>(ClientFailure.CONSUMER_GROUP_NOT_FOUND, "no"));
     assertThat(new GroupCheck(responses, NEEDS, () -> receivedBefore).examine())
         .singleElement()
@@ -152,8 +152,8 @@ class DoctorTest {
     TopicRoute route = new TopicRoute(48, Map.of("a", 1), Set.of("DELAY"), "h:1");
     BrokerResponses responses =
         new BrokerResponses(
-            List.of(new BrokerResponses.ProxyResponse("h:1", new ProbeResult.Given<>(route))),
-            new ProbeResult.Given<>(new GroupSettings(true, 10_000)));
+            List.of(new BrokerResponses.ProxyResponse("h:1", new ProbeResult.Success<>(route))),
+            new ProbeResult.Success<>(new GroupSettings(true, 10_000)));
     assertThat(new TopicCheck(responses, NEEDS).examine())
         .singleElement()
         .satisfies(

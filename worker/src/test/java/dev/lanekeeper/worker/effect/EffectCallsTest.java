@@ -230,7 +230,7 @@ class EffectCallsTest {
             .database()
             .jdbi()
             .inTransaction(
-                handle -> new Effects().begin(handle, message, "w", Duration.ofMinutes(1)));
+                handle -> new Effects().tryClaim(handle, message, "w", Duration.ofMinutes(1)));
     assertThat(begun).extracting(ClaimResult::epoch).isEqualTo(1L);
     now[0] = EffectCall.MARGIN.toNanos() + 1;
     assertThatThrownBy(() -> call.make(caller, message, 1, 0, mayHaveHappened))

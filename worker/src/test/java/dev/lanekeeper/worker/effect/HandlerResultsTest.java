@@ -87,7 +87,7 @@ class HandlerResultsTest {
         Optional.of(
             kind.equals("too long") ? "x".repeat(MessageHandler.MAX_RESULT_LENGTH + 1) : "a\0b");
     assertThat(fixture.processWithRetries(sequenced("A", 1)))
-        .isEqualTo(new Outcome.GivenUp(Fate.DEAD_LETTERED, Reason.ATTEMPTS, false));
+        .isEqualTo(new Outcome.DeadLettered(Fate.DEAD_LETTERED, Reason.ATTEMPTS, false));
     assertThat(fixture.effects("A")).isEmpty();
     assertThat(fixture.query("select last_error from held_message").get(0))
         .contains("the handler's result")

@@ -186,7 +186,7 @@ class LossDetectionTest {
     assertThat(killed.fixture.process(message("0", 1))).isInstanceOf(Outcome.Duplicate.class);
     killed.fixture.process(at(Messages.last("B", 1), 2));
     assertThat(killed.fixture.process(at(Messages.sequenced("B", 2), 3)))
-        .isInstanceOf(Outcome.GivenUp.class);
+        .isInstanceOf(Outcome.DeadLettered.class);
     assertThat(killed.fixture.process(at(Messages.sequenced("C", 2), 4)))
         .isInstanceOf(Outcome.Held.class);
 
@@ -399,7 +399,7 @@ class LossDetectionTest {
   }
 
   private static RawMessage at(RawMessage message, long offset) {
-    return message.at(Optional.of(new QueueOffset(QUEUE, offset)));
+    return message.withQueueOffset(Optional.of(new QueueOffset(QUEUE, offset)));
   }
 
   /** A started worker with its own connections, whose periodic task runs on demand. */

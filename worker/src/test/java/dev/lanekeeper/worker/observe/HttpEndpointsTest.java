@@ -13,7 +13,7 @@ import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.cli.top.TopCommand;
 import dev.lanekeeper.worker.failure.FailureClassifier;
 import dev.lanekeeper.worker.lane.LaneView;
-import dev.lanekeeper.worker.operate.SlowestHeld;
+import dev.lanekeeper.worker.operate.LongestBlockedGroup;
 import dev.lanekeeper.worker.process.Outcome;
 import dev.lanekeeper.worker.store.GroupKey;
 import dev.lanekeeper.worker.store.GroupState;
@@ -272,7 +272,7 @@ class HttpEndpointsTest {
                 Optional.of(Duration.ofMillis(1500)),
                 2)),
         List.of(
-            new SlowestHeld(
+            new LongestBlockedGroup(
                 new GroupKey("workers", "ledger", "parked-one"),
                 GroupState.PARKED,
                 Duration.ofSeconds(90),

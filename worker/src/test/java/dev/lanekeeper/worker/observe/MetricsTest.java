@@ -130,7 +130,7 @@ class MetricsTest {
     metrics.groupChanged(key, GroupState.OPEN, GroupState.PARKED, Optional.of("attempts"));
     metrics.groupFull(key);
     metrics.failed(FailureClassifier.Kind.FAILED, new IllegalStateException(error));
-    metrics.undecided(new IllegalStateException(error));
+    metrics.internalStatementFailed(new IllegalStateException(error));
     metrics.handlerStarted();
     metrics.handlerEnded(Duration.ZERO);
   }

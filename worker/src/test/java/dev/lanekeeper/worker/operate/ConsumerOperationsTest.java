@@ -91,7 +91,7 @@ class ConsumerOperationsTest {
     assertThat(status.workers())
         .extracting(worker -> worker.identity().host() + " " + worker.isAlive())
         .containsExactly("host-of-runs true", "host-of-lost false");
-    assertThat(status.stillBusy()).hasSize(1);
+    assertThat(status.unpausedWorkers()).hasSize(1);
 
     database
         .jdbi()
@@ -99,7 +99,7 @@ class ConsumerOperationsTest {
             handle ->
                 assertThat(workers.heartbeat(handle, GROUP, "runs", WorkerState.PAUSED, 0))
                     .isTrue());
-    assertThat(operations.status(GROUP).stillBusy()).isEmpty();
+    assertThat(operations.status(GROUP).unpausedWorkers()).isEmpty();
   }
 
   private void start(String id) {

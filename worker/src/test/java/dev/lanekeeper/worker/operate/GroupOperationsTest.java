@@ -114,7 +114,7 @@ class GroupOperationsTest {
 
     // A skipped message that arrives late is not a duplicate: it is rejected and stored.
     assertThat(fixture.process(sequenced("A", 2)))
-        .isEqualTo(new Outcome.GivenUp(Fate.REJECTED, Reason.GAP, false));
+        .isEqualTo(new Outcome.DeadLettered(Fate.REJECTED, Reason.GAP, false));
     assertThat(fixture.query("select event_id || ' ' || why from held_message"))
         .containsExactly("2 gap");
     assertThat(fixture.process(sequenced("A", 4))).isInstanceOf(Outcome.Applied.class);

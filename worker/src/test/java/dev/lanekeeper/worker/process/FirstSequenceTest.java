@@ -23,7 +23,7 @@ class FirstSequenceTest {
       assertThat(fixture.process(sequenced("A", 42))).isEqualTo(new Outcome.Applied(true));
       assertThat(fixture.processWithRetries(sequenced("B", 7))).isInstanceOf(Outcome.Applied.class);
       assertThat(fixture.process(sequenced("B", 6)))
-          .isEqualTo(new Outcome.GivenUp(Fate.STALE, Reason.STALE, false));
+          .isEqualTo(new Outcome.DeadLettered(Fate.STALE, Reason.STALE, false));
     }
   }
 

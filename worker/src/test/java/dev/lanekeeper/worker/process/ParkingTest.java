@@ -193,9 +193,9 @@ class ParkingTest {
     fixture.process(last("A", 1));
 
     assertThat(fixture.process(sequenced("A", 2)))
-        .isEqualTo(new Outcome.GivenUp(Fate.REJECTED, Reason.ENDED, false));
+        .isEqualTo(new Outcome.DeadLettered(Fate.REJECTED, Reason.ENDED, false));
     assertThat(fixture.process(sequenced("A", 1, "{\"other\":1}")))
-        .isEqualTo(new Outcome.GivenUp(Fate.CONFLICT, Reason.CONFLICT, false));
+        .isEqualTo(new Outcome.DeadLettered(Fate.CONFLICT, Reason.CONFLICT, false));
     assertThat(groupRow("A")).isEqualTo("ended 1 0 null");
   }
 

@@ -102,7 +102,7 @@ class ProcessorTest {
     assertThat(fixture.process(sequenced("A", 1, "{\"amount\":1.00E1}")))
         .isEqualTo(new Outcome.Duplicate(Optional.empty()));
     assertThat(fixture.process(sequenced("A", 1, "{\"amount\":10.01}")))
-        .isEqualTo(new Outcome.GivenUp(Fate.CONFLICT, Reason.CONFLICT, false));
+        .isEqualTo(new Outcome.DeadLettered(Fate.CONFLICT, Reason.CONFLICT, false));
 
     assertThat(fixture.effects("A")).containsExactly("1");
     assertThat(fixture.query("select why || ' ' || status from held_message"))
@@ -118,7 +118,7 @@ class ProcessorTest {
     fixture.process(sequenced("A", 1));
 
     assertThat(fixture.process(with(sequenced("A", 1), "CE_id", "other")))
-        .isEqualTo(new Outcome.GivenUp(Fate.CONFLICT, Reason.CONFLICT, false));
+        .isEqualTo(new Outcome.DeadLettered(Fate.CONFLICT, Reason.CONFLICT, false));
     assertThat(fixture.effects("A")).containsExactly("1");
   }
 
@@ -146,7 +146,7 @@ class ProcessorTest {
     RawMessage poison = sequenced("A", 1);
 
     assertThat(fixture.processWithRetries(poison))
-        .isEqualTo(new Outcome.GivenUp(Fate.DEAD_LETTERED, Reason.ATTEMPTS, false));
+        .isEqualTo(new Outcome.DeadLettered(Fate.DEAD_LETTERED, Reason.ATTEMPTS, false));
     assertThat(fixture.processWithRetries(redelivered(poison, 2)))
         .isInstanceOf(Outcome.Duplicate.class);
     assertThat(fixture.runs()).isEqualTo(ProcessingFixture.MAX_ATTEMPTS);
@@ -177,7 +177,7 @@ class ProcessorTest {
       fixture.simulateCrash();
     }
     assertThat(fixture.process(poison, new ProcessingState(true)))
-        .isEqualTo(new Outcome.GivenUp(Fate.DEAD_LETTERED, Reason.ATTEMPTS, false));
+        .isEqualTo(new Outcome.DeadLettered(Fate.DEAD_LETTERED, Reason.ATTEMPTS, false));
     assertThat(fixture.runs()).isEqualTo(ProcessingFixture.MAX_ATTEMPTS);
     assertThat(fixture.query("select last_error from held_message").get(0)).contains("did not end");
     assertThat(fixture.attempts()).last().isEqualTo(ProcessingFixture.MAX_ATTEMPTS);
@@ -195,7 +195,7 @@ class ProcessorTest {
       rename(table + "_away", table);
     }
     assertThat(fixture.failures()).containsOnly(FailureClassifier.Kind.ENVIRONMENT);
-    assertThat(fixture.undecided()).hasSize(tables.size());
+    assertThat(fixture.internalStatementFailures()).hasSize(tables.size());
     assertThat(fixture.query("select event_id from attempt")).isEmpty();
     assertThat(fixture.process(sequenced("A", 1))).isInstanceOf(Outcome.Applied.class);
   }
@@ -217,7 +217,7 @@ class ProcessorTest {
     for (int i = 0; i < 3; i++) {
       assertThat(fixture.process(sequenced("A", 1), state)).isInstanceOf(Outcome.TryAgain.class);
     }
-    assertThat(fixture.undecided()).hasSize(1);
+    assertThat(fixture.internalStatementFailures()).hasSize(1);
 
     fixture
         .database()
@@ -274,7 +274,8 @@ class ProcessorTest {
           handle.rollback();
           return Optional.empty();
         });
-    assertThat(fixture.processWithRetries(sequenced("A", 1))).isInstanceOf(Outcome.GivenUp.class);
+    assertThat(fixture.processWithRetries(sequenced("A", 1)))
+        .isInstanceOf(Outcome.DeadLettered.class);
     assertThat(fixture.query("select last_error from held_message").toString())
         .contains("rollback() is not allowed");
   }
@@ -292,7 +293,7 @@ class ProcessorTest {
     assertThat(delayOf(fixture.process(sequenced("A", 1), state)))
         .isEqualTo(ProcessingFixture.MAX_RETRY_AFTER);
     assertThat(fixture.process(sequenced("A", 1), state))
-        .isEqualTo(new Outcome.GivenUp(Fate.DEAD_LETTERED, Reason.ATTEMPTS, false));
+        .isEqualTo(new Outcome.DeadLettered(Fate.DEAD_LETTERED, Reason.ATTEMPTS, false));
     assertThat(fixture.query("select last_error from held_message").get(0)).contains("not yet");
   }
 
@@ -326,7 +327,7 @@ class ProcessorTest {
         });
 
     assertThat(fixture.processWithRetries(sequenced("A", 1)))
-        .isEqualTo(new Outcome.GivenUp(Fate.REJECTED, Reason.REJECTED, false));
+        .isEqualTo(new Outcome.DeadLettered(Fate.REJECTED, Reason.REJECTED, false));
     assertThat(fixture.runs()).isEqualTo(1);
   }
 
@@ -335,7 +336,7 @@ class ProcessorTest {
     RawMessage broken = with(sequenced("A", 1), "sequence", "0");
 
     assertThat(fixture.process(broken))
-        .isEqualTo(new Outcome.GivenUp(Fate.REJECTED, Reason.REJECTED, false));
+        .isEqualTo(new Outcome.DeadLettered(Fate.REJECTED, Reason.REJECTED, false));
     assertThat(fixture.process(redelivered(broken, 2))).isInstanceOf(Outcome.Duplicate.class);
 
     assertThat(fixture.query("select last_error from held_message").get(0))
@@ -386,7 +387,7 @@ class ProcessorTest {
     assertThat(fixture.process(last("A", 2))).isInstanceOf(Outcome.Applied.class);
 
     assertThat(fixture.process(sequenced("A", 3)))
-        .isEqualTo(new Outcome.GivenUp(Fate.REJECTED, Reason.ENDED, false));
+        .isEqualTo(new Outcome.DeadLettered(Fate.REJECTED, Reason.ENDED, false));
     assertThat(fixture.process(last("A", 2))).isInstanceOf(Outcome.Duplicate.class);
     assertThat(fixture.effects("A")).containsExactly("1", "2");
     assertThat(fixture.query("select state from message_group")).containsExactly("ended");

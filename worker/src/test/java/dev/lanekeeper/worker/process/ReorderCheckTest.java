@@ -92,7 +92,10 @@ class ReorderCheckTest {
       List<DeferredMessage> messages =
           Stream.of("b2", "a1")
               .map(ReorderCheckTest::message)
-              .map(raw -> new DeferredMessage(raw, raw.copyKey(), Duration.ZERO, Duration.ZERO))
+              .map(
+                  raw ->
+                      new DeferredMessage(
+                          raw, raw.messageIdDedupKey(), Duration.ZERO, Duration.ZERO))
               .toList();
       Jdbi jdbi = fixture.database().jdbi();
       jdbi.useTransaction(
@@ -122,7 +125,10 @@ class ReorderCheckTest {
       FastPath fastPath = Dialect.of(product).fastPath(ConsumerRules.DEFAULT.sequences());
 
       List<IncomingMessage> refused =
-          fixture.database().jdbi().inTransaction(handle -> fastPath.enterAll(handle, messages, 1));
+          fixture
+              .database()
+              .jdbi()
+              .inTransaction(handle -> fastPath.tryRecordAll(handle, messages, 1));
 
       assertThat(refused).containsExactly(messages.get(2));
     }

@@ -78,7 +78,7 @@ class DeadBrokerIT {
     StringWriter printed = new StringWriter();
     new Program(Map.of(), new PrintWriter(printed), new PrintWriter(printed))
         .run(
-            WorkerCommand.line(new LedgerHandler()),
+            WorkerCommand.commandLine(new LedgerHandler()),
             "doctor",
             "--endpoints",
             broker.endpoints(),

@@ -10,7 +10,7 @@ import dev.lanekeeper.worker.lane.LaneScheduler;
 import dev.lanekeeper.worker.lane.LaneSettings;
 import dev.lanekeeper.worker.observe.OrderMonitor;
 import dev.lanekeeper.worker.observe.OutageLog;
-import dev.lanekeeper.worker.observe.ReceiveOutage;
+import dev.lanekeeper.worker.observe.ReceiveOutageDetector;
 import dev.lanekeeper.worker.observe.WorkerMetrics;
 import dev.lanekeeper.worker.order.QueueOrder;
 import dev.lanekeeper.worker.process.CrashDetection;
@@ -60,7 +60,7 @@ final class ReceiverFixture implements AutoCloseable {
           CircuitBreaker.Side.RECEIVING, OUTAGE_THRESHOLD, this::nanoTime, new OutageLog());
   private final Listeners<ReceiveListener> listeners =
       Listeners.of(
-          new ReceiveOutage(outage),
+          new ReceiveOutageDetector(outage),
           new WorkerMetrics(registry, Clock.systemUTC(), this::nanoTime));
   private final ProcessingFixture processing =
       new ProcessingFixture(DatabaseProduct.POSTGRESQL, OnExhausted.PARK, FirstSequence.ONE);

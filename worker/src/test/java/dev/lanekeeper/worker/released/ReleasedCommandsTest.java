@@ -8,7 +8,7 @@ import java.util.Optional;
 class ReleasedCommandsTest extends ReleasedCommandsContract {
   ReleasedCommandsTest() throws IOException {
     super(
-        WorkerCommand.line((message, handle) -> Optional.empty()),
+        WorkerCommand.commandLine((message, handle) -> Optional.empty()),
         ReleasedDatabase.SCHEMA_8.resource("commands.txt"));
   }
 

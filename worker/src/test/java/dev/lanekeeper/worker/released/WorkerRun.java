@@ -19,7 +19,7 @@ final class WorkerRun {
     StringWriter err = new StringWriter();
     assertThat(
             new Program(Map.of(), new PrintWriter(out), new PrintWriter(err))
-                .run(WorkerCommand.line(ledger), command))
+                .run(WorkerCommand.commandLine(ledger), command))
         .as(() -> String.join(" ", command) + "\n" + err)
         .isEqualTo(exitCode);
     return out.toString();

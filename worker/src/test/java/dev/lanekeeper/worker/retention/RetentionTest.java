@@ -208,7 +208,7 @@ class RetentionTest {
     purgeAll();
 
     assertThat(fixture.process(sequenced("A", 2))).isInstanceOf(Outcome.Duplicate.class);
-    assertThat(fixture.process(sequenced("A", 1))).isInstanceOf(Outcome.GivenUp.class);
+    assertThat(fixture.process(sequenced("A", 1))).isInstanceOf(Outcome.DeadLettered.class);
     assertThat(fixture.query("select why from held_message")).containsExactly("gap");
   }
 

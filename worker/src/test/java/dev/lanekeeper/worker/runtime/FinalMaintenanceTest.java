@@ -56,8 +56,8 @@ class FinalMaintenanceTest {
   }
 
   @Test
-  void upkeepThatRunsEndsByItself() throws Exception {
-    startUpkeep();
+  void maintenanceThatRunsEndsByItself() throws Exception {
+    startMaintenance();
     Thread stop = new Thread(() -> runLast(LONG));
     stop.start();
     await().atMost(LONG).until(maintenance::isShutdown);
@@ -69,8 +69,8 @@ class FinalMaintenanceTest {
   }
 
   @Test
-  void upkeepThatTakesTooLongIsInterrupted() throws Exception {
-    startUpkeep();
+  void maintenanceThatTakesTooLongIsInterrupted() throws Exception {
+    startMaintenance();
     last.run(Duration.ofMillis(50));
     await().atMost(LONG).untilTrue(interrupted);
   }
@@ -129,7 +129,7 @@ class FinalMaintenanceTest {
     fixture.database().jdbi().useHandle(handle -> handle.execute(sql));
   }
 
-  private void startUpkeep() throws InterruptedException {
+  private void startMaintenance() throws InterruptedException {
     maintenance.execute(
         () -> {
           running.countDown();

@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Upkeep of a worker to which no message comes. */
+/** Maintenance of a worker to which no message comes. */
 class MaintenanceTaskTest {
   private final List<Throwable> fatal = new ArrayList<>();
   private long now;

@@ -62,7 +62,7 @@ class PurgeUnderLoadTest {
         while (purged() < rows) {
           alone.add(work.measure(SLICE));
           ScheduledExecutorService maintenance = Executors.newSingleThreadScheduledExecutor();
-          long pause = PurgeTask.PAUSE.toMillis();
+          long pause = PurgeTask.BATCH_INTERVAL.toMillis();
           maintenance.scheduleWithFixedDelay(purge, 0, pause, TimeUnit.MILLISECONDS);
           beside.add(work.measure(SLICE));
           maintenance.shutdown();

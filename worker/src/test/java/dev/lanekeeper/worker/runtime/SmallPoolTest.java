@@ -84,7 +84,7 @@ class SmallPoolTest {
 
   @Incident("threads-wait-for-a-connection")
   @Test
-  void settlesAllWhileUpkeepGoesOnAndNobodyWaitsTooLongForAConnection() throws Exception {
+  void settlesAllWhileMaintenanceGoesOnAndNobodyWaitsTooLongForAConnection() throws Exception {
     CountDownLatch never = new CountDownLatch(1);
     fixture.handlerDoes(
         (message, handle) -> {

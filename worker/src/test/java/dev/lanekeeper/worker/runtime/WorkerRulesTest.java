@@ -114,7 +114,7 @@ class WorkerRulesTest {
   }
 
   private ConsumerRules start(String options) {
-    return WorkerRules.adopt(
+    return WorkerRules.resolveAndRecord(
         fixture.database().jdbi(), CONSUMER_GROUP, rules(options), UnaryOperator.identity());
   }
 }

@@ -52,7 +52,7 @@ class EffectClaimTimeTest {
                                       database.reading().withHandle(EffectClaimTimeTest::clock))
                                   .toMillis()
                               > 300);
-              new Effects().begin(handle, message, "w1", CLAIM);
+              new Effects().tryClaim(handle, message, "w1", CLAIM);
               Instant until =
                   handle
                       .createQuery("select claimed_until from effect")

@@ -141,7 +141,7 @@ class EffectsTest {
             () ->
                 jdbi.useTransaction(
                     handle -> {
-                      assertThat(effects.done(handle, key, 1, RESULT)).isTrue();
+                      assertThat(effects.markDone(handle, key, 1, RESULT)).isTrue();
                       throw new IllegalStateException("the message is not settled");
                     }))
         .hasMessage("the message is not settled");
@@ -195,7 +195,7 @@ class EffectsTest {
   }
 
   private ClaimResult begin(Message of, String owner, Duration claim) {
-    return jdbi.inTransaction(handle -> effects.begin(handle, of, owner, claim));
+    return jdbi.inTransaction(handle -> effects.tryClaim(handle, of, owner, claim));
   }
 
   private OptionalLong callAgain(long epoch, String owner) {
@@ -203,15 +203,15 @@ class EffectsTest {
   }
 
   private boolean done(long epoch) {
-    return jdbi.inTransaction(handle -> effects.done(handle, key, epoch, RESULT));
+    return jdbi.inTransaction(handle -> effects.markDone(handle, key, epoch, RESULT));
   }
 
   private boolean happened(long epoch) {
-    return jdbi.inTransaction(handle -> effects.happened(handle, key, epoch, RESULT));
+    return jdbi.inTransaction(handle -> effects.resolveAsDone(handle, key, epoch, RESULT));
   }
 
   private boolean failed(long epoch) {
-    return jdbi.inTransaction(handle -> effects.failed(handle, key, epoch));
+    return jdbi.inTransaction(handle -> effects.markFailed(handle, key, epoch));
   }
 
   private Optional<Long> markUnknown(long epoch) {

@@ -29,8 +29,8 @@ class MariaDbDialectTest {
     "1205, CONTENTION",
     "1213, CONTENTION",
     "3101, CONTENTION",
-    "1927, CUT_OFF",
-    "1969, CUT_OFF",
+    "1927, TIMEOUT",
+    "1969, TIMEOUT",
     "1053, UNAVAILABLE",
     "1290, UNAVAILABLE"
   })

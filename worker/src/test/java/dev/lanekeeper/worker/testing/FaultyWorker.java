@@ -23,12 +23,12 @@ public final class FaultyWorker {
   private FaultyWorker() {}
 
   public static void main(String[] arguments) {
-    System.exit(Program.ofThisProcess().run(line(), arguments));
+    System.exit(Program.ofThisProcess().run(commandLine(), arguments));
   }
 
   /** Returns the worker's command line with the faulty handler. */
-  static CommandLine line() {
-    return WorkerCommand.line(new FaultyHandler(new LedgerHandler()));
+  static CommandLine commandLine() {
+    return WorkerCommand.commandLine(new FaultyHandler(new LedgerHandler()));
   }
 
   private record FaultyHandler(MessageHandler handler) implements MessageHandler {

@@ -34,7 +34,7 @@ public final class InProcessCommands {
 
   /** Runs a command of the worker. */
   public static JavaProcess.Result worker(List<String> arguments) {
-    return worker(WorkerCommand.line(new LedgerHandler()), arguments);
+    return worker(WorkerCommand.commandLine(new LedgerHandler()), arguments);
   }
 
   /** Runs a command of the worker on the given command line. */
@@ -83,7 +83,7 @@ public final class InProcessCommands {
         LINE =
             CLASSES
                 .loadClass("dev.lanekeeper.producer.cli.ProducerTool")
-                .getMethod("line", String[].class);
+                .getMethod("commandLine", String[].class);
       } catch (ReflectiveOperationException failure) {
         throw new ExceptionInInitializerError(failure);
       }

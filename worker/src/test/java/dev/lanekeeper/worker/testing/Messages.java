@@ -121,6 +121,6 @@ public final class Messages {
             message.messageId(),
             message.deliveryAttempt(),
             Instant.parse("2026-01-01T00:00:00Z").plusMillis(millis))
-        .at(Optional.of(new QueueOffset(queue, millis)));
+        .withQueueOffset(Optional.of(new QueueOffset(queue, millis)));
   }
 }

@@ -415,7 +415,7 @@ public final class ProcessingFixture implements AutoCloseable {
   }
 
   /** Returns the failures that were reported as needing an operator's attention. */
-  public List<Throwable> undecided() {
+  public List<Throwable> internalStatementFailures() {
     return undecided;
   }
 
@@ -471,7 +471,7 @@ public final class ProcessingFixture implements AutoCloseable {
 
   private final class Listener implements ProcessListener {
     @Override
-    public void undecided(Throwable cause) {
+    public void internalStatementFailed(Throwable cause) {
       undecided.add(cause);
     }
 
@@ -508,7 +508,7 @@ public final class ProcessingFixture implements AutoCloseable {
     }
 
     @Override
-    public void repeatedFailed(Message message, Throwable cause) {
+    public void duplicateCallbackFailed(Message message, Throwable cause) {
       changes.add("not given back: " + cause.getMessage());
     }
 

@@ -213,7 +213,7 @@ public final class Programs {
 
   /** Runs a {@link FaultyWorker} to completion in this JVM. */
   public JavaProcess.Result run(LedgerDatabase database, String... arguments) {
-    return InProcessCommands.worker(FaultyWorker.line(), runArguments(database, arguments));
+    return InProcessCommands.worker(FaultyWorker.commandLine(), runArguments(database, arguments));
   }
 
   /** Runs a {@link FaultyWorker} in this JVM until it is idle, and asserts success. */

@@ -34,7 +34,7 @@ public final class ReconcilingWorker {
             HttpClient.newHttpClient(),
             URI.create(requireNonNull(System.getProperty(ENDPOINT))),
             Duration.parse(requireNonNull(System.getProperty(LONGEST_CALL))));
-    System.exit(Program.ofThisProcess().run(WorkerCommand.line(handler), arguments));
+    System.exit(Program.ofThisProcess().run(WorkerCommand.commandLine(handler), arguments));
   }
 
   private record ReconcilingHandler(HttpClient client, URI endpoint, Duration longestCall)

@@ -26,7 +26,8 @@ public final class ConsumerMain {
       case C -> HandWrittenConsumer.loop(settings, new HandWrittenTransaction(settings, handler));
       case D, E, F, G ->
           System.exit(
-              Program.ofThisProcess().run(WorkerCommand.line(handler), workerArguments(settings)));
+              Program.ofThisProcess()
+                  .run(WorkerCommand.commandLine(handler), workerArguments(settings)));
     }
   }
 

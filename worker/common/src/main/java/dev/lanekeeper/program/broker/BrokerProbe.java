@@ -62,7 +62,7 @@ public final class BrokerProbe {
   /** Returns the names of the brokers that serve a topic; empty if the proxy does not answer. */
   public Optional<Set<String>> brokers(String topic) {
     ProbeResult<TopicRoute> route = route(configuration.getEndpoints(), topic);
-    if (route instanceof ProbeResult.Given<TopicRoute> given) {
+    if (route instanceof ProbeResult.Success<TopicRoute> given) {
       return Optional.of(given.value().brokers().keySet());
     }
     // A NameServer drops a topic's route when the topic's last broker is unregistered. "Topic not
@@ -142,7 +142,7 @@ public final class BrokerProbe {
     try {
       while (true) {
         try {
-          return new ProbeResult.Given<>(send(address, request));
+          return new ProbeResult.Success<>(send(address, request));
         } catch (InterruptedException interrupted) {
           throw interrupted;
         } catch (Exception failure) {

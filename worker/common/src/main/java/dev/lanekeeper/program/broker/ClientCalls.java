@@ -27,10 +27,10 @@ public final class ClientCalls {
   }
 
   /** Thrown when a call times out. The call may still have taken effect. */
-  public static final class UnansweredException extends ClientException {
+  public static final class CallTimeoutException extends ClientException {
     private static final long serialVersionUID = 1L;
 
-    private UnansweredException(Duration limit, Throwable cause) {
+    private CallTimeoutException(Duration limit, Throwable cause) {
       super("the client has not answered within " + DurationText.of(limit), cause);
     }
   }
@@ -38,7 +38,7 @@ public final class ClientCalls {
   /**
    * Waits for the result of a call.
    *
-   * @throws ClientException if the client reports a failure; {@link UnansweredException} after the
+   * @throws ClientException if the client reports a failure; {@link CallTimeoutException} after the
    *     limit
    * @throws RuntimeException if gRPC reports a failure
    */
@@ -51,7 +51,7 @@ public final class ClientCalls {
    * Waits for the result of a call.
    *
    * @param late receives the result if it arrives after a timeout or an interrupt
-   * @throws ClientException if the client reports a failure; {@link UnansweredException} after the
+   * @throws ClientException if the client reports a failure; {@link CallTimeoutException} after the
    *     limit
    * @throws RuntimeException if gRPC reports a failure
    */
@@ -69,7 +69,7 @@ public final class ClientCalls {
       throw new ClientException(failure);
     } catch (TimeoutException unanswered) {
       call.thenAccept(late);
-      throw new UnansweredException(limit, unanswered);
+      throw new CallTimeoutException(limit, unanswered);
     } catch (InterruptedException interrupted) {
       call.thenAccept(late);
       throw interrupted;

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param endpoints the addresses of the proxy
  * @param tls whether the client uses TLS
- * @param signs whether the client has credentials
+ * @param hasCredentials whether the client has credentials
  * @param topic the topic to send to or receive from
  * @param consumerGroup the consumer group; empty for a producer
  * @param deadline the total time for all attempts
@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 public record ClientStart(
     Endpoints endpoints,
     boolean tls,
-    boolean signs,
+    boolean hasCredentials,
     String topic,
     Optional<String> consumerGroup,
     Duration deadline) {

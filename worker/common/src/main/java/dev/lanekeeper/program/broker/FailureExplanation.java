@@ -38,7 +38,7 @@ record FailureExplanation(ClientStart start) {
                       + " lasts, check that a master is running, and open the topic: %s",
                   start.topic(),
                   start.consumerGroup().isPresent() ? "read" : "write",
-                  Mqadmin.openTopic(start.topic())),
+                  Mqadmin.makeReadWrite(start.topic())),
               failure);
       case TOPIC_TYPE_MISMATCH ->
           configuration(
@@ -94,12 +94,12 @@ record FailureExplanation(ClientStart start) {
             address.find() ? "the broker at " + address.group(1) : "a broker",
             start.endpoints(),
             reason,
-            Mqadmin.versions()),
+            Mqadmin.listClusters()),
         failure);
   }
 
   private ProgramException unauthorized(Throwable failure) {
-    if (!start.signs()) {
+    if (!start.hasCredentials()) {
       return configuration(
           String.format(
               Locale.ROOT,

@@ -21,7 +21,7 @@ public final class Mqadmin {
   }
 
   /** Returns the command that makes a topic readable and writable, and keeps its queue counts. */
-  public static String openTopic(String topic) {
+  public static String makeReadWrite(String topic) {
     return "mqadmin updateTopicPerm" + CLUSTER + " -t " + topic + " -p 6";
   }
 
@@ -35,10 +35,10 @@ public final class Mqadmin {
   public static String newGroup(String group, String topic) {
     return orderlyGroup(group)
         + "; then, so that it skips no message that was sent before: "
-        + fromTheBeginning(group, topic);
+        + resetOffsetToStart(group, topic);
   }
 
-  public static String fromTheBeginning(String group, String topic) {
+  public static String resetOffsetToStart(String group, String topic) {
     return "mqadmin resetOffsetByTime -n NAMESERVER:9876 -g " + group + " -t " + topic + " -s 0";
   }
 
@@ -46,7 +46,7 @@ public final class Mqadmin {
     return "mqadmin getBrokerConfig -n NAMESERVER:9876 -c CLUSTER";
   }
 
-  public static String versions() {
+  public static String listClusters() {
     return "mqadmin clusterList -n NAMESERVER:9876";
   }
 

@@ -53,7 +53,7 @@ public final class Names {
   }
 
   /** Returns whether the combined length of the names requires server 5.4.0 or newer. */
-  public static boolean needNewServer(String topic, String group) {
+  public static boolean requiresServer54(String topic, String group) {
     return topic.length() + group.length() > MAX_COMBINED_LENGTH_BEFORE_5_4;
   }
 

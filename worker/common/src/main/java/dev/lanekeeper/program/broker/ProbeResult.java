@@ -3,7 +3,7 @@ package dev.lanekeeper.program.broker;
 /** The result of a request to a proxy. */
 public sealed interface ProbeResult<T> {
   /** A successful response. */
-  record Given<T>(T value) implements ProbeResult<T> {}
+  record Success<T>(T value) implements ProbeResult<T> {}
 
   /**
    * A request that failed or was refused.

@@ -17,7 +17,7 @@ public interface OutboxDatabase {
   SqlDatabase open();
 
   /** Discards possibly broken connections after a failure. */
-  default void reopen() {}
+  default void invalidate() {}
 
   /** Throws a {@link JdbiException} if the database has no outbox. */
   default void probe() {

@@ -30,7 +30,7 @@ public final class Relay {
   private final IdleTimer idleTimer;
   private final Leadership leadership;
   private final OutboxRows rows;
-  private final SentMarks marks;
+  private final SentRowMarker marks;
   private final BlockedGroups blocked;
   private final OutboxMaintenance maintenance;
   private long sent;
@@ -71,7 +71,7 @@ public final class Relay {
     this.idleTimer = new IdleTimer(settings.untilIdle(), nanoTime);
     this.leadership = new Leadership(database, settings, holder, idleTimer);
     this.rows = new OutboxRows(settings.topic());
-    this.marks = new SentMarks(settings.topic());
+    this.marks = new SentRowMarker(settings.topic());
     this.blocked = blocked;
     this.maintenance = new OutboxMaintenance(database, rows, blocked, settings, nanoTime);
   }
@@ -116,7 +116,7 @@ public final class Relay {
         pause.await(settings.pollInterval().toMillis(), TimeUnit.MILLISECONDS);
       }
     } catch (JdbiException failure) {
-      database.reopen();
+      database.invalidate();
       waitAfter(failure);
     } catch (UnreachableException unreachable) {
       waitAfter(unreachable.cause());

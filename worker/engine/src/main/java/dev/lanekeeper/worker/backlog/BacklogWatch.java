@@ -49,7 +49,7 @@ public final class BacklogWatch implements Runnable {
   public void run() {
     boolean outage = isOutage.getAsBoolean();
     if (outage) {
-      queues.skipTime();
+      queues.restartTimers();
     }
     try {
       List<QueueState> states = reader.read();

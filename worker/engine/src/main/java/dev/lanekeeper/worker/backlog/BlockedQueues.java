@@ -73,7 +73,7 @@ public final class BlockedQueues {
 
   private void update(QueueState state, long now) {
     Progress progress = queues.get(state.name());
-    boolean moved = progress == null || progress.acknowledged != state.acknowledged();
+    boolean moved = progress == null || progress.acknowledged != state.consumerOffset();
     if (progress == null) {
       progress = new Progress();
       queues.put(state.name(), progress);
@@ -83,7 +83,7 @@ public final class BlockedQueues {
       if (progress.blocked) {
         listener.unblocked(state, Duration.ofNanos(now - progress.since));
       }
-      progress.acknowledged = state.acknowledged();
+      progress.acknowledged = state.consumerOffset();
       progress.since = now;
       progress.blocked = false;
     } else if (!progress.blocked && unchangedFor.compareTo(blockedThreshold) > 0) {
@@ -93,7 +93,7 @@ public final class BlockedQueues {
   }
 
   /** Restarts the timers, so that a known outage does not count as blocked time. */
-  public synchronized void skipTime() {
+  public synchronized void restartTimers() {
     long now = nanoTime.getAsLong();
     for (Progress progress : queues.values()) {
       if (!progress.blocked) {

@@ -75,9 +75,9 @@ public final class ReceivingPeriods {
    * Returns the length of the shortest interval that ends now and contains the given amount of
    * receiving time; empty if less has been recorded.
    */
-  public Optional<Duration> timeToReceiveFor(
+  public Optional<Duration> elapsedTimeCovering(
       Handle handle, String consumerGroup, Duration received) {
-    return timeToReceiveFor(
+    return elapsedTimeCovering(
         received,
         handle
             .createQuery(READ)
@@ -86,7 +86,7 @@ public final class ReceivingPeriods {
             .list());
   }
 
-  static Optional<Duration> timeToReceiveFor(Duration received, List<Period> latestFirst) {
+  static Optional<Duration> elapsedTimeCovering(Duration received, List<Period> latestFirst) {
     Duration missing = received;
     Instant counted = Instant.MAX;
     for (Period period : latestFirst) {

@@ -64,7 +64,7 @@ public final class WorkerCrashes {
    * Returns whether the consumer group was used only by old workers that did not register, whose
    * crashes cannot be detected. Call this before registering a worker.
    */
-  public boolean hasUnknownPast(Handle handle, String consumerGroup) {
+  public boolean hadUnregisteredWorkers(Handle handle, String consumerGroup) {
     return handle
             .createQuery(HAS_UNKNOWN_PAST)
             .bind("consumer_group", consumerGroup)
@@ -82,7 +82,11 @@ public final class WorkerCrashes {
    * @param window the maximum time until a crashed worker's messages are redelivered
    */
   public boolean isCrashSuspected(
-      Handle handle, String consumerGroup, String id, Duration window, boolean hasUnknownPast) {
+      Handle handle,
+      String consumerGroup,
+      String id,
+      Duration window,
+      boolean hadUnregisteredWorkers) {
     WorkerTimes own =
         handle
             .createQuery(SELECT_OWN_TIMES)
@@ -112,6 +116,6 @@ public final class WorkerCrashes {
             .bind("silent_since", Timestamp.from(own.now().minus(HEARTBEAT_TIMEOUT)))
             .mapTo(Long.class)
             .one();
-    return suspected > 0 || (startedRecently && hasUnknownPast);
+    return suspected > 0 || (startedRecently && hadUnregisteredWorkers);
   }
 }

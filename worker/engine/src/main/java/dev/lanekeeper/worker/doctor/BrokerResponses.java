@@ -50,7 +50,7 @@ record BrokerResponses(
       return new BrokerResponses(routes, new ProbeResult.Failed<>(failed.kind(), failed.reason()));
     }
     String proxyAddress =
-        best.route() instanceof ProbeResult.Given<TopicRoute> given
+        best.route() instanceof ProbeResult.Success<TopicRoute> given
             ? given.value().endpoints()
             : best.address();
     Optional<ProbeResult<List<Member>>> cluster =
@@ -65,7 +65,7 @@ record BrokerResponses(
   private static ProbeResult<List<Member>> readCluster(
       NameServers nameServers, CheckContext checkContext) {
     try {
-      return new ProbeResult.Given<>(
+      return new ProbeResult.Success<>(
           new ClusterReader(nameServers, checkContext.topic(), checkContext.consumerGroup())
               .read());
     } catch (IOException failure) {
@@ -80,7 +80,7 @@ record BrokerResponses(
    */
   private static Optional<ProbeResult<GroupSettings>> incompleteGroup(
       ProbeResult<List<Member>> cluster) {
-    if (!(cluster instanceof ProbeResult.Given<List<Member>> brokers)
+    if (!(cluster instanceof ProbeResult.Success<List<Member>> brokers)
         || brokers.value().stream().allMatch(broker -> broker.group().isPresent())) {
       return Optional.empty();
     }
@@ -88,7 +88,7 @@ record BrokerResponses(
         brokers.value().stream()
             .flatMap(broker -> broker.group().stream())
             .findFirst()
-            .<ProbeResult<GroupSettings>>map(ProbeResult.Given::new)
+            .<ProbeResult<GroupSettings>>map(ProbeResult.Success::new)
             .orElse(
                 new ProbeResult.Failed<>(
                     ClientFailure.CONSUMER_GROUP_NOT_FOUND, "no broker has the consumer group")));
@@ -101,7 +101,7 @@ record BrokerResponses(
 
   private static ProxyResponse best(List<ProxyResponse> routes) {
     return routes.stream()
-        .filter(response -> response.route() instanceof ProbeResult.Given<TopicRoute>)
+        .filter(response -> response.route() instanceof ProbeResult.Success<TopicRoute>)
         .findFirst()
         .or(() -> routes.stream().filter(response -> !isInconclusive(response)).findFirst())
         .orElse(routes.get(0));

@@ -56,7 +56,7 @@ final class BrokersCheck implements Check {
       return List.of(Finding.notChecked(name(), failed.reason()));
     }
     Map<String, Integer> present =
-        route instanceof ProbeResult.Given<TopicRoute> given ? given.value().brokers() : Map.of();
+        route instanceof ProbeResult.Success<TopicRoute> given ? given.value().brokers() : Map.of();
     Stream<Finding> missing =
         known.get().stream()
             .filter(broker -> !present.containsKey(broker.name()))

@@ -39,7 +39,7 @@ final class ClusterCheck implements Check {
               "the consumer group may have other settings on some brokers",
               "check the brokers, and --admin-endpoint: a NameServer's HOST:9876"));
     }
-    List<Member> brokers = ((ProbeResult.Given<List<Member>>) cluster).value();
+    List<Member> brokers = ((ProbeResult.Success<List<Member>>) cluster).value();
     return Stream.concat(
             Stream.of(compareGroup(brokers)),
             brokers.stream().filter(Member::hasTopic).map(this::checkSettings))

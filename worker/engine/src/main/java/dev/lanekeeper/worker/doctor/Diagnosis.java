@@ -12,8 +12,8 @@ public record Diagnosis(List<Finding> findings) {
   }
 
   /** Returns the first finding of the highest severity, if it prevents a start. */
-  public Optional<Finding> obstacle() {
-    return obstacles().stream()
+  public Optional<Finding> worstBlockingFinding() {
+    return blockingFindings().stream()
         .max(Comparator.comparing(Finding::severity))
         .flatMap(
             worst ->
@@ -23,7 +23,7 @@ public record Diagnosis(List<Finding> findings) {
   }
 
   /** Returns the findings that prevent a start. */
-  public List<Finding> obstacles() {
+  public List<Finding> blockingFindings() {
     return findings.stream().filter(found -> !found.severity().allowsStart()).toList();
   }
 
@@ -32,7 +32,7 @@ public record Diagnosis(List<Finding> findings) {
    * start would be unsafe.
    */
   public ExitCode exitCode() {
-    return obstacle()
+    return worstBlockingFinding()
         .map(
             worst ->
                 worst.severity() == Severity.ERROR ? ExitCode.CONFIGURATION : ExitCode.UNAVAILABLE)

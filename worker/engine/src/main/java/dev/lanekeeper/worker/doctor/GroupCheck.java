@@ -6,7 +6,7 @@ import dev.lanekeeper.program.broker.Mqadmin;
 import dev.lanekeeper.program.broker.Names;
 import dev.lanekeeper.program.broker.ProbeResult;
 import dev.lanekeeper.program.broker.ProbeResult.Failed;
-import dev.lanekeeper.program.broker.ProbeResult.Given;
+import dev.lanekeeper.program.broker.ProbeResult.Success;
 import dev.lanekeeper.program.broker.TopicRoute;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,7 +46,7 @@ final class GroupCheck implements Check {
   @Override
   public List<Finding> examine() {
     List<Finding> findings = new ArrayList<>(List.of(state()));
-    if (responses.settings().equals(new Given<>(AUTO_CREATED))) {
+    if (responses.settings().equals(new Success<>(AUTO_CREATED))) {
       findings.add(
           Finding.note(
               name(),
@@ -57,13 +57,13 @@ final class GroupCheck implements Check {
                   + " With --admin-endpoint, doctor avoids that",
               "if the name is wrong: " + Mqadmin.deleteGroup(context.consumerGroup())));
     }
-    if (Names.needNewServer(context.topic(), context.consumerGroup())) {
+    if (Names.requiresServer54(context.topic(), context.consumerGroup())) {
       findings.add(
           Finding.warning(
               name(),
               "its name and the topic's name together have more than 119 characters",
               "brokers before 5.4.0 refuse the retry topic whose name has both",
-              "upgrade all brokers, or use shorter names: " + Mqadmin.versions()));
+              "upgrade all brokers, or use shorter names: " + Mqadmin.listClusters()));
     }
     return findings;
   }
@@ -71,7 +71,7 @@ final class GroupCheck implements Check {
   private Finding state() {
     String group = context.consumerGroup();
     ProbeResult<GroupSettings> settings = responses.settings();
-    if (settings instanceof Given<GroupSettings> given) {
+    if (settings instanceof Success<GroupSettings> given) {
       return given.value().orderly()
           ? Finding.ok(name(), String.format(Locale.ROOT, "'%s' is orderly", group))
           : Finding.error(
@@ -104,7 +104,7 @@ final class GroupCheck implements Check {
           "nothing can be received",
           Mqadmin.newGroup(context.consumerGroup(), context.topic()));
     }
-    if (responses.route() instanceof Given<TopicRoute> route && failed.isInconclusive()) {
+    if (responses.route() instanceof Success<TopicRoute> route && failed.isInconclusive()) {
       return Finding.unreachable(
           name(),
           String.format(

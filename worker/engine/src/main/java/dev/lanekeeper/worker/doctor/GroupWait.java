@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.doctor;
 import dev.lanekeeper.program.broker.GroupSettings;
 import dev.lanekeeper.program.broker.Mqadmin;
 import dev.lanekeeper.program.broker.ProbeResult.Failed;
-import dev.lanekeeper.program.broker.ProbeResult.Given;
+import dev.lanekeeper.program.broker.ProbeResult.Success;
 import dev.lanekeeper.program.broker.TopicRoute;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -44,7 +44,7 @@ final class GroupWait {
   }
 
   private static boolean lacksOnlyTheGroup(BrokerResponses responses) {
-    return responses.route() instanceof Given<TopicRoute>
+    return responses.route() instanceof Success<TopicRoute>
         && responses.settings() instanceof Failed<GroupSettings> failed
         && failed.kind().isMissingGroup();
   }

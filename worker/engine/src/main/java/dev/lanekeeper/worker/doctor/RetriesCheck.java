@@ -4,7 +4,7 @@ import dev.lanekeeper.program.broker.GroupSettings;
 import dev.lanekeeper.program.broker.Mqadmin;
 import dev.lanekeeper.program.broker.ProbeResult;
 import dev.lanekeeper.program.broker.ProbeResult.Failed;
-import dev.lanekeeper.program.broker.ProbeResult.Given;
+import dev.lanekeeper.program.broker.ProbeResult.Success;
 import java.util.List;
 import java.util.Locale;
 
@@ -38,7 +38,7 @@ final class RetriesCheck implements Check {
   public List<Finding> examine() {
     ProbeResult<GroupSettings> settings = responses.settings();
     return List.of(
-        settings instanceof Given<GroupSettings> given
+        settings instanceof Success<GroupSettings> given
             ? examine(given.value())
             : Finding.notChecked(name(), ((Failed<GroupSettings>) settings).reason()));
   }

@@ -56,6 +56,6 @@ final class SkippedMessagesCheck implements Check {
             "it starts near the end of queues whose first message is not in the broker's memory",
             "run with --admin-endpoint starts it at the first message; for workers without, before"
                 + " any of them runs: "
-                + Mqadmin.fromTheBeginning(group, context.topic()));
+                + Mqadmin.resetOffsetToStart(group, context.topic()));
   }
 }

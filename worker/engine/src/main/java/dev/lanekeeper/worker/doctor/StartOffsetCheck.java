@@ -45,6 +45,6 @@ final class StartOffsetCheck implements Check {
                 + " before its first receive",
             "run a worker once before the first message is sent; or run it with --admin-endpoint, to"
                 + " start at the first message; or, before any worker runs: "
-                + Mqadmin.fromTheBeginning(context.consumerGroup(), context.topic())));
+                + Mqadmin.resetOffsetToStart(context.consumerGroup(), context.topic())));
   }
 }

@@ -4,7 +4,7 @@ import dev.lanekeeper.program.broker.ClientFailure;
 import dev.lanekeeper.program.broker.Mqadmin;
 import dev.lanekeeper.program.broker.ProbeResult;
 import dev.lanekeeper.program.broker.ProbeResult.Failed;
-import dev.lanekeeper.program.broker.ProbeResult.Given;
+import dev.lanekeeper.program.broker.ProbeResult.Success;
 import dev.lanekeeper.program.broker.TopicRoute;
 import dev.lanekeeper.program.output.CountText;
 import java.util.List;
@@ -34,7 +34,7 @@ final class TopicCheck implements Check {
   @Override
   public List<Finding> examine() {
     ProbeResult<TopicRoute> route = responses.route();
-    if (route instanceof Given<TopicRoute> given) {
+    if (route instanceof Success<TopicRoute> given) {
       return List.of(examine(given.value()));
     }
     return List.of(failed((Failed<TopicRoute>) route));
@@ -58,7 +58,7 @@ final class TopicCheck implements Check {
           name(),
           String.format(Locale.ROOT, "topic '%s' has no queue that can be read", context.topic()),
           "nothing can be received, as during a failover",
-          "if this lasts, open the topic: " + Mqadmin.openTopic(context.topic()));
+          "if this lasts, open the topic: " + Mqadmin.makeReadWrite(context.topic()));
     }
     return Finding.ok(
         name(),

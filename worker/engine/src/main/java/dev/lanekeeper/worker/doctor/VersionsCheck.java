@@ -24,7 +24,7 @@ final class VersionsCheck implements Check {
             "clients cannot read the server's version",
             "before 5.4.0 orderly receiving can deliver the same messages again and again"
                 + " (rocketmq#9369, #9695), before 5.5.0 a reset offset is ignored (#10229)",
-            Mqadmin.versions()));
+            Mqadmin.listClusters()));
   }
 
   /** Evaluates a client version against the bugs reported in apache/rocketmq-clients. */

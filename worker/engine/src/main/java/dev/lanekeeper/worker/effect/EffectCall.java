@@ -114,7 +114,7 @@ final class EffectCall {
               jdbi,
               transaction ->
                   didNotHappen
-                      ? effects.failed(transaction.handle(), key, epoch)
+                      ? effects.markFailed(transaction.handle(), key, epoch)
                       : effects.markUnknown(transaction.handle(), key, epoch).isPresent());
       if (!written) {
         listeners.notifyListeners(listener -> listener.effect(message, EffectOutcome.CLAIM_LOST));

@@ -76,22 +76,22 @@ public final class EffectCaller {
 
   /**
    * Claims the effect in a transaction that has locked the message's group and found the message to
-   * be next. The caller commits before it calls {@link #make}.
+   * be next. The caller commits before it calls {@link #perform}.
    */
   public ClaimAttempt claim(Handle handle, Message message) {
     long at = nanoTime.getAsLong();
-    return new ClaimAttempt(effects.begin(handle, message, owner, claimDuration(message)), at);
+    return new ClaimAttempt(effects.tryClaim(handle, message, owner, claimDuration(message)), at);
   }
 
   /** Claims an effect for a repeated call, and returns the new epoch if successful. */
   public interface Claim {
-    OptionalLong in(Handle handle);
+    OptionalLong execute(Handle handle);
   }
 
   /**
    * Runs a {@link Claim} in a transaction, provided that the message is still next in its group.
    */
-  public interface IfStillNext {
+  public interface ClaimTransaction {
     OptionalLong claim(Claim again);
   }
 
@@ -102,8 +102,8 @@ public final class EffectCaller {
    * @throws UnknownEffectException if the outcome is unknown and an operator must resolve it
    * @throws Exception the handler's exception, after the outcome of the call has been recorded
    */
-  public EffectResult make(Message message, ClaimAttempt claim, IfStillNext ifStillNext)
-      throws Exception {
+  public EffectResult perform(
+      Message message, ClaimAttempt claim, ClaimTransaction claimTransaction) throws Exception {
     ClaimResult found = claim.result();
     return switch (found.status()) {
       case CLAIMED -> effectCall.make(effectHandler(), message, found.epoch(), claim.at(), false);
@@ -111,26 +111,26 @@ public final class EffectCaller {
       case BUSY -> throw ClaimedEffectException.busy(found.claimLeft().orElseThrow());
       case EXPIRED -> {
         listeners.notifyListeners(listener -> listener.effect(message, EffectOutcome.TAKEN_OVER));
-        yield resolveUnknown(message, found.epoch(), ifStillNext);
+        yield resolveUnknown(message, found.epoch(), claimTransaction);
       }
-      case UNKNOWN -> resolveUnknown(message, found.epoch(), ifStillNext);
+      case UNKNOWN -> resolveUnknown(message, found.epoch(), claimTransaction);
     };
   }
 
   /** Applies the policy for an effect whose outcome is unknown. */
-  private EffectResult resolveUnknown(Message message, long epoch, IfStillNext ifStillNext)
-      throws Exception {
+  private EffectResult resolveUnknown(
+      Message message, long epoch, ClaimTransaction claimTransaction) throws Exception {
     boolean mayCallAgain =
         onUnknown == OnUnknownEffect.AUTO && effectHandler().mayCallAgain(message);
     return switch (mayCallAgain ? OnUnknownEffect.AGAIN : onUnknown) {
-      case AUTO, RECONCILE -> reconcile(message, epoch, ifStillNext);
-      case AGAIN -> callAgain(message, epoch, ifStillNext, true);
+      case AUTO, RECONCILE -> reconcile(message, epoch, claimTransaction);
+      case AGAIN -> callAgain(message, epoch, claimTransaction, true);
       case PARK ->
           throw unknown(message, "--on-unknown-effect park leaves the decision to an operator");
     };
   }
 
-  private EffectResult reconcile(Message message, long epoch, IfStillNext ifStillNext)
+  private EffectResult reconcile(Message message, long epoch, ClaimTransaction claimTransaction)
       throws Exception {
     Reconciliation answer =
         effectHandler().reconcile(message, EffectKey.of(message).idempotencyKey());
@@ -141,7 +141,7 @@ public final class EffectCaller {
               EffectResult.Source.RECONCILIATION,
               epoch,
               answer.result().map(HandlerResults::storable));
-      case DID_NOT_HAPPEN -> callAgain(message, epoch, ifStillNext, false);
+      case DID_NOT_HAPPEN -> callAgain(message, epoch, claimTransaction, false);
       case UNKNOWN -> throw unknown(message, "the handler does not know");
     };
   }
@@ -156,12 +156,12 @@ public final class EffectCaller {
   }
 
   private EffectResult callAgain(
-      Message message, long epoch, IfStillNext ifStillNext, boolean mayHaveHappened)
+      Message message, long epoch, ClaimTransaction claimTransaction, boolean mayHaveHappened)
       throws Exception {
     long at = nanoTime.getAsLong();
     Duration longest = claimDuration(message);
     OptionalLong next =
-        ifStillNext.claim(
+        claimTransaction.claim(
             handle -> effects.callAgain(handle, EffectKey.of(message), epoch, owner, longest));
     if (next.isEmpty()) {
       throw ClaimedEffectException.changed();

@@ -64,19 +64,19 @@ public final class EffectRecords {
   }
 
   /** Records a completed effect whose message another process will finish processing. */
-  public void keep(EffectResult effect) {
-    MessageTransaction.run(jdbi, handle -> keep(handle, effect));
+  public void recordResult(EffectResult effect) {
+    MessageTransaction.run(jdbi, handle -> recordResult(handle, effect));
   }
 
   /**
    * Records an effect in a transaction that does not apply its message. Notifies the listeners if
    * the claim was lost, because another process may have called too.
    */
-  public void keep(Handle handle, Optional<EffectResult> result) {
-    result.ifPresent(effect -> keep(handle, effect));
+  public void recordResult(Handle handle, Optional<EffectResult> result) {
+    result.ifPresent(effect -> recordResult(handle, effect));
   }
 
-  private void keep(Handle handle, EffectResult effect) {
+  private void recordResult(Handle handle, EffectResult effect) {
     if (!effect.record(handle)) {
       handle.afterCommit(
           () ->
@@ -89,9 +89,9 @@ public final class EffectRecords {
    * Records a completed effect after the message's last attempt has failed. If recording fails,
    * adds that exception to {@code failure} as a suppressed exception.
    */
-  public void keep(Optional<EffectResult> unrecorded, Throwable failure) {
+  public void recordResult(Optional<EffectResult> unrecorded, Throwable failure) {
     try {
-      unrecorded.ifPresent(this::keep);
+      unrecorded.ifPresent(this::recordResult);
     } catch (RuntimeException unavailable) {
       // The outcome stays unrecorded, and counts as unknown once the claim expires.
       failure.addSuppressed(unavailable);

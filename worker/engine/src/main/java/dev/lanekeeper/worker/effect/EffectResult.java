@@ -41,9 +41,10 @@ public record EffectResult(Message message, Source source, long epoch, Optional<
     return switch (source) {
       case RECORD -> true;
       case CALL ->
-          EFFECTS.done(handle, key(), epoch, result) || EFFECTS.isDone(handle, key(), epoch);
+          EFFECTS.markDone(handle, key(), epoch, result) || EFFECTS.isDone(handle, key(), epoch);
       case RECONCILIATION ->
-          EFFECTS.happened(handle, key(), epoch, result) || EFFECTS.isDone(handle, key(), epoch);
+          EFFECTS.resolveAsDone(handle, key(), epoch, result)
+              || EFFECTS.isDone(handle, key(), epoch);
     };
   }
 

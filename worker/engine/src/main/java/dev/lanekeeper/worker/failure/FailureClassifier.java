@@ -123,9 +123,9 @@ public final class FailureClassifier {
    * Returns whether the database ended the attempt by a timeout or by closing its connection. This
    * is a failure of the environment, unless it keeps happening to the same message.
    */
-  public boolean isCutOff(Throwable failure) {
+  public boolean isTimeoutOrLostConnection(Throwable failure) {
     return failure instanceof LostConnectionException
-        || isCausedBy(EnvironmentFailure.CUT_OFF, failure);
+        || isCausedBy(EnvironmentFailure.TIMEOUT, failure);
   }
 
   public boolean isCausedBy(EnvironmentFailure kind, Throwable failure) {

@@ -23,8 +23,8 @@ import org.jdbi.v3.core.Handle;
 
 /**
  * One check for commits that the database has lost, for example in a restore. It looks for the
- * commits that a worker knows to have happened, its {@link Expectations}. It only reads and takes
- * no locks. Not thread-safe.
+ * commits that a worker knows to have happened, its {@link ExpectedCommits}. It only reads and
+ * takes no locks. Not thread-safe.
  *
  * <p>The audit scans recent inbox rows for their queue offsets, and extends the scan to older rows
  * if an expected offset is missing. It also reads the offsets in the table {@code settled_offset},
@@ -62,22 +62,22 @@ final class Audit {
 
   private final Handle handle;
   private final LossSettings settings;
-  private final Expectations.Snapshot expected;
+  private final ExpectedCommits.Snapshot expected;
   private final Instant now;
   private final TopicState state;
-  private final Set<QueueOffset> stored;
+  private final Set<QueueOffset> settledOffsetRows;
   private final Map<String, Checkpoint> checkpoints;
 
   /** The first offset without a record, for each queue with a checkpoint. */
-  private final Map<String, Long> reached = new HashMap<>();
+  private final Map<String, Long> firstUnrecordedOffset = new HashMap<>();
 
   /** The recorded offsets that are higher than their queue's first offset without a record. */
-  private final Set<QueueOffset> ahead = new HashSet<>();
+  private final Set<QueueOffset> offsetsAfterGap = new HashSet<>();
 
   private boolean foundOlderWorker;
 
   /** Reads the checkpoints and the recently recorded offsets from the database. */
-  Audit(Handle handle, LossSettings settings, Expectations.Snapshot expected) {
+  Audit(Handle handle, LossSettings settings, ExpectedCommits.Snapshot expected) {
     this.handle = handle;
     this.settings = settings;
     this.expected = expected;
@@ -90,10 +90,11 @@ final class Audit {
             .checkpoints()
             .state(handle)
             .orElseGet(() -> new TopicState(now, Instant.EPOCH, false, Optional.empty()));
-    this.stored = settings.settledOffsets().read(handle);
+    this.settledOffsetRows = settings.settledOffsets().read(handle);
     this.checkpoints = settings.checkpoints().read(handle);
-    checkpoints.forEach((queue, checkpoint) -> reached.put(queue, checkpoint.nextOffset()));
-    stored.forEach(this::add);
+    checkpoints.forEach(
+        (queue, checkpoint) -> firstUnrecordedOffset.put(queue, checkpoint.nextOffset()));
+    settledOffsetRows.forEach(this::add);
     if (!hasGaps()) {
       foundOlderWorker =
           !settings
@@ -108,14 +109,14 @@ final class Audit {
 
   private void add(QueueOffset offset) {
     String queue = offset.queue();
-    long next = reached(queue);
+    long next = firstUnrecordedOffset(queue);
     if (offset.offset() > next) {
-      ahead.add(offset);
+      offsetsAfterGap.add(offset);
     } else if (offset.offset() == next) {
       do {
         next++;
-      } while (ahead.remove(new QueueOffset(queue, next)));
-      reached.put(queue, next);
+      } while (offsetsAfterGap.remove(new QueueOffset(queue, next)));
+      firstUnrecordedOffset.put(queue, next);
     }
   }
 
@@ -171,14 +172,14 @@ final class Audit {
         return Optional.of("the checkpoint of queue " + queue + " has disappeared");
       }
       lookBack(queue, entry.getValue(), checkpoint.advancedAt().minus(MAX_TIME_ERROR));
-      if (reached(queue) < entry.getValue()) {
+      if (firstUnrecordedOffset(queue) < entry.getValue()) {
         return Optional.of(
             "queue "
                 + queue
                 + " had reached offset "
                 + entry.getValue()
                 + ", but offset "
-                + reached(queue)
+                + firstUnrecordedOffset(queue)
                 + " is not recorded");
       }
     }
@@ -192,7 +193,7 @@ final class Audit {
   private void lookBack(String queue, long offset, Instant earliest) {
     Instant until = scanStart();
     Duration period = FIRST_SCAN_PERIOD;
-    while (isExact(queue) && reached(queue) < offset && until.isAfter(earliest)) {
+    while (isExact(queue) && firstUnrecordedOffset(queue) < offset && until.isAfter(earliest)) {
       settings
           .settledOffsets()
           .scanApplied(
@@ -211,7 +212,10 @@ final class Audit {
 
   private Optional<String> missingOffset() {
     return expected.settled().stream()
-        .filter(offset -> offset.offset() >= reached(offset.queue()) && !ahead.contains(offset))
+        .filter(
+            offset ->
+                offset.offset() >= firstUnrecordedOffset(offset.queue())
+                    && !offsetsAfterGap.contains(offset))
         .findFirst()
         .map(
             offset ->
@@ -254,24 +258,24 @@ final class Audit {
   }
 
   /** Returns a queue's first offset that has no record, or -1 if the queue has no checkpoint. */
-  long reached(String queue) {
-    return reached.getOrDefault(queue, -1L);
+  long firstUnrecordedOffset(String queue) {
+    return firstUnrecordedOffset.getOrDefault(queue, -1L);
   }
 
-  Set<QueueOffset> ahead() {
-    return ahead;
+  Set<QueueOffset> offsetsAfterGap() {
+    return offsetsAfterGap;
   }
 
   /** Returns the rows of {@code settled_offset}. */
-  Set<QueueOffset> stored() {
-    return stored;
+  Set<QueueOffset> settledOffsetRows() {
+    return settledOffsetRows;
   }
 
   Map<String, Checkpoint> checkpoints() {
     return checkpoints;
   }
 
-  Expectations.Snapshot expected() {
+  ExpectedCommits.Snapshot expected() {
     return expected;
   }
 

@@ -76,7 +76,7 @@ final class CheckpointWriter {
 
   private static Checkpoint advance(
       Audit audit, String queue, Checkpoint current, @Nullable BrokerPosition position) {
-    long offset = audit.reached(queue);
+    long offset = audit.firstUnrecordedOffset(queue);
     Instant sentAt = current.sentAt();
     if (position != null && position.offset() >= current.nextOffset()) {
       offset = audit.hasGaps() ? Math.max(offset, position.offset()) : offset;
@@ -125,13 +125,16 @@ final class CheckpointWriter {
   private void compact(Handle handle, Audit audit, String queue, Checkpoint checkpoint) {
     SettledOffsets offsets = settings.settledOffsets();
     long next = checkpoint.nextOffset();
-    if (audit.stored().stream()
+    if (audit.settledOffsetRows().stream()
         .anyMatch(offset -> offset.queue().equals(queue) && offset.offset() < next)) {
       offsets.deleteBelow(handle, new QueueOffset(queue, next));
     }
     LongStream.range(next, next + MAX_BATCH_SIZE)
         .mapToObj(offset -> new QueueOffset(queue, offset))
-        .filter(offset -> audit.ahead().contains(offset) && !audit.stored().contains(offset))
+        .filter(
+            offset ->
+                audit.offsetsAfterGap().contains(offset)
+                    && !audit.settledOffsetRows().contains(offset))
         .forEach(offset -> offsets.add(handle, offset));
   }
 

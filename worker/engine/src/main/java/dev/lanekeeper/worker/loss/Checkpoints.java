@@ -192,8 +192,8 @@ public record Checkpoints(String consumerGroup, String topic) {
   /**
    * Marks the topic's loss of commits as resolved, and deletes its record. Call this after the
    * broker's offsets were reset. Workers see the new resolution time and discard their {@link
-   * Expectations}, which still include the lost commits. If the reset did not go back to a queue's
-   * checkpoint, the workers report a new loss.
+   * ExpectedCommits}, which still include the lost commits. If the reset did not go back to a
+   * queue's checkpoint, the workers report a new loss.
    */
   public void resolveLoss(Handle handle) {
     create(handle, Optional.of(Retention.DEFAULT_INBOX));

@@ -28,9 +28,9 @@ import org.jdbi.v3.core.Handle;
  *
  * <p>A restored database or a promoted replica is always reached through a new connection. The
  * first transaction on each connection therefore runs an {@link Audit}, which checks that the
- * commits known to this worker (its {@link Expectations}) still exist. This protects the messages
- * that the worker has already received. After a new connection, the first batch from each queue
- * triggers another audit, because the batch's offset shows which messages other workers have
+ * commits known to this worker (its {@link ExpectedCommits}) still exist. This protects the
+ * messages that the worker has already received. After a new connection, the first batch from each
+ * queue triggers another audit, because the batch's offset shows which messages other workers have
  * acknowledged. All other transactions execute no additional SQL. Once an audit has found a loss,
  * this guard fails every transaction that it checks, until {@link LossWatch} releases it.
  */
@@ -45,7 +45,7 @@ public final class LossGuard implements CommitGuard {
   private static final Duration AUDIT_WAIT = Duration.ofMillis(500);
 
   private final LossSettings settings;
-  private final Expectations expectations;
+  private final ExpectedCommits expectations;
   private final Set<Connection> auditedConnections =
       Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
   private final ReentrantLock auditLock = new ReentrantLock();
@@ -68,7 +68,7 @@ public final class LossGuard implements CommitGuard {
    */
   public LossGuard(LossSettings settings, LongSupplier nanoTime) {
     this.settings = settings;
-    this.expectations = new Expectations(settings.inboxRetention(), nanoTime);
+    this.expectations = new ExpectedCommits(settings.inboxRetention(), nanoTime);
   }
 
   /**
@@ -194,7 +194,7 @@ public final class LossGuard implements CommitGuard {
   }
 
   /**
-   * Discards the {@link Expectations} and allows transactions again. The worker must have no
+   * Discards the {@link ExpectedCommits} and allows transactions again. The worker must have no
    * received messages left in memory, because they could overtake the redelivered ones.
    */
   synchronized void release(Instant resolvedAt) {
@@ -204,7 +204,7 @@ public final class LossGuard implements CommitGuard {
     blocked = false;
   }
 
-  Expectations expectations() {
+  ExpectedCommits expectations() {
     return expectations;
   }
 

@@ -56,7 +56,10 @@ public final class Decoder {
       if (rules.ignoredTypes().contains(type)) {
         // Ignored types, such as heartbeats, often lack the configured key fields.
         return decoded(
-            event, readOr(() -> dedupKey(event), raw.copyKey()), type, sequenceIfValid(event));
+            event,
+            readOr(() -> dedupKey(event), raw.messageIdDedupKey()),
+            type,
+            sequenceIfValid(event));
       }
       if (raw.isGroupedByQueue()) {
         // Called only to validate: throws if the message stayed in its queue's group because it
@@ -193,7 +196,7 @@ public final class Decoder {
             consumerGroup,
             raw.topic(),
             raw.messageGroup(),
-            raw.copyKey(),
+            raw.messageIdDedupKey(),
             Event.of(raw, MessageFormat.PLAIN).type(),
             Optional.empty(),
             Optional.empty(),

@@ -91,7 +91,7 @@ public record RawMessage(
   }
 
   /** Returns a copy with the position at which the broker delivered it. */
-  public RawMessage at(Optional<QueueOffset> position) {
+  public RawMessage withQueueOffset(Optional<QueueOffset> position) {
     return new RawMessage(
         topic,
         messageGroup,
@@ -155,7 +155,7 @@ public record RawMessage(
    * Returns a dedup key made of the topic and the RocketMQ message id. Undecodable messages are
    * stored under it.
    */
-  public DedupKey copyKey() {
+  public DedupKey messageIdDedupKey() {
     return new DedupKey(topic, messageId);
   }
 

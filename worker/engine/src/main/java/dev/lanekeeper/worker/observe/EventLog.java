@@ -174,7 +174,7 @@ public final class EventLog implements ProcessListener {
   }
 
   @Override
-  public void undecided(Throwable cause) {
+  public void internalStatementFailed(Throwable cause) {
     LogEvent.UNDECIDED
         .line()
         .log(
@@ -215,7 +215,7 @@ public final class EventLog implements ProcessListener {
   }
 
   @Override
-  public void repeatedFailed(Message message, Throwable cause) {
+  public void duplicateCallbackFailed(Message message, Throwable cause) {
     message(LogEvent.RESULT_NOT_GIVEN_BACK.line(), message)
         .log(
             "result not returned: topic={} message_group={} message_id={}: the message was"

@@ -10,7 +10,7 @@ import java.util.EnumSet;
  * message keeps growing while the database is unreachable. Thread-safe.
  */
 public final class GroupMetrics {
-  private volatile GroupCounts counts = GroupCounts.nothing();
+  private volatile GroupCounts counts = GroupCounts.empty();
   private volatile long countedAt = System.nanoTime();
   private volatile long exhaustedRedrives;
 

@@ -1,7 +1,7 @@
 package dev.lanekeeper.worker.observe;
 
 import dev.lanekeeper.worker.lane.LaneView;
-import dev.lanekeeper.worker.operate.SlowestHeld;
+import dev.lanekeeper.worker.operate.LongestBlockedGroup;
 import dev.lanekeeper.worker.store.DeferredGroup;
 import dev.lanekeeper.worker.store.GroupKey;
 import java.time.Duration;
@@ -105,7 +105,7 @@ public record HeadOfLine(List<Head> heads) {
           0);
     }
 
-    private static Head held(SlowestHeld group) {
+    private static Head held(LongestBlockedGroup group) {
       return new Head(
           group.key().topic(),
           group.key().name(),
@@ -124,7 +124,7 @@ public record HeadOfLine(List<Head> heads) {
 
   /** Merges this worker's lanes with the groups that have held or deferred messages. */
   public static HeadOfLine of(
-      List<LaneView> lanes, List<SlowestHeld> held, List<DeferredGroup> deferred) {
+      List<LaneView> lanes, List<LongestBlockedGroup> held, List<DeferredGroup> deferred) {
     Map<GroupKey, Head> heads = new LinkedHashMap<>();
     lanes.forEach(lane -> heads.put(lane.key(), Head.ofLane(lane)));
     held.forEach(group -> heads.put(group.key(), Head.held(group)));

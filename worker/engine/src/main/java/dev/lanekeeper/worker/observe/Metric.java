@@ -166,7 +166,7 @@ public enum Metric {
       "results of calls outside the database: `happened`, `did not happen`, `unknown`, `claim"
           + " lost`, `taken over`, `called again`",
       "outcome"),
-  RESULTS_NOT_GIVEN_BACK(
+  DUPLICATE_CALLBACK_FAILURES(
       Type.COUNTER,
       "results.not.given.back",
       "stored results with which the handler failed when their message came again"),

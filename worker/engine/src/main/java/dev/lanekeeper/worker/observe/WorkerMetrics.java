@@ -55,7 +55,7 @@ public final class WorkerMetrics implements ProcessListener, ReceiveListener {
   private final Counter resent;
   private final Counter reordered;
   private final Counter groupFull;
-  private final Counter repeatedFailed;
+  private final Counter duplicateCallbackFailed;
   private final Counter attempts;
   private final Counter received;
   private final Counter receiveFailures;
@@ -101,7 +101,7 @@ public final class WorkerMetrics implements ProcessListener, ReceiveListener {
     this.reordered = Metric.REORDERED.counter(registry);
     this.early = Metric.EARLY_ARRIVALS.counter(registry);
     this.groupFull = Metric.GROUP_FULL.counter(registry);
-    this.repeatedFailed = Metric.RESULTS_NOT_GIVEN_BACK.counter(registry);
+    this.duplicateCallbackFailed = Metric.DUPLICATE_CALLBACK_FAILURES.counter(registry);
     this.attempts = Metric.ATTEMPTS.counter(registry);
     this.received = Metric.RECEIVED.counter(registry);
     this.receiveFailures = Metric.RECEIVE_FAILURES.counter(registry);
@@ -194,8 +194,8 @@ public final class WorkerMetrics implements ProcessListener, ReceiveListener {
   }
 
   @Override
-  public void repeatedFailed(Message message, Throwable cause) {
-    repeatedFailed.increment();
+  public void duplicateCallbackFailed(Message message, Throwable cause) {
+    duplicateCallbackFailed.increment();
   }
 
   @Override

@@ -28,7 +28,7 @@ public final class ActionLog {
    *     whole consumer group
    */
   public record Row(long number, GroupKey group, OperatorActions.Entry entry) {
-    public boolean isAboutAll() {
+    public boolean appliesToConsumerGroup() {
       return group.name().isEmpty();
     }
   }

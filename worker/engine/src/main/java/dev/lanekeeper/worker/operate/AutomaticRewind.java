@@ -44,17 +44,17 @@ public final class AutomaticRewind implements Runnable {
 
   @Override
   public void run() {
-    if (!new ConsumerOperations(jdbi).status(consumerGroup).stillBusy().isEmpty()
+    if (!new ConsumerOperations(jdbi).status(consumerGroup).unpausedWorkers().isEmpty()
         || !jdbi.inTransaction(handle -> losses.claim(handle, topic))) {
       return;
     }
     try {
-      Rewind.Plan plan = rewind.toRestore();
+      Rewind.Plan plan = rewind.planToCheckpoints();
       NotPossibleException.unless(
           plan.deleted() == 0,
           "the broker has already deleted " + plan.deleted() + " of the messages");
       rewind.run(plan, OPERATOR, false, this::endOwnPause);
-      listener.rewound(plan.again());
+      listener.rewound(plan.redeliveries());
     } catch (IOException | NotPossibleException failure) {
       listener.rewindFailed(failure);
     }

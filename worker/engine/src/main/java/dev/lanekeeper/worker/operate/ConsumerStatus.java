@@ -53,7 +53,7 @@ public record ConsumerStatus(
   private static final String UNKNOWN = "The state is unknown";
 
   /** Returns the live workers that have not finished pausing. */
-  public List<WorkerRow> stillBusy() {
+  public List<WorkerRow> unpausedWorkers() {
     return workers.stream()
         .filter(WorkerRow::isAlive)
         .filter(worker -> worker.state() != WorkerState.PAUSED || worker.running() > 0)
@@ -61,7 +61,7 @@ public record ConsumerStatus(
   }
 
   /** Returns the workers whose last heartbeat is recent enough to describe the present. */
-  public List<WorkerRow> reporting() {
+  public List<WorkerRow> workersWithRecentHeartbeat() {
     Instant oldest = now.minus(MAX_HEARTBEAT_AGE);
     return workers.stream()
         .filter(worker -> worker.isAlive() && worker.heartbeatAt().isAfter(oldest))
@@ -89,7 +89,7 @@ public record ConsumerStatus(
   public List<Condition> conditions() {
     Map<Condition.Kind, Condition> byKind = new EnumMap<>(Condition.Kind.class);
     Stream.of(
-            reporting().stream().flatMap(ConsumerStatus::reportedBy),
+            workersWithRecentHeartbeat().stream().flatMap(ConsumerStatus::reportedBy),
             losses.stream().map(CommitLoss::condition),
             missingWorkers().stream(),
             parkedGroups().stream(),
@@ -103,7 +103,7 @@ public record ConsumerStatus(
 
   /** Returns the latest reported number of unacknowledged messages in the broker. */
   public OptionalLong backlog() {
-    return reporting().stream()
+    return workersWithRecentHeartbeat().stream()
         .flatMap(worker -> worker.health().stream())
         .flatMapToLong(health -> health.backlog().stream())
         .findFirst();
@@ -125,7 +125,7 @@ public record ConsumerStatus(
   }
 
   private Optional<Condition> missingWorkers() {
-    if (pause.isPresent() || !reporting().isEmpty()) {
+    if (pause.isPresent() || !workersWithRecentHeartbeat().isEmpty()) {
       return Optional.empty();
     }
     return Optional.of(

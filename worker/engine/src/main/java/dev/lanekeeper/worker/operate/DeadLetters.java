@@ -115,7 +115,10 @@ public final class DeadLetters {
                 .bind("position", position)
                 .map((row, context) -> HeldRow.readWithoutAttempt(row))
                 .findOne()
-                .map(row -> new DeadLetter(key, row, actions.discard(handle, key, position))));
+                .map(
+                    row ->
+                        new DeadLetter(
+                            key, row, actions.findDiscardAction(handle, key, position))));
   }
 
   /**

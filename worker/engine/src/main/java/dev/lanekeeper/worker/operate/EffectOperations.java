@@ -44,7 +44,7 @@ public final class EffectOperations {
           boolean decided =
               switch (reconciliation.finding()) {
                 case HAPPENED ->
-                    effects.happened(handle, effect.key(), epoch, reconciliation.result());
+                    effects.resolveAsDone(handle, effect.key(), epoch, reconciliation.result());
                 case DID_NOT_HAPPEN -> effects.didNotHappen(handle, effect.key(), epoch);
                 case UNKNOWN -> throw new IllegalArgumentException("nothing to record");
               };

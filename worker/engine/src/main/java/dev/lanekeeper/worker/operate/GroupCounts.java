@@ -56,7 +56,7 @@ public record GroupCounts(
   }
 
   /** Returns counts that are all zero. */
-  public static GroupCounts nothing() {
+  public static GroupCounts empty() {
     return new GroupCounts(Map.of(), 0, 0, Duration.ZERO, 0, 0);
   }
 

@@ -172,7 +172,7 @@ public final class GroupOperations {
     }
     if (ofThisGroup && message.isLast()) {
       heldMessages
-          .refuse(handle, key, OptionalLong.empty())
+          .deadLetterRemaining(handle, key, OptionalLong.empty())
           .forEach(position -> inbox.settleDead(handle, key, position, Fate.REJECTED));
       groups.change(handle, key, GroupState.ENDED, 0, Optional.empty(), operator.author());
       return skipped + "; it was the last of its sequence, so the group has ended";

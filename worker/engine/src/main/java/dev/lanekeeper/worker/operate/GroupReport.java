@@ -123,7 +123,7 @@ public final class GroupReport {
       return Gaps.between(
           group.lastSequence(),
           held.stream()
-              .filter(HeldSummary::isWaiting)
+              .filter(HeldSummary::isHeld)
               .flatMap(message -> message.sequence().stream())
               .sorted()
               .toList());
@@ -131,7 +131,7 @@ public final class GroupReport {
 
     /** Returns the held message that blocks the group, or else the first held message. */
     Optional<HeldSummary> head() {
-      List<HeldSummary> waiting = held.stream().filter(HeldSummary::isWaiting).toList();
+      List<HeldSummary> waiting = held.stream().filter(HeldSummary::isHeld).toList();
       return waiting.stream()
           .filter(message -> group.reason().equals(Optional.of(message.reason())))
           .findFirst()
@@ -141,8 +141,7 @@ public final class GroupReport {
     /** Returns whether another held message has the head's dedup key or sequence. */
     boolean hasOtherContent() {
       return head().stream()
-          .anyMatch(
-              head -> held.stream().filter(HeldSummary::isWaiting).anyMatch(head::competesWith));
+          .anyMatch(head -> held.stream().filter(HeldSummary::isHeld).anyMatch(head::competesWith));
     }
   }
 
@@ -201,7 +200,7 @@ public final class GroupReport {
             .list();
     return new Detail(
         group,
-        HeldSummary.current(rows),
+        HeldSummary.withoutOutdatedErrors(rows),
         deferred,
         head,
         head.flatMap(message -> new OriginalPayloads().find(handle, group.key(), message)),

@@ -54,7 +54,7 @@ public record HeldSummary(
    * Returns the given rows, with the error removed from each message whose payload was replaced
    * after that error.
    */
-  static List<HeldSummary> current(List<HeldSummary> rows) {
+  static List<HeldSummary> withoutOutdatedErrors(List<HeldSummary> rows) {
     List<HeldSummary> history = rows.stream().filter(row -> row.status.equals(HISTORY)).toList();
     return rows.stream()
         .map(row -> row.differsFromLastAttempt(history) ? row.corrected() : row)
@@ -62,7 +62,7 @@ public record HeldSummary(
   }
 
   /** Returns whether the message is held, as opposed to dead or replaced. */
-  boolean isWaiting() {
+  boolean isHeld() {
     return status.equals(HeldStatus.HELD.label());
   }
 
@@ -87,7 +87,7 @@ public record HeldSummary(
    * since the correction.
    */
   private boolean isCorrectionOf(HeldSummary original) {
-    return isWaiting()
+    return isHeld()
         && messageId.equals(original.messageId)
         && dedupKey.equals(original.dedupKey)
         && attempts == original.attempts;

@@ -52,7 +52,7 @@ public final class KnownGroups {
   }
 
   /** Returns a warning if no worker of the consumer group has used this database. */
-  public Optional<String> warningAbout(String consumerGroup) {
+  public Optional<String> unknownConsumerGroupWarning(String consumerGroup) {
     List<String> used = jdbi.withHandle(new ConsumerGroups()::used);
     if (used.contains(consumerGroup)) {
       return Optional.empty();
@@ -67,7 +67,7 @@ public final class KnownGroups {
   }
 
   /** Returns a note that lists other consumer groups, if this one has no message groups. */
-  public Optional<String> remarkAbout(String consumerGroup) {
+  public Optional<String> noGroupsHint(String consumerGroup) {
     return jdbi.withHandle(
         handle -> {
           if (queryBoolean(handle, HAS_ROWS, consumerGroup)) {

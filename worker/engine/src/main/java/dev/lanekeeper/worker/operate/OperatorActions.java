@@ -83,7 +83,7 @@ public final class OperatorActions {
   }
 
   /** Returns the action that discarded a dead letter, if any. */
-  Optional<Entry> discard(Handle handle, GroupKey key, long position) {
+  Optional<Entry> findDiscardAction(Handle handle, GroupKey key, long position) {
     return Columns.bindGroup(handle.createQuery(DISCARD), key)
         .bind("position", position)
         .map((row, context) -> entry(row))

@@ -66,7 +66,7 @@ public final class Rewind {
    */
   public record Plan(List<Step> steps, Optional<String> retentionWarning) {
 
-    public long again() {
+    public long redeliveries() {
       return steps.stream().mapToLong(Step::redeliveries).sum();
     }
 
@@ -80,7 +80,7 @@ public final class Rewind {
    *
    * @throws IOException if a broker is missing, is unavailable or refuses the call
    */
-  public Plan toTime(Instant time) throws IOException {
+  public Plan planToTime(Instant time) throws IOException {
     List<Step> steps =
         positions(time).stream().map(position -> step(position, position.atTime())).toList();
     return new Plan(steps, retentionStart().filter(time::isBefore).map(Rewind::retentionWarning));
@@ -92,7 +92,7 @@ public final class Rewind {
    * @throws NotPossibleException if the database has no checkpoint
    * @throws IOException if a broker is missing, is unavailable or refuses the call
    */
-  public Plan toRestore() throws IOException {
+  public Plan planToCheckpoints() throws IOException {
     Map<String, Long> known = jdbi.inTransaction(checkpoints::recoveryPoint);
     NotPossibleException.unless(
         !known.isEmpty(),
@@ -183,7 +183,7 @@ public final class Rewind {
   void run(Plan plan, Operator operator, boolean force, Consumer<Handle> finish)
       throws IOException {
     NotPossibleException.unless(
-        new ConsumerOperations(jdbi).status(consumerGroup).stillBusy().isEmpty(),
+        new ConsumerOperations(jdbi).status(consumerGroup).unpausedWorkers().isEmpty(),
         "workers of consumer group "
             + consumerGroup
             + " are running; pause them first with 'worker.jar pause'");
@@ -207,7 +207,7 @@ public final class Rewind {
                   new GroupKey(consumerGroup, topic, ""),
                   Action.REWIND,
                   operator,
-                  (int) Math.min(plan.again(), Integer.MAX_VALUE));
+                  (int) Math.min(plan.redeliveries(), Integer.MAX_VALUE));
           finish.accept(handle);
         });
   }

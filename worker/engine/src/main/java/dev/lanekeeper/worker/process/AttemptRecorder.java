@@ -88,7 +88,7 @@ final class AttemptRecorder {
         state.begin(before);
         // Record a completed external call before choosing the reason for giving up, which would
         // otherwise report the call's outcome as unknown.
-        effects.keep(handle, state.effect());
+        effects.recordResult(handle, state.effect());
         Reason reason = effects.reason(handle, candidate.incoming(), Reason.ATTEMPTS);
         String error = state.lastError().orElseGet(() -> unfinishedAttemptError(known));
         return Optional.of(candidate.giveUp(handle, group, reason, before, error));
@@ -174,6 +174,6 @@ final class AttemptRecorder {
                     () -> MessageTransaction.run(jdbi, handle -> attempt.release(handle, self))));
     state
         .unrecordedEffect()
-        .ifPresent(effect -> pendingWrites.add(effect.key(), () -> effects.keep(effect)));
+        .ifPresent(effect -> pendingWrites.add(effect.key(), () -> effects.recordResult(effect)));
   }
 }

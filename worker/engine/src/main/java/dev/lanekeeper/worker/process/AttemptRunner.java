@@ -77,7 +77,7 @@ final class AttemptRunner {
             : spans.around(() -> attempt(message, state), message.incoming().raw(), state);
     if (outcome instanceof Outcome.TryAgain again && message.getsOneAttempt()) {
       // This message is not retried, so record its completed external effect now.
-      effects.keep(state.unrecordedEffect(), again.cause());
+      effects.recordResult(state.unrecordedEffect(), again.cause());
     }
     if (outcome instanceof Outcome.Settled settled) {
       faults.passed(message.settledStep());
@@ -105,7 +105,7 @@ final class AttemptRunner {
     } catch (BehindDeferredException behind) {
       return new Outcome.Behind();
     } catch (RuntimeException unavailable) {
-      return failures.undecided(message, state, unavailable);
+      return failures.retryAfterInternalFailure(message, state, unavailable);
     } finally {
       attempts.ended(state);
     }
@@ -134,7 +134,7 @@ final class AttemptRunner {
       return apply(message, state);
     } catch (BehindDeferredException behind) {
       attempts.release(state, behind);
-      effects.keep(state.unrecordedEffect(), behind);
+      effects.recordResult(state.unrecordedEffect(), behind);
       return new Outcome.Behind();
     } catch (LostLeaseException lost) {
       attempts.release(state, lost);
@@ -185,7 +185,8 @@ final class AttemptRunner {
 
   private boolean fastPath(MessageTransaction transaction, Candidate message, ProcessingState state)
       throws Exception {
-    if (!fastPath.enter(transaction.handle(), inboxBody.of(message.incoming()), state.current())) {
+    if (!fastPath.tryRecord(
+        transaction.handle(), inboxBody.of(message.incoming()), state.current())) {
       transaction.setRollbackOnly();
       return false;
     }
@@ -211,7 +212,7 @@ final class AttemptRunner {
     Optional<Outcome> settled = message.settleUnlessNext(handle, group);
     if (settled.isPresent()) {
       // An external effect that has happened must be recorded even if its message is not applied.
-      effects.keep(handle, state.effect());
+      effects.recordResult(handle, state.effect());
     }
     return settled;
   }
@@ -222,7 +223,7 @@ final class AttemptRunner {
       return groups.inTransaction(
           message,
           (handle, group) -> {
-            effects.keep(handle, state.effect());
+            effects.recordResult(handle, state.effect());
             return message
                 .settleUnlessNext(handle, group)
                 .orElseGet(
@@ -238,7 +239,7 @@ final class AttemptRunner {
       return new Outcome.Behind();
     } catch (RuntimeException unavailable) {
       unavailable.addSuppressed(failure);
-      return failures.undecided(message, state, unavailable);
+      return failures.retryAfterInternalFailure(message, state, unavailable);
     }
   }
 }

@@ -50,7 +50,7 @@ final class AttemptSpans {
       MessageSpans.recordFailure(span, again.cause());
     } else if (outcome instanceof Outcome.Parked parked) {
       span.setStatus(StatusCode.ERROR, parked.reason().label());
-    } else if (outcome instanceof Outcome.GivenUp givenUp) {
+    } else if (outcome instanceof Outcome.DeadLettered givenUp) {
       span.setStatus(StatusCode.ERROR, givenUp.reason().label());
     }
   }

@@ -35,10 +35,10 @@ final class DeadLetterPolicy implements FailurePolicy {
       Reason reason,
       int attempts,
       String error) {
-    heldMessages.keep(handle, message, HeldStatus.DEAD, reason, attempts, Optional.of(error));
+    heldMessages.store(handle, message, HeldStatus.DEAD, reason, attempts, Optional.of(error));
     GroupEvent event = reason == Reason.CONFLICT ? GroupEvent.CONFLICT : GroupEvent.DEAD_LETTERED;
     history.record(handle, message, event, reason.label(), attempts, error);
-    Outcome.GivenUp outcome = settle(handle, message, group, reason, attempts);
+    Outcome.DeadLettered outcome = settle(handle, message, group, reason, attempts);
     handle.afterCommit(
         () ->
             listeners.notifyListeners(
@@ -47,14 +47,14 @@ final class DeadLetterPolicy implements FailurePolicy {
     return outcome;
   }
 
-  private Outcome.GivenUp settle(
+  private Outcome.DeadLettered settle(
       Handle handle, IncomingMessage message, MessageGroup group, Reason reason, int attempts) {
     return switch (reason) {
       case CONFLICT -> {
         boolean isRecorded = inbox.find(handle, message).isPresent();
         if (isRecorded) {
           removeFromHeldCount(handle, message, group); // Keep the inbox row of the earlier message.
-          yield new Outcome.GivenUp(Fate.CONFLICT, reason, group.heldCount() > 0);
+          yield new Outcome.DeadLettered(Fate.CONFLICT, reason, group.heldCount() > 0);
         }
         yield settleAndAdvance(handle, message, group, Fate.CONFLICT, reason, attempts);
       }
@@ -62,17 +62,19 @@ final class DeadLetterPolicy implements FailurePolicy {
       // dedup key in the inbox.
       case MISROUTED -> {
         removeFromHeldCount(handle, message, group);
-        yield new Outcome.GivenUp(Fate.REJECTED, reason, group.heldCount() > 0);
+        yield new Outcome.DeadLettered(Fate.REJECTED, reason, group.heldCount() > 0);
       }
       case STALE -> {
         inbox.settle(handle, message, Fate.STALE, attempts);
-        yield new Outcome.GivenUp(
-            Fate.STALE, reason, message.isHeld() && groups.release(handle, message, group));
+        yield new Outcome.DeadLettered(
+            Fate.STALE,
+            reason,
+            message.isHeld() && groups.updateAfterSettlement(handle, message, group));
       }
       case ENDED, GAP -> {
         inbox.settle(handle, message, Fate.REJECTED, attempts);
         removeFromHeldCount(handle, message, group);
-        yield new Outcome.GivenUp(Fate.REJECTED, reason, false);
+        yield new Outcome.DeadLettered(Fate.REJECTED, reason, false);
       }
       case ATTEMPTS, PARTLY_APPLIED, REORDERED, UNKNOWN_EFFECT ->
           settleAndAdvance(handle, message, group, Fate.DEAD_LETTERED, reason, attempts);
@@ -85,7 +87,7 @@ final class DeadLetterPolicy implements FailurePolicy {
   public Outcome.Settled conflict(
       Handle handle, IncomingMessage message, MessageGroup group, String difference) {
     Optional<String> error = Optional.of(difference);
-    heldMessages.keep(handle, message, HeldStatus.DEAD, Reason.CONFLICT, 0, error);
+    heldMessages.store(handle, message, HeldStatus.DEAD, Reason.CONFLICT, 0, error);
     history.record(handle, message, GroupEvent.CONFLICT, Reason.CONFLICT.label(), 0, difference);
     handle.afterCommit(
         () ->
@@ -93,10 +95,10 @@ final class DeadLetterPolicy implements FailurePolicy {
                 listener ->
                     listener.givenUp(
                         message.raw(), Fate.CONFLICT, Reason.CONFLICT, 0, difference)));
-    return new Outcome.GivenUp(Fate.CONFLICT, Reason.CONFLICT, false);
+    return new Outcome.DeadLettered(Fate.CONFLICT, Reason.CONFLICT, false);
   }
 
-  private Outcome.GivenUp settleAndAdvance(
+  private Outcome.DeadLettered settleAndAdvance(
       Handle handle,
       IncomingMessage message,
       MessageGroup group,
@@ -104,12 +106,12 @@ final class DeadLetterPolicy implements FailurePolicy {
       Reason reason,
       int attempts) {
     inbox.settle(handle, message, fate, attempts);
-    new Attempts(message.message()).forget(handle);
-    return new Outcome.GivenUp(fate, reason, groups.advancePast(handle, message, group));
+    new Attempts(message.message()).delete(handle);
+    return new Outcome.DeadLettered(fate, reason, groups.advancePast(handle, message, group));
   }
 
   private void removeFromHeldCount(Handle handle, IncomingMessage message, MessageGroup group) {
-    int held = group.heldCount() - message.heldBefore();
+    int held = group.heldCount() - message.heldCountContribution();
     groups.change(handle, message.key(), group, group.state(), held, Optional.empty());
   }
 }

@@ -67,7 +67,7 @@ public final class DeadLetterReplay {
       }
       return outcome instanceof Outcome.Applied;
     } catch (Exception failure) {
-      effects.keep(state.unrecordedEffect(), failure);
+      effects.recordResult(state.unrecordedEffect(), failure);
       throw failure;
     }
   }

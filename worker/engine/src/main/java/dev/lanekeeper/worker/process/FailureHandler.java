@@ -72,7 +72,7 @@ final class FailureHandler {
       case ENVIRONMENT -> {
         int consecutiveFailures = state.environmentFailed();
         if (consecutiveFailures == 1 && failure instanceof UnusableTablesException) {
-          listeners.notifyListeners(listener -> listener.undecided(failure));
+          listeners.notifyListeners(listener -> listener.internalStatementFailed(failure));
         }
         yield new Decision(
             Action.WAIT, delay(failure, consecutiveFailures), Reason.ATTEMPTS, failure);
@@ -93,7 +93,8 @@ final class FailureHandler {
 
   private FailureClassifier.Kind kind(ProcessingState state, Throwable failure) {
     FailureClassifier.Kind kind = classifier.classify(failure);
-    if (kind == FailureClassifier.Kind.ENVIRONMENT && classifier.isCutOff(failure)) {
+    if (kind == FailureClassifier.Kind.ENVIRONMENT
+        && classifier.isTimeoutOrLostConnection(failure)) {
       return state.timeoutStreak().recordTimeout(settled.sum())
           ? FailureClassifier.Kind.FAILED
           : kind;
@@ -146,15 +147,15 @@ final class FailureHandler {
   }
 
   /** Returns the outcome that schedules a retry of a message whose result could not be recorded. */
-  Outcome undecided(Candidate message, ProcessingState state, Throwable failure) {
-    return undecided(state, explainConnectionLoss(message, state, failure));
+  Outcome retryAfterInternalFailure(Candidate message, ProcessingState state, Throwable failure) {
+    return retryAfterInternalFailure(state, explainConnectionLoss(message, state, failure));
   }
 
   /**
    * Returns the outcome that schedules a retry after one of the worker's own statements failed. The
    * failure does not count as an attempt.
    */
-  Outcome undecided(ProcessingState state, Throwable failure) {
+  Outcome retryAfterInternalFailure(ProcessingState state, Throwable failure) {
     resetTimeoutStreak(state, failure);
     listeners.notifyListeners(
         listener ->
@@ -163,7 +164,7 @@ final class FailureHandler {
     int consecutiveFailures = state.environmentFailed();
     if (consecutiveFailures == 1
         && classifier.classify(failure) != FailureClassifier.Kind.ENVIRONMENT) {
-      listeners.notifyListeners(listener -> listener.undecided(failure));
+      listeners.notifyListeners(listener -> listener.internalStatementFailed(failure));
     }
     return new Outcome.TryAgain(delay(failure, consecutiveFailures), failure);
   }

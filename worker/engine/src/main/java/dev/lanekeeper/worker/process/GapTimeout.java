@@ -86,7 +86,7 @@ public final class GapTimeout {
       return messageGroups.waitingLongerThan(handle, rules.consumerGroup(), Duration.ZERO);
     }
     return periods
-        .timeToReceiveFor(handle, rules.consumerGroup(), rules.gapTimeout())
+        .elapsedTimeCovering(handle, rules.consumerGroup(), rules.gapTimeout())
         .map(time -> messageGroups.waitingLongerThan(handle, rules.consumerGroup(), time))
         .orElse(List.of());
   }

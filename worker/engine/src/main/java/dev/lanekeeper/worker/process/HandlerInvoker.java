@@ -100,7 +100,9 @@ final class HandlerInvoker {
                 new Attempt(candidate.incoming(), state, state.current()),
                 Optional.of(callTime),
                 failure -> {},
-                () -> effects.make(message, claim, again -> ifStillNext(candidate, state, again))));
+                () ->
+                    effects.perform(
+                        message, claim, again -> ifStillNext(candidate, state, again))));
       } finally {
         slot.acquireConnection();
       }
@@ -119,7 +121,7 @@ final class HandlerInvoker {
             throw ClaimedEffectException.changed();
           }
           state.requireLease();
-          return claim.in(handle);
+          return claim.execute(handle);
         });
   }
 
@@ -188,7 +190,7 @@ final class HandlerInvoker {
     // Delete the row that counts the attempts. A message that had to wait for the claim on its
     // effect also has such a row.
     if (state.recorded().isPresent() || effect.isPresent()) {
-      new Attempts(message).forget(handle);
+      new Attempts(message).delete(handle);
     }
   }
 
@@ -235,7 +237,7 @@ final class HandlerInvoker {
             return true;
           });
     } catch (Exception failure) {
-      listeners.notifyListeners(listener -> listener.repeatedFailed(message, failure));
+      listeners.notifyListeners(listener -> listener.duplicateCallbackFailed(message, failure));
     }
   }
 }

@@ -100,7 +100,7 @@ public final class HeldMessageProcessor {
     try {
       next = next(key, Purpose.DRAIN);
     } catch (RuntimeException unavailable) {
-      return failures.undecided(state, unavailable);
+      return failures.retryAfterInternalFailure(state, unavailable);
     }
     return next.filter(message -> state.isOf(message.incoming))
         .map(message -> runner.run(message, state))
@@ -211,7 +211,9 @@ public final class HeldMessageProcessor {
     @Override
     public Optional<Outcome> settleUnlessNext(Handle handle, MessageGroup group) {
       boolean isStillNext =
-          next(handle, key, group, purpose).filter(now -> now.isStill(row, self)).isPresent();
+          next(handle, key, group, purpose)
+              .filter(now -> now.isUnchangedSince(row, self))
+              .isPresent();
       boolean mayBeLate = purpose == Purpose.REDRIVE && row.message().reason() == Reason.REORDERED;
       return isStillNext
           ? transaction
@@ -245,7 +247,7 @@ public final class HeldMessageProcessor {
       if (purpose == Purpose.DRAIN) {
         return transaction.giveUp(handle, incoming, group, reason, attempts, error);
       }
-      heldMessages.keep(handle, incoming, HeldStatus.HELD, reason, attempts, Optional.of(error));
+      heldMessages.store(handle, incoming, HeldStatus.HELD, reason, attempts, Optional.of(error));
       history.record(handle, incoming, GroupEvent.PARKED, reason.label(), attempts, error);
       groups.change(
           handle,

@@ -167,13 +167,14 @@ final class InboxTransaction {
               + " counters share a group, use --sequence-rule none");
     }
     recordSkipped(handle, message, fate);
-    return new Outcome.Skipped(fate, message.isHeld() && groups.release(handle, message, group));
+    return new Outcome.Skipped(
+        fate, message.isHeld() && groups.updateAfterSettlement(handle, message, group));
   }
 
   private void recordSkipped(Handle handle, IncomingMessage message, Fate fate) {
     SettledOffsets.record(handle, message.message().consumerGroup(), message.raw());
     inbox.settle(handle, message, fate, 0);
-    new Attempts(message.message()).forget(handle);
+    new Attempts(message.message()).delete(handle);
     message
         .heldPosition()
         .ifPresent(position -> heldMessages.remove(handle, message.key(), position));
@@ -249,7 +250,7 @@ final class InboxTransaction {
       heldKeys.stopWaitingForGaps(handle, key);
     }
     int started = new Attempts(message.message()).read(handle).started();
-    heldMessages.keep(handle, message, HeldStatus.HELD, reason, started, Optional.empty());
+    heldMessages.store(handle, message, HeldStatus.HELD, reason, started, Optional.empty());
     history.record(handle, message, GroupEvent.HELD, reason.label(), started, "");
     GroupState state = group.state() == GroupState.OPEN ? GroupState.WAITING : group.state();
     groups.change(handle, key, group, state, group.heldCount() + 1, Optional.empty());

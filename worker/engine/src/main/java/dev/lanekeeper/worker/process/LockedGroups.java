@@ -99,12 +99,12 @@ final class LockedGroups {
     if (message.endsGroup()) {
       // This message ends the group, so the remaining held messages become dead letters.
       heldMessages
-          .refuse(handle, key, message.heldPosition())
+          .deadLetterRemaining(handle, key, message.heldPosition())
           .forEach(position -> inbox.settleDead(handle, key, position, Fate.REJECTED));
       change(handle, key, group, GroupState.ENDED, 0, Optional.empty());
       return false;
     }
-    return release(handle, message, group);
+    return updateAfterSettlement(handle, message, group);
   }
 
   /**
@@ -112,8 +112,8 @@ final class LockedGroups {
    *
    * @return whether held messages are left
    */
-  boolean release(Handle handle, IncomingMessage message, MessageGroup group) {
-    int left = group.heldCount() - message.heldBefore();
+  boolean updateAfterSettlement(Handle handle, IncomingMessage message, MessageGroup group) {
+    int left = group.heldCount() - message.heldCountContribution();
     GroupState held = group.state() == GroupState.PARKED ? GroupState.PARKED : GroupState.WAITING;
     change(
         handle, message.key(), group, left == 0 ? GroupState.OPEN : held, left, Optional.empty());
@@ -135,7 +135,7 @@ final class LockedGroups {
               listeners.notifyListeners(
                   listener -> listener.groupChanged(key, group.state(), state, reason)));
     } else if (heldCount != group.heldCount()) {
-      groups.countHeld(handle, key, heldCount - group.heldCount());
+      groups.adjustHeldCount(handle, key, heldCount - group.heldCount());
     }
   }
 }

@@ -69,7 +69,7 @@ public sealed interface Outcome {
   record Parked(Fate fate, Reason reason) implements Settled {}
 
   /** The message is a dead letter. */
-  record GivenUp(Fate fate, Reason reason, boolean moreMayFollow) implements Settled {}
+  record DeadLettered(Fate fate, Reason reason, boolean moreMayFollow) implements Settled {}
 
   /** The message is not settled, and must be retried after the delay. */
   record TryAgain(Duration delay, Throwable cause) implements Outcome {

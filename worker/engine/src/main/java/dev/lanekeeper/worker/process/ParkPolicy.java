@@ -55,16 +55,16 @@ final class ParkPolicy implements FailurePolicy {
     if (group.state() == GroupState.ENDED) {
       return deadLetter.settle(handle, message, group, reason, attempts, error);
     }
-    heldMessages.keep(handle, message, HeldStatus.HELD, reason, attempts, Optional.of(error));
+    heldMessages.store(handle, message, HeldStatus.HELD, reason, attempts, Optional.of(error));
     history.record(handle, message, event(reason), reason.label(), attempts, error);
-    new Attempts(message.message()).forget(handle);
+    new Attempts(message.message()).delete(handle);
     boolean isActive = group.state() == GroupState.OPEN || group.state() == GroupState.WAITING;
     groups.change(
         handle,
         message.key(),
         group,
         isActive ? GroupState.PARKED : group.state(),
-        group.heldCount() + 1 - message.heldBefore(),
+        group.heldCount() + 1 - message.heldCountContribution(),
         Optional.of(reason.label()));
     handle.afterCommit(
         () -> {

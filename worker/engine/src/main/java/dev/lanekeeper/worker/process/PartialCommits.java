@@ -101,7 +101,7 @@ final class PartialCommits {
     IncomingMessage message = attempt.message();
     if (message.isHeld()) {
       heldMessages.restore(handle, message);
-      groups.countHeld(handle, message.key(), 1);
+      groups.adjustHeldCount(handle, message.key(), 1);
     }
     MessageGroup group = groups.lock(handle, message.key());
     if (group.state() != GroupState.PAUSED) {

@@ -36,7 +36,7 @@ public interface ProcessListener extends EffectListener {
    * Called when one of the worker's own statements failed with a permanent error. The message is
    * retried, but an operator must fix the cause. Called once for each message.
    */
-  default void undecided(Throwable cause) {}
+  default void internalStatementFailed(Throwable cause) {}
 
   /** Called when a message's transaction lost its connection although the database is available. */
   default void connectionLost(RawMessage raw, Throwable cause) {}
@@ -66,7 +66,7 @@ public interface ProcessListener extends EffectListener {
    * Called when the handler's {@code repeated} callback throws. That callback receives the stored
    * result when a duplicate arrives.
    */
-  default void repeatedFailed(Message message, Throwable cause) {}
+  default void duplicateCallbackFailed(Message message, Throwable cause) {}
 
   /**
    * Called after several messages shared a transaction.

@@ -180,7 +180,7 @@ public final class SharedTransaction {
       throws Exception {
     attempts.forEach(attempt -> attempt.state().begin(1));
     List<IncomingMessage> refused =
-        fastPath.enterAll(
+        fastPath.tryRecordAll(
             transaction.handle(), attempts.stream().map(Attempt::message).toList(), 1);
     if (refused.isEmpty()) {
       handler.handle(transaction, attempts);

@@ -32,7 +32,7 @@ final class MessageViews {
             view.getMessageId().toString(),
             view.getDeliveryAttempt(),
             Instant.ofEpochMilli(view.getBornTimestamp()))
-        .at(queueOffset(view));
+        .withQueueOffset(queueOffset(view));
   }
 
   /**

@@ -51,7 +51,7 @@ final class BacklogParts {
                 states.forEach(
                     state ->
                         guard.acknowledgedBelow(
-                            new QueueOffset(state.name(), state.acknowledged()),
+                            new QueueOffset(state.name(), state.consumerOffset()),
                             state.oldest().orElse(now)));
               }
             });

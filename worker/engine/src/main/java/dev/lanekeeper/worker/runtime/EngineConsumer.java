@@ -98,7 +98,7 @@ public final class EngineConsumer implements LaneConsumer {
     }
     schema.requireCurrent();
     new PreflightCheck(settings.preflight(), definition.spelling())
-        .pass(() -> Doctor.examineForStart(broker, database, checkContext));
+        .run(() -> Doctor.examineForStart(broker, database, checkContext));
     checkContext
         .nameServers()
         .ifPresent(nameServers -> storeStartOffsets(nameServers, database, checkContext));

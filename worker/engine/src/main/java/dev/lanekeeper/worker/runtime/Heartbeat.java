@@ -35,7 +35,7 @@ final class Heartbeat implements Runnable {
   private final Duration cautiousStart;
   private final WorkerRows rows = new WorkerRows();
   private final WorkerCrashes crashes = new WorkerCrashes();
-  private boolean hasUnknownPast;
+  private boolean hadUnregisteredWorkers;
   private volatile boolean mayHaveCrashed;
   private final String id = UUID.randomUUID().toString();
   private boolean hasRow;
@@ -124,7 +124,7 @@ final class Heartbeat implements Runnable {
     }
     jdbi.useTransaction(
         handle -> {
-          hasUnknownPast |= crashes.hasUnknownPast(handle, group);
+          hadUnregisteredWorkers |= crashes.hadUnregisteredWorkers(handle, group);
           rows.insert(handle, id, worker, state);
           rows.reportHealth(handle, group, id, current);
         });
@@ -137,7 +137,7 @@ final class Heartbeat implements Runnable {
           jdbi.inTransaction(
               handle ->
                   crashes.isCrashSuspected(
-                      handle, worker.consumerGroup(), id, cautiousStart, hasUnknownPast));
+                      handle, worker.consumerGroup(), id, cautiousStart, hadUnregisteredWorkers));
     }
   }
 

@@ -7,7 +7,7 @@ import dev.lanekeeper.worker.lane.LaneScheduler;
 import dev.lanekeeper.worker.observe.GroupMetrics;
 import dev.lanekeeper.worker.observe.HeadOfLine;
 import dev.lanekeeper.worker.operate.GroupCounts;
-import dev.lanekeeper.worker.operate.SlowestHeld;
+import dev.lanekeeper.worker.operate.LongestBlockedGroup;
 import dev.lanekeeper.worker.process.HandlerWatchdog;
 import dev.lanekeeper.worker.process.Processing;
 import dev.lanekeeper.worker.receive.CircuitBreaker;
@@ -49,8 +49,8 @@ final class PeriodicTasks {
   private final ScheduledExecutorService pauseTimer;
   private final ScheduledExecutorService recoveryTimer;
   private final ScheduledExecutorService backlogTimer;
-  private volatile List<SlowestHeld> slowestHeld = List.of();
-  private volatile GroupCounts counts = GroupCounts.nothing();
+  private volatile List<LongestBlockedGroup> slowestHeld = List.of();
+  private volatile GroupCounts counts = GroupCounts.empty();
 
   /**
    * @param isOutage whether nothing can be received or processed at present
@@ -72,7 +72,7 @@ final class PeriodicTasks {
       CircuitBreaker circuitBreaker,
       Consumer<Throwable> onFatal) {
     this.laneTimer = threads.scheduler("lanes", 2);
-    this.maintenance = threads.scheduler("upkeep", 1);
+    this.maintenance = threads.scheduler("maintenance", 1);
     this.pauseTimer = threads.scheduler("pause", 1);
     this.recoveryTimer = threads.scheduler("recovery", 1);
     this.backlogTimer = threads.scheduler("backlog", 1);
@@ -116,7 +116,12 @@ final class PeriodicTasks {
     every(maintenance, unlessPaused(tasks), MAINTENANCE_INTERVAL, MAINTENANCE_INTERVAL);
     every(recoveryTimer, recovery, POLL_INTERVAL, POLL_INTERVAL);
     purge.ifPresent(
-        task -> every(maintenance, unlessPaused(task), PurgeTask.PAUSE, PurgeTask.PAUSE));
+        task ->
+            every(
+                maintenance,
+                unlessPaused(task),
+                PurgeTask.BATCH_INTERVAL,
+                PurgeTask.BATCH_INTERVAL));
     every(backlogTimer, brokers::readRoute, Duration.ZERO, BrokerWatch.ROUTE_INTERVAL);
     backlog.ifPresent(
         watch -> every(backlogTimer, watch, Duration.ZERO, BacklogWatch.POLL_INTERVAL));
@@ -145,7 +150,7 @@ final class PeriodicTasks {
   }
 
   /** Returns the groups whose held messages have waited longest, as last read from the database. */
-  List<SlowestHeld> slowestHeld() {
+  List<LongestBlockedGroup> slowestHeld() {
     return slowestHeld;
   }
 
@@ -158,7 +163,7 @@ final class PeriodicTasks {
   }
 
   /** Stops redrives and other operator requests after their current message. */
-  void stopRedrives() {
+  void stopRequests() {
     requests.stop();
   }
 
@@ -199,6 +204,7 @@ final class PeriodicTasks {
   private void countGroups() {
     counts = GroupCounts.read(database.reading(), consumerGroup);
     groupMetrics.update(counts);
-    slowestHeld = SlowestHeld.read(database.reading(), consumerGroup, HeadOfLine.MAX_GROUPS);
+    slowestHeld =
+        LongestBlockedGroup.read(database.reading(), consumerGroup, HeadOfLine.MAX_GROUPS);
   }
 }

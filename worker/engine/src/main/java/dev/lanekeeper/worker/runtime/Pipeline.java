@@ -49,7 +49,7 @@ public record Pipeline(
             .map(provider -> ProvidedTransaction.jdbi(database, provider))
             .orElse(jdbi);
     ConsumerRules keyRules =
-        WorkerRules.adopt(
+        WorkerRules.resolveAndRecord(
             jdbi,
             consumerGroup,
             settings.keyRules().with(Rule.TAGS, String.join(",", settings.tags())),

@@ -32,13 +32,13 @@ final class PreflightCheck {
    *
    * @throws ProgramException if the checks are enforced and one fails
    */
-  void pass(Supplier<Diagnosis> checks) {
+  void run(Supplier<Diagnosis> checks) {
     switch (mode) {
       case OFF -> {}
       case WARN -> warn(checks.get());
       case ENFORCE -> {
         Diagnosis diagnosis = checks.get();
-        List<Finding> obstacles = diagnosis.obstacles();
+        List<Finding> obstacles = diagnosis.blockingFindings();
         if (!obstacles.isEmpty()) {
           throw refusal(diagnosis, obstacles.size() - 1);
         }
@@ -57,6 +57,6 @@ final class PreflightCheck {
     String more =
         others == 0 ? "" : " (" + CountText.of(others, "more finding") + ": see worker.jar doctor)";
     return new ProgramException(
-        diagnosis.exitCode(), diagnosis.obstacle().orElseThrow().line() + more);
+        diagnosis.exitCode(), diagnosis.worstBlockingFinding().orElseThrow().line() + more);
   }
 }

@@ -22,7 +22,7 @@ final class PurgeTask implements Runnable {
   /**
    * The pause between two batches, so that the database has capacity left for processing messages.
    */
-  static final Duration PAUSE = Duration.ofMillis(100);
+  static final Duration BATCH_INTERVAL = Duration.ofMillis(100);
 
   private static final Duration IDLE_INTERVAL = Duration.ofMinutes(1);
 

@@ -22,10 +22,10 @@ import dev.lanekeeper.worker.observe.HealthReport;
 import dev.lanekeeper.worker.observe.LaneMonitor;
 import dev.lanekeeper.worker.observe.OutageLog;
 import dev.lanekeeper.worker.observe.PauseLog;
-import dev.lanekeeper.worker.observe.ProcessingOutage;
+import dev.lanekeeper.worker.observe.ProcessingOutageDetector;
 import dev.lanekeeper.worker.observe.PurgeMetrics;
 import dev.lanekeeper.worker.observe.ReceiveLog;
-import dev.lanekeeper.worker.observe.ReceiveOutage;
+import dev.lanekeeper.worker.observe.ReceiveOutageDetector;
 import dev.lanekeeper.worker.observe.WorkerMetrics;
 import dev.lanekeeper.worker.operate.WorkerSettings;
 import dev.lanekeeper.worker.order.OffsetExemption;
@@ -82,8 +82,8 @@ final class WorkerParts {
   final IdleTimer idleTimer;
   final PauseWatch pause;
   final Heartbeat heartbeat;
-  final CircuitBreaker settling;
-  final CircuitBreaker receiving;
+  final CircuitBreaker processingBreaker;
+  final CircuitBreaker receiveBreaker;
   final Recovery recovery;
   final Optional<BacklogWatch> backlog;
   final String description;
@@ -109,10 +109,10 @@ final class WorkerParts {
     this.timer = threads.scheduler("timer", 1);
     this.metrics = new WorkerMetrics(registry, Clock.systemUTC(), System::nanoTime);
     OutageLog outageLog = new OutageLog();
-    this.settling =
+    this.processingBreaker =
         new CircuitBreaker(
             CircuitBreaker.Side.SETTLING, outageThreshold, System::nanoTime, outageLog);
-    this.receiving =
+    this.receiveBreaker =
         new CircuitBreaker(
             CircuitBreaker.Side.RECEIVING, outageThreshold, System::nanoTime, outageLog);
 
@@ -125,10 +125,14 @@ final class WorkerParts {
             new PauseLog());
     this.health =
         new Health(
-            pause::isPaused, () -> isOutage(settling), () -> isOutage(receiving), System::nanoTime);
+            pause::isPaused,
+            () -> isOutage(processingBreaker),
+            () -> isOutage(receiveBreaker),
+            System::nanoTime);
     metrics.registerPauseGauge(registry, pause::isPaused);
-    metrics.registerOutageGauge(registry, settling.side(), () -> isOutage(settling));
-    metrics.registerOutageGauge(registry, receiving.side(), () -> isOutage(receiving));
+    metrics.registerOutageGauge(
+        registry, processingBreaker.side(), () -> isOutage(processingBreaker));
+    metrics.registerOutageGauge(registry, receiveBreaker.side(), () -> isOutage(receiveBreaker));
     this.purge =
         settings
             .retention()
@@ -138,7 +142,7 @@ final class WorkerParts {
                         new Purge(database.jdbi(), group, UUID.randomUUID().toString(), checked),
                         new PurgeMetrics(registry),
                         System::nanoTime,
-                        settling,
+                        processingBreaker,
                         onFatal));
     LaneMonitor laneMonitor = new LaneMonitor(registry, consumer.spelling());
     Pipeline pipeline =
@@ -149,7 +153,7 @@ final class WorkerParts {
             settings,
             database,
             Listeners.of(
-                new ProcessingOutage(settling),
+                new ProcessingOutageDetector(processingBreaker),
                 new EventLog(consumer.spelling()),
                 metrics,
                 laneMonitor),
@@ -199,7 +203,7 @@ final class WorkerParts {
             settings.redriveAfter(),
             pause::isPaused,
             groupMetrics,
-            settling,
+            processingBreaker,
             onFatal);
     BrokerProbe probe = new BrokerProbe(client, broker.requestTimeout());
     BrokerWatch brokers =
@@ -222,7 +226,7 @@ final class WorkerParts {
             groupMetrics,
             brokers,
             requests,
-            settling,
+            processingBreaker,
             onFatal);
     this.loss =
         new LossTask(
@@ -257,7 +261,7 @@ final class WorkerParts {
     this.idleTimer = new IdleTimer(invisibleTime, System::nanoTime);
     Listeners<ReceiveListener> receiveListeners =
         Listeners.of(
-            new ReceiveOutage(receiving),
+            new ReceiveOutageDetector(receiveBreaker),
             new ReceiveLog(System::nanoTime),
             idleTimer,
             metrics,
@@ -288,7 +292,7 @@ final class WorkerParts {
         };
     this.recovery =
         new Recovery(
-            settling,
+            processingBreaker,
             receiver,
             lanes,
             () -> pause.isPaused() || loss.guard().isBlocked(),
@@ -329,7 +333,7 @@ final class WorkerParts {
   }
 
   private boolean isOutage() {
-    return settling.isOpen() || receiving.isOpen();
+    return processingBreaker.isOpen() || receiveBreaker.isOpen();
   }
 
   /**

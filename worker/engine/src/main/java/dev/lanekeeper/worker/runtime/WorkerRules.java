@@ -18,7 +18,7 @@ public final class WorkerRules {
   /**
    * Returns the rules that the worker has to use. Call it before the worker writes any other row.
    */
-  public static ConsumerRules adopt(
+  public static ConsumerRules resolveAndRecord(
       Jdbi jdbi, String consumerGroup, ConsumerRules configured, UnaryOperator<String> spelling) {
     RecordedRules table = new RecordedRules();
     ConsumerRules recorded = jdbi.withHandle(handle -> table.read(handle, consumerGroup));

@@ -91,7 +91,7 @@ public final class WorkerRuntime {
     parts.health.receiving();
     parts.metrics.receivingStarted();
     parts.tasks.start(parts.handlerLimits, parts.recovery, parts.purge, parts.backlog);
-    parts.order.start(parts.settling, this::fail);
+    parts.order.start(parts.processingBreaker, this::fail);
     threads
         .scheduler("liveness", 1)
         .scheduleWithFixedDelay(
@@ -132,7 +132,7 @@ public final class WorkerRuntime {
       parts.health.stopping();
       parts.receiver.stopReceiving();
       parts.lanes.stop();
-      parts.tasks.stopRedrives();
+      parts.tasks.stopRequests();
     }
     return stopDeadline;
   }

@@ -13,7 +13,7 @@ import dev.lanekeeper.program.relay.RelaySettings;
 import dev.lanekeeper.program.send.SendPolicy;
 import dev.lanekeeper.program.settings.Durations;
 import dev.lanekeeper.program.settings.Problems;
-import dev.lanekeeper.program.settings.SessionValues;
+import dev.lanekeeper.program.settings.SessionSettingsParser;
 import dev.lanekeeper.worker.consumer.ConsumerRules;
 import dev.lanekeeper.worker.consumer.Rule;
 import dev.lanekeeper.worker.doctor.CheckContext;
@@ -357,7 +357,7 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
   }
 
   public SessionSettings session() {
-    return SessionValues.parse(
+    return SessionSettingsParser.parse(
         values.get(EngineSetting.SCHEMA),
         get(EngineSetting.SESSION_TIME_ZONE, String.class),
         duration(EngineSetting.LOCK_TIMEOUT),

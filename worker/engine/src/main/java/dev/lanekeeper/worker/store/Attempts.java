@@ -101,7 +101,7 @@ public record Attempts(Message message) implements AttemptCounter {
   /**
    * Deletes the attempt counter of a settled message, whose inbox row keeps the number of attempts.
    */
-  public void forget(Handle handle) {
+  public void delete(Handle handle) {
     bind(handle.createUpdate(DELETE)).execute();
   }
 

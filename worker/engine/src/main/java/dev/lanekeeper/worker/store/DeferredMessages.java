@@ -212,7 +212,7 @@ public final class DeferredMessages {
     RawMessage raw =
         HeldRow.raw(row)
             .fromQueue(queue)
-            .at(
+            .withQueueOffset(
                 Optional.ofNullable(row.getObject("queue_offset", Long.class))
                     .map(offset -> new QueueOffset(queue, offset)));
     return new Row(

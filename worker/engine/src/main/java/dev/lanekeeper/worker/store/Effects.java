@@ -84,7 +84,7 @@ public final class Effects {
    * @param owner the name of this process
    * @param claim the duration of the claim, which must exceed that of the call
    */
-  public ClaimResult begin(Handle handle, Message message, String owner, Duration claim) {
+  public ClaimResult tryClaim(Handle handle, Message message, String owner, Duration claim) {
     EffectKey key = EffectKey.of(message);
     bind(handle.createUpdate(CREATE), key)
         .bind("topic", message.topic())
@@ -127,7 +127,7 @@ public final class Effects {
    *
    * @return false when the claim was lost
    */
-  public boolean done(Handle handle, EffectKey key, long epoch, Optional<String> result) {
+  public boolean markDone(Handle handle, EffectKey key, long epoch, Optional<String> result) {
     return change(
         handle, key, EffectState.IN_PROGRESS, epoch, EffectState.DONE, epoch, result.orElse(null));
   }
@@ -138,7 +138,7 @@ public final class Effects {
    *
    * @return false if another process has resolved the effect
    */
-  public boolean happened(Handle handle, EffectKey key, long epoch, Optional<String> result) {
+  public boolean resolveAsDone(Handle handle, EffectKey key, long epoch, Optional<String> result) {
     return change(
         handle, key, EffectState.UNKNOWN, epoch, EffectState.DONE, epoch, result.orElse(null));
   }
@@ -159,7 +159,7 @@ public final class Effects {
    *
    * @return false when the claim was lost
    */
-  public boolean failed(Handle handle, EffectKey key, long epoch) {
+  public boolean markFailed(Handle handle, EffectKey key, long epoch) {
     return change(handle, key, EffectState.IN_PROGRESS, epoch, EffectState.FAILED, epoch, null);
   }
 

@@ -9,5 +9,5 @@ public enum EnvironmentFailure {
   /** A table was altered after the connection had prepared the statement. */
   TABLE_CHANGED,
   /** The statement or the transaction exceeded a timeout, or was cancelled. */
-  CUT_OFF
+  TIMEOUT
 }

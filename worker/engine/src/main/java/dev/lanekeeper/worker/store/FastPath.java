@@ -18,7 +18,7 @@ public interface FastPath {
    *     caller must roll back, and use the general procedure, which handles all cases, in a new
    *     transaction
    */
-  boolean enter(Handle handle, IncomingMessage incoming, int attempt);
+  boolean tryRecord(Handle handle, IncomingMessage incoming, int attempt);
 
   /**
    * Tries the fast path for several messages, in list order.
@@ -26,5 +26,5 @@ public interface FastPath {
    * @return an empty list if all messages are recorded. Otherwise some or all of the messages that
    *     could not be recorded, and the caller must roll back
    */
-  List<IncomingMessage> enterAll(Handle handle, List<IncomingMessage> messages, int attempt);
+  List<IncomingMessage> tryRecordAll(Handle handle, List<IncomingMessage> messages, int attempt);
 }

@@ -84,7 +84,7 @@ final class H2Dialect implements Dialect {
           "90131" -> // CONCURRENT_UPDATE_1
           Optional.of(EnvironmentFailure.CONTENTION);
       case "57014" -> // STATEMENT_WAS_CANCELED
-          Optional.of(EnvironmentFailure.CUT_OFF);
+          Optional.of(EnvironmentFailure.TIMEOUT);
       default -> Optional.empty();
     };
   }

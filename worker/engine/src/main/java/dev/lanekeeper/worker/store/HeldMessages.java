@@ -156,7 +156,7 @@ public final class HeldMessages {
    * Stores a message that is not applied: adds a row for one that comes from the broker, and
    * changes the row of one that is held already.
    */
-  public void keep(
+  public void store(
       Handle handle,
       IncomingMessage incoming,
       HeldStatus status,
@@ -198,7 +198,7 @@ public final class HeldMessages {
    *
    * @return the positions of the new dead letters
    */
-  public List<Long> refuse(Handle handle, GroupKey key, OptionalLong exceptPosition) {
+  public List<Long> deadLetterRemaining(Handle handle, GroupKey key, OptionalLong exceptPosition) {
     List<Long> positions =
         Columns.bindGroup(handle.createQuery(HELD_POSITIONS), key)
             .bind("position", exceptPosition.orElse(0))

@@ -30,7 +30,7 @@ public record HeldRow(
    * Returns whether this is the message that was read before: with the same content, and with no
    * attempt that another process has started since.
    */
-  public boolean isStill(HeldRow before, String self) {
+  public boolean isUnchangedSince(HeldRow before, String self) {
     return position == before.position
         && message.dedupKey().equals(before.message.dedupKey())
         && message.fingerprint().equals(before.message.fingerprint())
@@ -76,7 +76,7 @@ public record HeldRow(
         consecutive.isPresent() ? consecutive : Columns.optionalLong(row, "rising_sequence");
     // Earlier Lanekeeper versions did not store the message format, so infer it for their rows.
     MessageFormat inferred =
-        dedupKey.equals(raw.copyKey()) && sequence.isEmpty()
+        dedupKey.equals(raw.messageIdDedupKey()) && sequence.isEmpty()
             ? MessageFormat.UNDECODABLE
             : MessageFormat.PLAIN;
     return new StoredKeys(

@@ -125,7 +125,7 @@ public record IncomingMessage(
   }
 
   /** Returns 1 if the group's count of held messages includes this message, otherwise 0. */
-  public int heldBefore() {
+  public int heldCountContribution() {
     return heldPosition.isPresent() ? 1 : 0;
   }
 

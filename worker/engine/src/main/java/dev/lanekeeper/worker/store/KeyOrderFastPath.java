@@ -11,15 +11,15 @@ import org.jdbi.v3.core.Handle;
  */
 public record KeyOrderFastPath(FastPath delegate) implements FastPath {
   @Override
-  public boolean enter(Handle handle, IncomingMessage incoming, int attempt) {
-    return delegate.enter(handle, incoming, attempt)
+  public boolean tryRecord(Handle handle, IncomingMessage incoming, int attempt) {
+    return delegate.tryRecord(handle, incoming, attempt)
         && KeyOrderSearch.find(handle, incoming).isEmpty();
   }
 
   @Override
-  public List<IncomingMessage> enterAll(
+  public List<IncomingMessage> tryRecordAll(
       Handle handle, List<IncomingMessage> messages, int attempt) {
-    List<IncomingMessage> refused = delegate.enterAll(handle, messages, attempt);
+    List<IncomingMessage> refused = delegate.tryRecordAll(handle, messages, attempt);
     return refused.isEmpty()
         ? messages.stream()
             .filter(incoming -> KeyOrderSearch.find(handle, incoming).isPresent())

@@ -115,7 +115,7 @@ final class MariaDbDialect implements Dialect {
           1969, // ER_STATEMENT_TIMEOUT
           3024, // ER_QUERY_TIMEOUT
           4031 -> // ER_CLIENT_INTERACTION_TIMEOUT
-          Optional.of(EnvironmentFailure.CUT_OFF);
+          Optional.of(EnvironmentFailure.TIMEOUT);
       case 1412, // ER_TABLE_DEF_CHANGED
           1615 -> // ER_NEED_REPREPARE
           Optional.of(EnvironmentFailure.TABLE_CHANGED);

@@ -53,14 +53,14 @@ final class MariaDbFastPath implements FastPath {
   }
 
   @Override
-  public boolean enter(Handle handle, IncomingMessage incoming, int attempt) {
+  public boolean tryRecord(Handle handle, IncomingMessage incoming, int attempt) {
     if (incoming.keepsBody() && incoming.raw().body().length > MAX_LITERAL_BYTES) {
-      return plain.enter(handle, incoming, attempt);
+      return plain.tryRecord(handle, incoming, attempt);
     }
     Batch batch = handle.createBatch().add(advance).add(INSERT_INBOX);
     literals(incoming, attempt).forEach(batch::define);
     AtomicBoolean advanced = new AtomicBoolean();
-    return PlainFastPath.areNew(() -> advanced.set(batch.execute()[0] == 1))
+    return PlainFastPath.tryInsert(() -> advanced.set(batch.execute()[0] == 1))
         && (advanced.get() || opens(handle, incoming, attempt));
   }
 
@@ -68,14 +68,14 @@ final class MariaDbFastPath implements FastPath {
    * Creates the group if this message may start one. The message's inbox row is already written.
    */
   private boolean opens(Handle handle, IncomingMessage incoming, int attempt) {
-    return sequences.opens(incoming.message())
+    return sequences.canStartGroup(incoming.message())
         && PlainFastPath.createGroups(handle, List.of(incoming), attempt);
   }
 
   @Override
-  public List<IncomingMessage> enterAll(
+  public List<IncomingMessage> tryRecordAll(
       Handle handle, List<IncomingMessage> messages, int attempt) {
-    return plain.enterAll(handle, messages, attempt);
+    return plain.tryRecordAll(handle, messages, attempt);
   }
 
   private static Map<String, String> literals(IncomingMessage incoming, int attempt) {

@@ -177,7 +177,7 @@ public final class MessageGroups {
   }
 
   /** Adds a positive or negative number to the count of held messages. */
-  public void countHeld(Handle handle, GroupKey key, int delta) {
+  public void adjustHeldCount(Handle handle, GroupKey key, int delta) {
     Columns.bindGroup(handle.createUpdate(COUNT_HELD), key).bind("more", delta).execute();
   }
 

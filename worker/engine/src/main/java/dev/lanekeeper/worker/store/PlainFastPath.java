@@ -75,19 +75,19 @@ final class PlainFastPath implements FastPath {
   }
 
   @Override
-  public boolean enter(Handle handle, IncomingMessage incoming, int attempt) {
-    return enterAll(handle, List.of(incoming), attempt).isEmpty();
+  public boolean tryRecord(Handle handle, IncomingMessage incoming, int attempt) {
+    return tryRecordAll(handle, List.of(incoming), attempt).isEmpty();
   }
 
   @Override
-  public List<IncomingMessage> enterAll(
+  public List<IncomingMessage> tryRecordAll(
       Handle handle, List<IncomingMessage> messages, int attempt) {
     List<IncomingMessage> behind = advance(handle, messages, attempt);
     Set<String> groups = new HashSet<>();
     List<IncomingMessage> first =
         behind.stream().filter(it -> groups.add(it.message().messageGroup())).toList();
     List<IncomingMessage> early =
-        first.stream().filter(it -> !sequences.opens(it.message())).toList();
+        first.stream().filter(it -> !sequences.canStartGroup(it.message())).toList();
     if (!early.isEmpty()) {
       return early;
     }
@@ -99,7 +99,7 @@ final class PlainFastPath implements FastPath {
     if (!early.isEmpty()) {
       return early;
     }
-    return areNew(() -> execute(handle, Inbox.SETTLE, messages, attempt)) ? List.of() : messages;
+    return tryInsert(() -> execute(handle, Inbox.SETTLE, messages, attempt)) ? List.of() : messages;
   }
 
   /** Advances the groups, and returns the messages that are not next in an existing group. */
@@ -113,7 +113,7 @@ final class PlainFastPath implements FastPath {
   }
 
   /** Runs the inserts, and returns false if one of the rows already exists. */
-  static boolean areNew(Runnable inserts) {
+  static boolean tryInsert(Runnable inserts) {
     try {
       inserts.run();
       return true;
@@ -131,7 +131,8 @@ final class PlainFastPath implements FastPath {
    */
   static boolean createGroups(Handle handle, List<IncomingMessage> messages, int attempt) {
     AtomicInteger created = new AtomicInteger();
-    return areNew(() -> created.set(IntStream.of(execute(handle, CREATE, messages, attempt)).sum()))
+    return tryInsert(
+            () -> created.set(IntStream.of(execute(handle, CREATE, messages, attempt)).sum()))
         && created.get() == messages.size();
   }
 

@@ -130,7 +130,7 @@ final class PostgresDialect implements Dialect {
       case "57014", // query_canceled
           "25P03", // idle_in_transaction_session_timeout
           "25P04" -> // transaction_timeout
-          Optional.of(EnvironmentFailure.CUT_OFF);
+          Optional.of(EnvironmentFailure.TIMEOUT);
       case "0A000" -> // feature_not_supported
           isStalePlan(failure) ? Optional.of(EnvironmentFailure.TABLE_CHANGED) : Optional.empty();
       default -> Optional.empty();

@@ -119,14 +119,14 @@ final class PostgresFastPath implements FastPath {
   }
 
   @Override
-  public boolean enter(Handle handle, IncomingMessage incoming, int attempt) {
+  public boolean tryRecord(Handle handle, IncomingMessage incoming, int attempt) {
     Update statement = handle.createUpdate(sql(incoming));
     return bind(statement, incoming, attempt).execute() == 1;
   }
 
   /** Sends consecutive messages that use the same statement in one round trip. */
   @Override
-  public List<IncomingMessage> enterAll(
+  public List<IncomingMessage> tryRecordAll(
       Handle handle, List<IncomingMessage> messages, int attempt) {
     List<IncomingMessage> refused = List.of();
     for (int from = 0; from < messages.size() && refused.isEmpty(); ) {
@@ -157,7 +157,7 @@ final class PostgresFastPath implements FastPath {
     if (incoming.message().sequence().isEmpty()) {
       return enterUnsequenced;
     }
-    return sequences.opens(incoming.message()) ? enterFirst : enterNext;
+    return sequences.canStartGroup(incoming.message()) ? enterFirst : enterNext;
   }
 
   private static <S extends SqlStatement<S>> S bind(

@@ -24,7 +24,7 @@ public final class ConfigCommand implements Callable<Integer> {
    * @param program the name of the program in the examples
    * @param owner a separate instance of the other command, whose fields will be set
    */
-  public static CommandLine line(String program, ValidatingCommand owner) {
+  public static CommandLine commandLine(String program, ValidatingCommand owner) {
     CommandSpec options = CommandSpec.forAnnotatedObject(owner);
     String config = "  java -jar " + program + " config ";
     CommandLine line =

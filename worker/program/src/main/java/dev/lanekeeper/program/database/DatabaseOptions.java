@@ -9,7 +9,7 @@ import dev.lanekeeper.program.output.ShellWord;
 import dev.lanekeeper.program.settings.Passwords;
 import dev.lanekeeper.program.settings.Problems;
 import dev.lanekeeper.program.settings.Secret;
-import dev.lanekeeper.program.settings.SessionValues;
+import dev.lanekeeper.program.settings.SessionSettingsParser;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -114,7 +114,7 @@ public final class DatabaseOptions {
   }
 
   private SessionSettings session() {
-    return SessionValues.parse(
+    return SessionSettingsParser.parse(
         schema, timeZone, lockTimeout, statementTimeout, idleInTransactionTimeout);
   }
 

@@ -46,7 +46,7 @@ final class H2Connector implements Connector {
 
   @Override
   public void configure(HikariConfig pool, DatabaseSettings settings) {
-    pool.setJdbcUrl(H2Url.durable(settings.url()));
+    pool.setJdbcUrl(H2Url.withRequiredSettings(settings.url()));
     settings.user().ifPresent(pool::setUsername);
     settings.password().get().ifPresent(pool::setPassword);
     // A handler can unwrap the pooled connection and close the physical one. Evict such a

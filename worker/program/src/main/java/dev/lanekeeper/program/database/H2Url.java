@@ -38,7 +38,7 @@ final class H2Url {
    *
    * @throws ProgramException if the URL contradicts one of them
    */
-  static String durable(String url) {
+  static String withRequiredSettings(String url) {
     if (url.startsWith("jdbc:h2:tcp:")) {
       return url; // The process that serves the file has already applied the settings.
     }

@@ -15,7 +15,7 @@ public final class Completion {
    *
    * @param program the name of the program in the examples
    */
-  public static CommandLine line(String program) {
+  public static CommandLine commandLine(String program) {
     CommandLine line = new CommandLine(new GenerateCompletion());
     line.getCommandSpec()
         .usageMessage()

@@ -81,9 +81,9 @@ public final class FieldNames {
   }
 
   /**
-   * Returns whether a problem says that the data is not a ledger; see {@link #otherDataProblem}.
+   * Returns whether a problem says that the data is not a ledger; see {@link #nonLedgerProblem}.
    */
-  public static boolean isAboutOtherData(String problem) {
+  public static boolean isNonLedgerProblem(String problem) {
     return problem.startsWith(OTHER_DATA_PREFIX);
   }
 
@@ -100,7 +100,7 @@ public final class FieldNames {
    * @param missing the words that the advice puts before the name {@code op}, such as "it has no
    *     key"
    */
-  public static Optional<String> otherDataProblem(String missing, Collection<String> names) {
+  public static Optional<String> nonLedgerProblem(String missing, Collection<String> names) {
     Set<String> normalized = names.stream().map(Field::normalize).collect(Collectors.toSet());
     boolean hasOperations =
         normalized.stream()

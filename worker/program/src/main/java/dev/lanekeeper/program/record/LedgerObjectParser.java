@@ -29,7 +29,7 @@ public final class LedgerObjectParser {
   private Map<Field, RawValue> fields(Position position, JsonObject object)
       throws MalformedObjectException {
     Optional<String> genericData =
-        FieldNames.otherDataProblem("it has no key", object.names().keySet());
+        FieldNames.nonLedgerProblem("it has no key", object.names().keySet());
     if (genericData.isPresent()) {
       throw MalformedObjectException.ofOtherData(genericData.get());
     }

@@ -5,8 +5,8 @@ import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
+import dev.lanekeeper.worker.cli.groups.ConsumerGroupOptions;
 import dev.lanekeeper.worker.cli.groups.OperatorOptions;
-import dev.lanekeeper.worker.cli.groups.Session;
 import dev.lanekeeper.worker.consumer.KnownBroker;
 import dev.lanekeeper.worker.operate.BrokerOperations;
 import dev.lanekeeper.worker.operate.Operator;
@@ -59,15 +59,16 @@ public final class BrokersCommand implements Callable<Integer> {
   static final class ListBrokers implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
     @Mixin private CommonOptions common = new CommonOptions();
-    @Mixin private Session session = new Session();
+    @Mixin private ConsumerGroupOptions groupOptions = new ConsumerGroupOptions();
     @Mixin private OutputOptions output = new OutputOptions();
 
     @Override
     public Integer call() throws Exception {
       List<KnownBroker> brokers =
-          session.read(
+          groupOptions.read(
               spec,
-              database -> new BrokerOperations(database.reading(), session.consumerGroup()).list());
+              database ->
+                  new BrokerOperations(database.reading(), groupOptions.consumerGroup()).list());
       table(brokers).print(spec.commandLine().getOut(), output.format());
       return ExitCode.OK.code();
     }
@@ -88,7 +89,7 @@ public final class BrokersCommand implements Callable<Integer> {
   static final class RetireBroker implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
     @Mixin private CommonOptions common = new CommonOptions();
-    @Mixin private Session session = new Session();
+    @Mixin private ConsumerGroupOptions groupOptions = new ConsumerGroupOptions();
     @Mixin private OutputOptions output = new OutputOptions();
     @Mixin private OperatorOptions operator = new OperatorOptions();
 
@@ -99,11 +100,11 @@ public final class BrokersCommand implements Callable<Integer> {
     public Integer call() throws Exception {
       Operator author = operator.operatorWithReason();
       List<KnownBroker> remaining =
-          session.run(
+          groupOptions.run(
               database -> {
                 BrokerOperations brokers =
-                    new BrokerOperations(database.jdbi(), session.consumerGroup());
-                brokers.retire(session.topic(), broker, author);
+                    new BrokerOperations(database.jdbi(), groupOptions.consumerGroup());
+                brokers.retire(groupOptions.topic(), broker, author);
                 return brokers.list();
               });
       table(remaining).print(spec.commandLine().getOut(), output.format());

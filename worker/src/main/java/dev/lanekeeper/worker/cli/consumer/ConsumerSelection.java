@@ -4,7 +4,7 @@ import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.output.OutputFormat;
-import dev.lanekeeper.worker.cli.groups.Session;
+import dev.lanekeeper.worker.cli.groups.ConsumerGroupOptions;
 import dev.lanekeeper.worker.operate.ConsumerOperations;
 import dev.lanekeeper.worker.operate.ConsumerStatus;
 import dev.lanekeeper.worker.operate.request.Requests;
@@ -22,7 +22,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
  */
 final class ConsumerSelection {
   @Spec private CommandSpec spec = CommandSpec.create();
-  @Mixin private Session session = new Session();
+  @Mixin private ConsumerGroupOptions groupOptions = new ConsumerGroupOptions();
 
   @Option(
       names = "--all",
@@ -38,17 +38,17 @@ final class ConsumerSelection {
   }
 
   /** Runs a callback that changes the selected consumer groups. */
-  <T> T run(Session.DatabaseCallback<T> callback) throws Exception {
-    return isAll() ? session.runForAll(callback) : session.run(callback);
+  <T> T run(ConsumerGroupOptions.DatabaseCallback<T> callback) throws Exception {
+    return isAll() ? groupOptions.runForAll(callback) : groupOptions.run(callback);
   }
 
   /** Runs a callback that reads the selected consumer groups. */
-  <T> T read(Session.DatabaseCallback<T> callback) throws Exception {
-    return isAll() ? session.runForAll(callback) : session.read(spec, callback);
+  <T> T read(ConsumerGroupOptions.DatabaseCallback<T> callback) throws Exception {
+    return isAll() ? groupOptions.runForAll(callback) : groupOptions.read(spec, callback);
   }
 
   List<String> names(ConsumerOperations consumers) {
-    return isAll() ? consumers.names() : List.of(session.consumerGroup());
+    return isAll() ? consumers.names() : List.of(groupOptions.consumerGroup());
   }
 
   /** Prints the states of consumer groups. With {@code --all}, JSON output is an array. */

@@ -113,6 +113,6 @@ public final class PauseConsumer implements Callable<Integer> {
   }
 
   private static boolean areIdle(List<ConsumerStatus> statuses) {
-    return statuses.stream().allMatch(status -> status.stillBusy().isEmpty());
+    return statuses.stream().allMatch(status -> status.unpausedWorkers().isEmpty());
   }
 }

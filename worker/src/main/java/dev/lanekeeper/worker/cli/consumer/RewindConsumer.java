@@ -9,8 +9,8 @@ import dev.lanekeeper.program.broker.EndpointsConverter;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
+import dev.lanekeeper.worker.cli.groups.ConsumerGroupOptions;
 import dev.lanekeeper.worker.cli.groups.OperatorOptions;
-import dev.lanekeeper.worker.cli.groups.Session;
 import dev.lanekeeper.worker.config.PointInTime;
 import dev.lanekeeper.worker.operate.Rewind;
 import java.io.IOException;
@@ -56,7 +56,7 @@ public final class RewindConsumer implements Callable<Integer> {
 
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private CommonOptions common = new CommonOptions();
-  @Mixin private Session session = new Session();
+  @Mixin private ConsumerGroupOptions groupOptions = new ConsumerGroupOptions();
   @Mixin private OperatorOptions operator = new OperatorOptions();
   @Mixin private OutputOptions output = new OutputOptions();
 
@@ -104,7 +104,7 @@ public final class RewindConsumer implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    return session.run(this::rewind).code();
+    return groupOptions.run(this::rewind).code();
   }
 
   private ExitCode rewind(Database database) {
@@ -115,13 +115,13 @@ public final class RewindConsumer implements Callable<Integer> {
         new Rewind(
             database.jdbi(),
             BrokerOptions.nameServers(nameServers, System.getenv()),
-            session.topic(),
-            session.consumerGroup());
+            groupOptions.topic(),
+            groupOptions.consumerGroup());
     try {
       Rewind.Plan plan =
           target.time == null
-              ? rewind.toRestore()
-              : rewind.toTime(target.time.before(ZonedDateTime.now()));
+              ? rewind.planToCheckpoints()
+              : rewind.planToTime(target.time.before(ZonedDateTime.now()));
       if (!dryRun) {
         rewind.run(plan, operator.operatorWithReason(), force);
       }

@@ -2,7 +2,7 @@ package dev.lanekeeper.worker.cli.consumer;
 
 import dev.lanekeeper.program.CommonOptions;
 import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.worker.cli.groups.Session;
+import dev.lanekeeper.worker.cli.groups.ConsumerGroupOptions;
 import dev.lanekeeper.worker.operate.request.RequestProgress;
 import dev.lanekeeper.worker.operate.request.Requests;
 import java.util.concurrent.Callable;
@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
 public final class StopRequest implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private CommonOptions common = new CommonOptions();
-  @Mixin private Session session = new Session();
+  @Mixin private ConsumerGroupOptions groupOptions = new ConsumerGroupOptions();
 
   @Parameters(paramLabel = "REQUEST", description = "The ID of the request, as 'status' shows it.")
   private String id = "";
@@ -35,9 +35,9 @@ public final class StopRequest implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     boolean isOpen =
-        session.run(
+        groupOptions.run(
             database -> {
-              Requests requests = new Requests(database, session.consumerGroup());
+              Requests requests = new Requests(database, groupOptions.consumerGroup());
               requests.stop(id);
               return requests.find(id).filter(RequestProgress::isOpen).isPresent();
             });

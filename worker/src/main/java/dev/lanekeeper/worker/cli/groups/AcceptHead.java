@@ -44,10 +44,10 @@ final class AcceptHead implements Callable<Integer> {
   public Integer call() throws Exception {
     ConflictResolution.Result result =
         target
-            .session()
+            .groupOptions()
             .run(
                 database ->
-                    new ConflictResolution(database.jdbi(), target.session().hints(spec))
+                    new ConflictResolution(database.jdbi(), target.groupOptions().hints(spec))
                         .accept(target.key(), allConflicts, operator.operatorWithReason()));
     PrintWriter out = spec.commandLine().getOut();
     result.accepted().forEach(message -> out.println(message + " has its new content"));
@@ -58,7 +58,7 @@ final class AcceptHead implements Callable<Integer> {
                 + " stays parked: "
                 + CountText.of(result.conflicts(), "message")
                 + " in conflict with messages that were settled before; see: "
-                + target.session().hints(spec).group("groups explain", target.key()));
+                + target.groupOptions().hints(spec).group("groups explain", target.key()));
     return ExitCode.OK.code();
   }
 }

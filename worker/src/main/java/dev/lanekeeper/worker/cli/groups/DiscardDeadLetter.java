@@ -30,7 +30,7 @@ import picocli.CommandLine.Spec;
 final class DiscardDeadLetter implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private CommonOptions common = new CommonOptions();
-  @Mixin private Session session = new Session();
+  @Mixin private ConsumerGroupOptions groupOptions = new ConsumerGroupOptions();
   @Mixin private OperatorOptions operator = new OperatorOptions();
   @Mixin private OutputOptions output = new OutputOptions();
 
@@ -40,13 +40,13 @@ final class DiscardDeadLetter implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     Operator author = operator.operatorWithReason();
-    session.run(
+    groupOptions.run(
         database -> {
           DeadLetters letters = new DeadLetters(database.jdbi());
           letters.discard(
               letters
-                  .find(session.consumerGroup(), session.topic(), name)
-                  .orElseThrow(() -> ShowDeadLetter.unknown(name, session, spec)),
+                  .find(groupOptions.consumerGroup(), groupOptions.topic(), name)
+                  .orElseThrow(() -> ShowDeadLetter.unknown(name, groupOptions, spec)),
               author);
           return true;
         });

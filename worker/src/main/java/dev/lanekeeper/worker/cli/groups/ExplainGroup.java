@@ -26,7 +26,7 @@ final class ExplainGroup implements Callable<Integer> {
   public Integer call() throws Exception {
     spec.commandLine()
         .getOut()
-        .println(Explanation.of(ShowGroup.read(spec, target), target.session().hints(spec)));
+        .println(Explanation.of(ShowGroup.read(spec, target), target.groupOptions().hints(spec)));
     return ExitCode.OK.code();
   }
 }

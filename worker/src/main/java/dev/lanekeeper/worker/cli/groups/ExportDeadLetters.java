@@ -20,12 +20,14 @@ import picocli.CommandLine.Spec;
 final class ExportDeadLetters implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private CommonOptions common = new CommonOptions();
-  @Mixin private Session session = new Session();
+  @Mixin private ConsumerGroupOptions groupOptions = new ConsumerGroupOptions();
 
   @Override
   public Integer call() throws Exception {
-    session
-        .read(spec, database -> new DeadLetters(database.reading()).list(session.consumerGroup()))
+    groupOptions
+        .read(
+            spec,
+            database -> new DeadLetters(database.reading()).list(groupOptions.consumerGroup()))
         .forEach(letter -> spec.commandLine().getOut().println(DeadLetterJson.of(letter)));
     return ExitCode.OK.code();
   }

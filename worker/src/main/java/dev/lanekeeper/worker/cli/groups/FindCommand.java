@@ -52,7 +52,7 @@ public final class FindCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private CommonOptions common = new CommonOptions();
-  @Mixin private Session session = new Session();
+  @Mixin private ConsumerGroupOptions groupOptions = new ConsumerGroupOptions();
   @Mixin private OutputOptions output = new OutputOptions();
 
   @Parameters(
@@ -88,9 +88,9 @@ public final class FindCommand implements Callable<Integer> {
       throw new ProgramException(
           ExitCode.USAGE, "--limit has to be 1 or more, and at most " + MAX_LIMIT);
     }
-    return session.namesConsumerGroup(spec)
-        ? session.read(spec, database -> find(database, List.of(session.consumerGroup())))
-        : session.runForAll(
+    return groupOptions.hasExplicitConsumerGroup(spec)
+        ? groupOptions.read(spec, database -> find(database, List.of(groupOptions.consumerGroup())))
+        : groupOptions.runForAll(
             database -> find(database, new ConsumerOperations(database.reading()).names()));
   }
 

@@ -43,7 +43,7 @@ public final class GroupsCommand implements Callable<Integer> {
   /**
    * Creates the command with its subcommands, which can use the given built-in message handlers.
    */
-  public static CommandLine line(List<HandlerProvider> builtIn) {
+  public static CommandLine commandLine(List<HandlerProvider> builtIn) {
     return new CommandLine(new GroupsCommand()).addSubcommand(new RedriveGroups(builtIn));
   }
 

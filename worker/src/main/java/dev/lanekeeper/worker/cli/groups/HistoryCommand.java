@@ -35,7 +35,7 @@ public final class HistoryCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private CommonOptions common = new CommonOptions();
-  @Mixin private Session session = new Session();
+  @Mixin private ConsumerGroupOptions groupOptions = new ConsumerGroupOptions();
   @Mixin private OutputOptions output = new OutputOptions();
 
   @Parameters(
@@ -82,11 +82,15 @@ public final class HistoryCommand implements Callable<Integer> {
 
   private Table history(String group) throws Exception {
     HistoryReport.History history =
-        session.read(
+        groupOptions.read(
             spec,
             database ->
                 new HistoryReport(database.reading())
-                    .of(session.consumerGroup(), session.namedTopic(spec), group, limit));
+                    .of(
+                        groupOptions.consumerGroup(),
+                        groupOptions.explicitTopic(spec),
+                        group,
+                        limit));
     if (!history.isComplete()) {
       spec.commandLine()
           .getErr()
@@ -100,11 +104,11 @@ public final class HistoryCommand implements Callable<Integer> {
   private Table repeats() throws Exception {
     Table table = new Table("group", "topic", "duplicates", "conflicts", "retries", "last");
     for (Timeline.Repeats group :
-        session.read(
+        groupOptions.read(
             spec,
             database ->
                 new HistoryReport(database.reading())
-                    .repeats(session.consumerGroup(), since, limit))) {
+                    .repeats(groupOptions.consumerGroup(), since, limit))) {
       table.row(
           group.key().name(),
           group.key().topic(),

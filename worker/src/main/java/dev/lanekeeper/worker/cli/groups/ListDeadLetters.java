@@ -25,14 +25,15 @@ import picocli.CommandLine.Spec;
 final class ListDeadLetters implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private CommonOptions common = new CommonOptions();
-  @Mixin private Session session = new Session();
+  @Mixin private ConsumerGroupOptions groupOptions = new ConsumerGroupOptions();
   @Mixin private OutputOptions output = new OutputOptions();
 
   @Override
   public Integer call() throws Exception {
     List<DeadLetters.DeadLetter> letters =
-        session.read(
-            spec, database -> new DeadLetters(database.reading()).list(session.consumerGroup()));
+        groupOptions.read(
+            spec,
+            database -> new DeadLetters(database.reading()).list(groupOptions.consumerGroup()));
     Table table = new Table("name", "topic", "id", "why", "attempts", "error");
     for (DeadLetters.DeadLetter letter : letters) {
       table.row(

@@ -38,7 +38,7 @@ final class ListEffects implements Callable<Integer> {
 
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private CommonOptions common = new CommonOptions();
-  @Mixin private Session session = new Session();
+  @Mixin private ConsumerGroupOptions groupOptions = new ConsumerGroupOptions();
   @Mixin private OutputOptions output = new OutputOptions();
 
   @Option(
@@ -53,9 +53,10 @@ final class ListEffects implements Callable<Integer> {
   public Integer call() throws Exception {
     Set<EffectState> wanted = states.isEmpty() ? OPEN : EnumSet.copyOf(states);
     List<EffectReport.Effect> effects =
-        session.read(
+        groupOptions.read(
             spec,
-            database -> new EffectReport(database.reading()).list(session.consumerGroup(), wanted));
+            database ->
+                new EffectReport(database.reading()).list(groupOptions.consumerGroup(), wanted));
     Table table = new Table("key", "state", "topic", "group", "id", "owner", "since");
     for (EffectReport.Effect effect : effects) {
       table.row(

@@ -36,7 +36,7 @@ final class ListGroups implements Callable<Integer> {
 
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private CommonOptions common = new CommonOptions();
-  @Mixin private Session session = new Session();
+  @Mixin private ConsumerGroupOptions groupOptions = new ConsumerGroupOptions();
   @Mixin private OutputOptions output = new OutputOptions();
 
   @Option(
@@ -64,10 +64,10 @@ final class ListGroups implements Callable<Integer> {
 
   private Table byError(Set<GroupState> wanted) throws Exception {
     List<BlockedGroups.Cause> causes =
-        session.read(
+        groupOptions.read(
             spec,
             database ->
-                new BlockedGroups(database.reading()).causes(session.consumerGroup(), wanted));
+                new BlockedGroups(database.reading()).causes(groupOptions.consumerGroup(), wanted));
     Table table = new Table("groups", "state", "reason", "error", "oldest", "example", "topic");
     for (BlockedGroups.Cause cause : causes) {
       table.row(
@@ -84,9 +84,10 @@ final class ListGroups implements Callable<Integer> {
 
   private Table all(Set<GroupState> wanted) throws Exception {
     List<GroupReport.Group> groups =
-        session.read(
+        groupOptions.read(
             spec,
-            database -> new GroupReport(database.reading()).list(session.consumerGroup(), wanted));
+            database ->
+                new GroupReport(database.reading()).list(groupOptions.consumerGroup(), wanted));
     Table table =
         new Table(
             "group", "topic", "state", "reason", "last_sequence", "held", "since", "by", "missing");

@@ -15,7 +15,7 @@ import dev.lanekeeper.worker.handler.Handlers;
 import dev.lanekeeper.worker.message.Decoder;
 import dev.lanekeeper.worker.observe.EventLog;
 import dev.lanekeeper.worker.observe.OutageLog;
-import dev.lanekeeper.worker.observe.ProcessingOutage;
+import dev.lanekeeper.worker.observe.ProcessingOutageDetector;
 import dev.lanekeeper.worker.operate.WorkerSettings;
 import dev.lanekeeper.worker.operate.request.RequestActions;
 import dev.lanekeeper.worker.operate.request.RequestClient;
@@ -92,7 +92,7 @@ public final class LocalHandler implements AutoCloseable {
                     .withHandle(handle -> new RecordedRules().read(handle, consumerGroup)));
     ConsumerSettings.checkKeyRules(consumerRules);
     Optional<OnUnknownEffect> recordedPolicy = workers.effectPolicy();
-    if (recordedPolicy.isPresent() && !Session.isNamed(command, "--on-unknown-effect")) {
+    if (recordedPolicy.isPresent() && !ConsumerGroupOptions.isSet(command, "--on-unknown-effect")) {
       settings = settings.withDefault(EngineSetting.ON_UNKNOWN_EFFECT, recordedPolicy.get());
     }
     Decoder decoder = new Decoder(consumerGroup, consumerRules.keys());
@@ -105,7 +105,7 @@ public final class LocalHandler implements AutoCloseable {
             handler,
             settings.processing(consumerGroup, handler, consumerRules.sequences()),
             Listeners.of(
-                new ProcessingOutage(
+                new ProcessingOutageDetector(
                     new CircuitBreaker(
                         CircuitBreaker.Side.SETTLING,
                         OUTAGE_THRESHOLD,
@@ -128,7 +128,7 @@ public final class LocalHandler implements AutoCloseable {
     // may have forgotten the option.
     List<String> current = workers.currentHandlers();
     List<String> allowed =
-        Session.isNamed(command, "--handler") || current.isEmpty()
+        ConsumerGroupOptions.isSet(command, "--handler") || current.isEmpty()
             ? workers.allHandlers()
             : current;
     if (!allowed.isEmpty() && !allowed.containsAll(names)) {

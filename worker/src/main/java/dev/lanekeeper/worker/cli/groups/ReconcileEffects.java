@@ -41,7 +41,7 @@ final class ReconcileEffects implements Callable<Integer> {
 
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private CommonOptions common = new CommonOptions();
-  @Mixin private Session session = new Session();
+  @Mixin private ConsumerGroupOptions groupOptions = new ConsumerGroupOptions();
   @Mixin private OperatorOptions operator = new OperatorOptions();
   @Mixin private LocalHandlerOptions local = new LocalHandlerOptions();
   @Mixin private OutputOptions output = new OutputOptions();
@@ -60,7 +60,7 @@ final class ReconcileEffects implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     try (LocalHandler handler = new LocalHandler(spec, local, builtIn)) {
-      return session.run(database -> reconcile(database, handler));
+      return groupOptions.run(database -> reconcile(database, handler));
     }
   }
 
@@ -74,7 +74,7 @@ final class ReconcileEffects implements Callable<Integer> {
             table.row(
                 result.item().target(), result.item().group().name(), result.outcome().detail());
     try (ForegroundRequest foreground =
-        new ForegroundRequest(handler.newClient(database, session.consumerGroup()), request)) {
+        new ForegroundRequest(handler.newClient(database, groupOptions.consumerGroup()), request)) {
       ExitCode exitCode =
           items.isEmpty() ? ExitCode.OK : ForegroundRequest.exitCode(foreground.run(items, addRow));
       table.print(spec.commandLine().getOut(), output.format());
@@ -84,10 +84,10 @@ final class ReconcileEffects implements Callable<Integer> {
   }
 
   private List<EffectReport.Effect> effects(EffectReport report) {
-    String consumerGroup = session.consumerGroup();
+    String consumerGroup = groupOptions.consumerGroup();
     return keys.isEmpty()
         ? report.list(consumerGroup, ListEffects.OPEN).stream()
-            .filter(effect -> effect.group().topic().equals(session.topic()))
+            .filter(effect -> effect.group().topic().equals(groupOptions.topic()))
             .filter(effect -> !effect.isClaimed())
             .toList()
         : keys.stream().map(key -> report.find(consumerGroup, key)).toList();

@@ -49,7 +49,7 @@ final class RedriveGroups implements Callable<Integer> {
 
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private CommonOptions common = new CommonOptions();
-  @Mixin private Session session = new Session();
+  @Mixin private ConsumerGroupOptions groupOptions = new ConsumerGroupOptions();
   @Mixin private OperatorOptions operator = new OperatorOptions();
   @Mixin private LocalHandlerOptions local = new LocalHandlerOptions();
   @Mixin private OutputOptions output = new OutputOptions();
@@ -112,7 +112,7 @@ final class RedriveGroups implements Callable<Integer> {
       throw new ProgramException(ExitCode.USAGE, "--rate has to be above 0");
     }
     try (LocalHandler handler = new LocalHandler(spec, local, builtIn)) {
-      return session.run(database -> redrive(database, handler));
+      return groupOptions.run(database -> redrive(database, handler));
     }
   }
 
@@ -136,7 +136,7 @@ final class RedriveGroups implements Callable<Integer> {
             operator.operator(),
             new Request.Limits(Optional.ofNullable(canary), Optional.ofNullable(rate)));
     try (ForegroundRequest foreground =
-        new ForegroundRequest(handler.newClient(database, session.consumerGroup()), request)) {
+        new ForegroundRequest(handler.newClient(database, groupOptions.consumerGroup()), request)) {
       List<ItemResult> results = new ArrayList<>();
       RequestProgress end =
           foreground.run(groups.stream().map(RequestItem::of).toList(), results::add);
@@ -171,8 +171,8 @@ final class RedriveGroups implements Callable<Integer> {
       List<BlockedGroup> selected =
           new ArrayList<>(
               groups.parked(
-                  session.consumerGroup(),
-                  session.topic(),
+                  groupOptions.consumerGroup(),
+                  groupOptions.topic(),
                   Optional.ofNullable(reasonIs),
                   Optional.ofNullable(errorLike)));
       if (reasonIs != null
@@ -180,14 +180,14 @@ final class RedriveGroups implements Callable<Integer> {
           && !reasonIs.equals(BlockedGroup.UNFINISHED_REDRIVE)) {
         // A group whose redrive was interrupted no longer has its original parking reason, so
         // --reason-is misses it. Add such groups, so that repeating the command finishes them.
-        new Requests(database, session.consumerGroup())
-            .unfinishedRedrives(session.topic(), reasonIs)
+        new Requests(database, groupOptions.consumerGroup())
+            .unfinishedRedrives(groupOptions.topic(), reasonIs)
             .forEach(key -> groups.parked(key).ifPresent(selected::add));
       }
       return selected;
     }
     return names.stream()
-        .map(session::key)
+        .map(groupOptions::key)
         .map(
             key ->
                 groups

@@ -26,7 +26,7 @@ final class ReopenGroup implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     target
-        .session()
+        .groupOptions()
         .run(
             database -> {
               new GroupOperations(database.jdbi()).reopen(target.key(), operator.operator());

@@ -45,10 +45,10 @@ final class ReplaceHead implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     Payload payload = new Payload(read());
-    CommandHints hints = target.session().hints(spec);
+    CommandHints hints = target.groupOptions().hints(spec);
     HeldMessage before =
         target
-            .session()
+            .groupOptions()
             .run(
                 database ->
                     new GroupOperations(database.jdbi(), hints)

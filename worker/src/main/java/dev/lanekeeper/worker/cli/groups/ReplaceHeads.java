@@ -43,7 +43,7 @@ import picocli.CommandLine.Spec;
 final class ReplaceHeads implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private CommonOptions common = new CommonOptions();
-  @Mixin private Session session = new Session();
+  @Mixin private ConsumerGroupOptions groupOptions = new ConsumerGroupOptions();
   @Mixin private OperatorOptions operator = new OperatorOptions();
   @Mixin private OutputOptions output = new OutputOptions();
 
@@ -64,14 +64,14 @@ final class ReplaceHeads implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     Operator author = operator.operatorWithReason();
-    return session.run(database -> replace(database, author));
+    return groupOptions.run(database -> replace(database, author));
   }
 
   private Integer replace(Database database, Operator author) {
-    HeadReplacements heads = new HeadReplacements(database.jdbi(), session.hints(spec));
+    HeadReplacements heads = new HeadReplacements(database.jdbi(), groupOptions.hints(spec));
     List<HeadReplacements.Replacement> replacements;
     try {
-      replacements = heads.check(session.consumerGroup(), session.topic(), file);
+      replacements = heads.check(groupOptions.consumerGroup(), groupOptions.topic(), file);
     } catch (IOException failure) {
       throw new ProgramException(ExitCode.IO, "cannot read " + file, failure);
     }
@@ -107,9 +107,9 @@ final class ReplaceHeads implements Callable<Integer> {
           .getOut()
           .println(
               "\nTo process them:\n  "
-                  + session
+                  + groupOptions
                       .hints(spec)
-                      .topic("groups redrive", session.key(""))
+                      .topic("groups redrive", groupOptions.key(""))
                       .flags("--all-parked")
                       .option("--error-like", BlockedGroups.CORRECTED));
     }

@@ -40,7 +40,7 @@ final class ReplayDeadLetters implements Callable<Integer> {
 
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private CommonOptions common = new CommonOptions();
-  @Mixin private Session session = new Session();
+  @Mixin private ConsumerGroupOptions groupOptions = new ConsumerGroupOptions();
   @Mixin private OperatorOptions operator = new OperatorOptions();
   @Mixin private LocalHandlerOptions local = new LocalHandlerOptions();
 
@@ -57,7 +57,7 @@ final class ReplayDeadLetters implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     try (LocalHandler handler = new LocalHandler(spec, local, builtIn)) {
-      return session.run(database -> replay(database, handler));
+      return groupOptions.run(database -> replay(database, handler));
     }
   }
 
@@ -71,19 +71,20 @@ final class ReplayDeadLetters implements Callable<Integer> {
     DeadLetters letters = new DeadLetters(database.reading());
     List<RequestItem> items =
         names.stream()
-            .map(name -> letters.find(session.consumerGroup(), session.topic(), name))
+            .map(name -> letters.find(groupOptions.consumerGroup(), groupOptions.topic(), name))
             .takeWhile(Optional::isPresent)
             .map(letter -> RequestItem.of(letter.orElseThrow()))
             .toList();
     ExitCode exitCode = ExitCode.OK;
     if (!items.isEmpty()) {
       try (ForegroundRequest foreground =
-          new ForegroundRequest(handler.newClient(database, session.consumerGroup()), request)) {
+          new ForegroundRequest(
+              handler.newClient(database, groupOptions.consumerGroup()), request)) {
         exitCode = ForegroundRequest.exitCode(foreground.run(items, this::print));
       }
     }
     if (items.size() < names.size() && exitCode != ExitCode.TEMPORARY) {
-      throw ShowDeadLetter.unknown(names.get(items.size()), session, spec);
+      throw ShowDeadLetter.unknown(names.get(items.size()), groupOptions, spec);
     }
     return exitCode.code();
   }

@@ -18,6 +18,6 @@ public final class ReportNotes {
       CommandSpec command, DatabaseOptions options, Database open, String consumerGroup) {
     PrintWriter err = command.commandLine().getErr();
     err.println("reading " + Database.nameOf(options.url()));
-    new KnownGroups(open.reading()).remarkAbout(consumerGroup).ifPresent(err::println);
+    new KnownGroups(open.reading()).noGroupsHint(consumerGroup).ifPresent(err::println);
   }
 }

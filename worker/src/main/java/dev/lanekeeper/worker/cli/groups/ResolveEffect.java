@@ -35,7 +35,7 @@ import picocli.CommandLine.Spec;
 final class ResolveEffect implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private CommonOptions common = new CommonOptions();
-  @Mixin private Session session = new Session();
+  @Mixin private ConsumerGroupOptions groupOptions = new ConsumerGroupOptions();
   @Mixin private OperatorOptions operator = new OperatorOptions();
 
   @Parameters(
@@ -74,10 +74,10 @@ final class ResolveEffect implements Callable<Integer> {
             ? Reconciliation.happened(Optional.ofNullable(result))
             : Reconciliation.didNotHappen();
     EffectReport.Effect effect =
-        session.run(
+        groupOptions.run(
             database -> {
               EffectReport.Effect unresolved =
-                  new EffectReport(database.reading()).find(session.consumerGroup(), key);
+                  new EffectReport(database.reading()).find(groupOptions.consumerGroup(), key);
               new EffectOperations(database.jdbi()).resolve(unresolved, decision, author);
               return unresolved;
             });
@@ -87,7 +87,7 @@ final class ResolveEffect implements Callable<Integer> {
             effect.idempotencyKey()
                 + (happened ? " happened" : " did not happen")
                 + "; if its group is parked: "
-                + session.hints(spec).group("groups redrive", effect.group()));
+                + groupOptions.hints(spec).group("groups redrive", effect.group()));
     return ExitCode.OK.code();
   }
 }

@@ -26,7 +26,7 @@ final class ResumeGroup implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     target
-        .session()
+        .groupOptions()
         .run(
             database -> {
               new GroupOperations(database.jdbi()).resume(target.key(), operator.operator());

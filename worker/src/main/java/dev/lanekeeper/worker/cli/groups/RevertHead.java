@@ -31,10 +31,10 @@ final class RevertHead implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     Operator author = operator.operatorWithReason();
-    Session session = target.session();
-    return session.run(
+    ConsumerGroupOptions groupOptions = target.groupOptions();
+    return groupOptions.run(
         database -> {
-          new GroupOperations(database.jdbi(), session.hints(spec))
+          new GroupOperations(database.jdbi(), groupOptions.hints(spec))
               .revertHead(target.key(), author);
           spec.commandLine()
               .getOut()

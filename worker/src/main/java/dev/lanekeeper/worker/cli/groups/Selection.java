@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 
 /** Selects one message group by name, or parked groups by error; a picocli mixin. */
 final class Selection {
-  @Mixin private Session session = new Session();
+  @Mixin private ConsumerGroupOptions groupOptions = new ConsumerGroupOptions();
   @Mixin private OutputOptions output = new OutputOptions();
 
   @Parameters(
@@ -52,8 +52,8 @@ final class Selection {
     List<SelectedGroups.Result> change(SelectedGroups groups, List<BlockedGroup> selected);
   }
 
-  Session session() {
-    return session;
+  ConsumerGroupOptions groupOptions() {
+    return groupOptions;
   }
 
   /** Changes the selected groups and prints the results. */
@@ -65,13 +65,13 @@ final class Selection {
           "name one GROUP, or select parked groups with --error-like TEXT, one of the two");
     }
     if (name == null) {
-      return session.run(database -> changeMany(command, database, bulkChange));
+      return groupOptions.run(database -> changeMany(command, database, bulkChange));
     }
     if (dryRun) {
       throw new ProgramException(ExitCode.USAGE, "--dry-run needs --error-like TEXT");
     }
-    GroupKey key = session.key(name);
-    String done = session.run(database -> singleChange.change(database, key));
+    GroupKey key = groupOptions.key(name);
+    String done = groupOptions.run(database -> singleChange.change(database, key));
     if (output.format() == OutputFormat.JSON) {
       print(command, List.of(new SelectedGroups.Result(key, true, done)));
     } else {
@@ -84,8 +84,8 @@ final class Selection {
     List<BlockedGroup> selected =
         new BlockedGroups(database.reading())
             .parked(
-                session.consumerGroup(),
-                session.topic(),
+                groupOptions.consumerGroup(),
+                groupOptions.topic(),
                 Optional.empty(),
                 Optional.ofNullable(errorLike));
     if (dryRun) {
@@ -97,7 +97,8 @@ final class Selection {
       return ExitCode.OK.code();
     }
     List<SelectedGroups.Result> results =
-        bulkChange.change(new SelectedGroups(database.jdbi(), session.hints(command)), selected);
+        bulkChange.change(
+            new SelectedGroups(database.jdbi(), groupOptions.hints(command)), selected);
     print(command, results);
     return results.stream().allMatch(SelectedGroups.Result::isDone)
         ? ExitCode.OK.code()

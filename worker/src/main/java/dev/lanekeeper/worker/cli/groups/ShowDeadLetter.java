@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
 final class ShowDeadLetter implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private CommonOptions common = new CommonOptions();
-  @Mixin private Session session = new Session();
+  @Mixin private ConsumerGroupOptions groupOptions = new ConsumerGroupOptions();
 
   @Parameters(paramLabel = "NAME", description = "The name of the dead letter in the list.")
   private String name = "";
@@ -32,24 +32,25 @@ final class ShowDeadLetter implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     DeadLetters.DeadLetter letter =
-        session
+        groupOptions
             .read(
                 spec,
                 database ->
                     new DeadLetters(database.reading())
-                        .find(session.consumerGroup(), session.topic(), name))
-            .orElseThrow(() -> unknown(name, session, spec));
+                        .find(groupOptions.consumerGroup(), groupOptions.topic(), name))
+            .orElseThrow(() -> unknown(name, groupOptions, spec));
     spec.commandLine().getOut().println(DeadLetterJson.of(letter).toPrettyString());
     spec.commandLine().getOut().println(new String(letter.message().raw().body(), UTF_8));
     return ExitCode.OK.code();
   }
 
-  static ProgramException unknown(String name, Session session, CommandSpec command) {
+  static ProgramException unknown(
+      String name, ConsumerGroupOptions groupOptions, CommandSpec command) {
     return new ProgramException(
         ExitCode.DATA,
         "no dead letter \""
             + name
             + "\"; see: "
-            + session.hints(command).topic("dead-letters list", session.key("")));
+            + groupOptions.hints(command).topic("dead-letters list", groupOptions.key("")));
   }
 }

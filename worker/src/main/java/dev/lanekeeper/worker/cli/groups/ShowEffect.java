@@ -25,7 +25,7 @@ import picocli.CommandLine.Spec;
 final class ShowEffect implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private CommonOptions common = new CommonOptions();
-  @Mixin private Session session = new Session();
+  @Mixin private ConsumerGroupOptions groupOptions = new ConsumerGroupOptions();
 
   @Parameters(
       paramLabel = "KEY",
@@ -34,11 +34,11 @@ final class ShowEffect implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    return session.read(spec, database -> show(new EffectReport(database.reading())));
+    return groupOptions.read(spec, database -> show(new EffectReport(database.reading())));
   }
 
   private Integer show(EffectReport report) {
-    EffectReport.Effect effect = report.find(session.consumerGroup(), key);
+    EffectReport.Effect effect = report.find(groupOptions.consumerGroup(), key);
     PrintWriter out = spec.commandLine().getOut();
     out.printf(Locale.ROOT, "key            %s%n", effect.idempotencyKey());
     out.printf(
@@ -54,7 +54,7 @@ final class ShowEffect implements Callable<Integer> {
     out.printf(
         Locale.ROOT,
         "%n%s%n",
-        EffectAdvice.of(effect, report.mayCallAgain(effect), session.hints(spec)));
+        EffectAdvice.of(effect, report.mayCallAgain(effect), groupOptions.hints(spec)));
     return ExitCode.OK.code();
   }
 }

@@ -41,7 +41,7 @@ final class ShowGroup implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     GroupReport.Detail detail = read(spec, target);
-    String explanation = Explanation.of(detail, target.session().hints(spec));
+    String explanation = Explanation.of(detail, target.groupOptions().hints(spec));
     PrintWriter out = spec.commandLine().getOut();
     if (output.format() == OutputFormat.JSON) {
       GroupJson.print(out, detail, explanation);
@@ -93,7 +93,7 @@ final class ShowGroup implements Callable<Integer> {
   static GroupReport.Detail read(CommandSpec command, Target target) throws Exception {
     GroupKey key = target.key();
     return target
-        .session()
+        .groupOptions()
         .read(
             command,
             database ->

@@ -35,7 +35,7 @@ final class SkipHead implements Callable<Integer> {
         (database, key) ->
             key
                 + ": "
-                + new GroupOperations(database.jdbi(), selection.session().hints(spec))
+                + new GroupOperations(database.jdbi(), selection.groupOptions().hints(spec))
                     .skipHead(key, author),
         (groups, selected) -> groups.skipHeads(selected, author));
   }

@@ -6,15 +6,15 @@ import picocli.CommandLine.Parameters;
 
 /** A picocli mixin that selects the message group on which a command acts. */
 final class Target {
-  @Mixin private Session session = new Session();
+  @Mixin private ConsumerGroupOptions groupOptions = new ConsumerGroupOptions();
 
   @Parameters(
       paramLabel = "GROUP",
       description = "The message group. For a ledger, this is the order ID.")
   private String name = "";
 
-  Session session() {
-    return session;
+  ConsumerGroupOptions groupOptions() {
+    return groupOptions;
   }
 
   String name() {
@@ -22,6 +22,6 @@ final class Target {
   }
 
   GroupKey key() {
-    return session.key(name);
+    return groupOptions.key(name);
   }
 }

@@ -55,7 +55,7 @@ public record BlockedGroup(
     /**
      * Returns whether the message has this sequence number or, without a sequence, this event id.
      */
-    public boolean isNumber(long number) {
+    public boolean hasSequenceOrEventId(long number) {
       return sequence.isPresent()
           ? sequence.getAsLong() == number
           : eventId.equals(Long.toString(number));

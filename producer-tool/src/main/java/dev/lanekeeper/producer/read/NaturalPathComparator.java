@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 
 /** Sorts file names in natural order: {@code part-2} before {@code part-10}. Stateless. */
-final class FolderOrder implements Comparator<Path> {
+final class NaturalPathComparator implements Comparator<Path> {
 
   @Override
   public int compare(Path one, Path other) {

@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
 
 /** The database, consumer group and topic of an operator's command; a picocli mixin. */
 @InSection(Section.CONSUMER_GROUP)
-public final class Session {
+public final class ConsumerGroupOptions {
   private static final int CONNECTIONS = 3;
 
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -58,20 +58,20 @@ public final class Session {
   }
 
   /** Returns whether the consumer group was set explicitly. */
-  public boolean namesConsumerGroup(CommandSpec command) {
-    return isNamed(command, "--group");
+  public boolean hasExplicitConsumerGroup(CommandSpec command) {
+    return isSet(command, "--group");
   }
 
   /** Returns the topic if it was set explicitly. */
-  Optional<String> namedTopic(CommandSpec command) {
-    return isNamed(command, "--topic") ? Optional.of(topic) : Optional.empty();
+  Optional<String> explicitTopic(CommandSpec command) {
+    return isSet(command, "--topic") ? Optional.of(topic) : Optional.empty();
   }
 
   /**
    * Returns whether an option was set on the command line, by an environment variable or in the
    * settings file.
    */
-  static boolean isNamed(CommandSpec command, String name) {
+  static boolean isSet(CommandSpec command, String name) {
     OptionSpec option = command.findOption(name);
     return command.commandLine().getParseResult().hasMatchedOption(option)
         || (command.defaultValueProvider() instanceof Settings settings
@@ -120,7 +120,9 @@ public final class Session {
         connections,
         open -> {
           PrintWriter err = spec.commandLine().getErr();
-          new KnownGroups(open.reading()).warningAbout(consumerGroup).ifPresent(err::println);
+          new KnownGroups(open.reading())
+              .unknownConsumerGroupWarning(consumerGroup)
+              .ifPresent(err::println);
           err.flush();
           return callback.apply(open);
         });

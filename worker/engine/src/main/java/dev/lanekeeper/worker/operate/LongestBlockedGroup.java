@@ -13,7 +13,7 @@ import org.jdbi.v3.core.Jdbi;
  * @param attempts the highest number of attempts among its held messages
  * @param held the number of its held messages
  */
-public record SlowestHeld(
+public record LongestBlockedGroup(
     GroupKey key, GroupState state, Duration waited, int attempts, long held) {
 
   private static final String SLOWEST =
@@ -39,7 +39,7 @@ public record SlowestHeld(
       """;
 
   /** Returns the groups whose messages have been held longest, the longest first. */
-  public static List<SlowestHeld> read(Jdbi jdbi, String consumerGroup, int limit) {
+  public static List<LongestBlockedGroup> read(Jdbi jdbi, String consumerGroup, int limit) {
     return jdbi.withHandle(
         handle ->
             handle
@@ -48,7 +48,7 @@ public record SlowestHeld(
                 .bind("limit", limit)
                 .map(
                     (row, context) ->
-                        new SlowestHeld(
+                        new LongestBlockedGroup(
                             new GroupKey(
                                 consumerGroup, row.getString("topic"), row.getString("name")),
                             GroupState.ofLabel(row.getString("state")),

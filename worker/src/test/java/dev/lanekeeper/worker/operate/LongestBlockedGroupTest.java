@@ -19,10 +19,10 @@ import org.junit.jupiter.params.ParameterizedClass;
 /** Tests the query for the longest-held groups, on every database. */
 @ParameterizedClass
 @EachDatabase
-class SlowestHeldTest {
+class LongestBlockedGroupTest {
   private final ProcessingFixture fixture;
 
-  SlowestHeldTest(DatabaseProduct product) {
+  LongestBlockedGroupTest(DatabaseProduct product) {
     fixture = new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE);
   }
 
@@ -39,18 +39,21 @@ class SlowestHeldTest {
     fixture.process(sequenced("parked", 3));
     fixture.process(sequenced("waiting", 2));
 
-    List<SlowestHeld> slowest = read(10);
-    assertThat(slowest).extracting(SlowestHeld::key).containsExactly(key("parked"), key("waiting"));
+    List<LongestBlockedGroup> slowest = read(10);
     assertThat(slowest)
-        .extracting(SlowestHeld::state)
+        .extracting(LongestBlockedGroup::key)
+        .containsExactly(key("parked"), key("waiting"));
+    assertThat(slowest)
+        .extracting(LongestBlockedGroup::state)
         .containsExactly(GroupState.PARKED, GroupState.WAITING);
-    assertThat(slowest).extracting(SlowestHeld::held).containsExactly(3L, 1L);
+    assertThat(slowest).extracting(LongestBlockedGroup::held).containsExactly(3L, 1L);
     assertThat(slowest.get(0).attempts()).isPositive();
     assertThat(slowest.get(0).waited()).isBetween(Duration.ZERO, Duration.ofMinutes(5));
     assertThat(read(1)).hasSize(1);
   }
 
-  private List<SlowestHeld> read(int limit) {
-    return SlowestHeld.read(fixture.database().jdbi(), ProcessingFixture.CONSUMER_GROUP, limit);
+  private List<LongestBlockedGroup> read(int limit) {
+    return LongestBlockedGroup.read(
+        fixture.database().jdbi(), ProcessingFixture.CONSUMER_GROUP, limit);
   }
 }

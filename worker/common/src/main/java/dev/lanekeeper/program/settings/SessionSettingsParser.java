@@ -12,8 +12,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Validates the settings of database sessions. Stateless. */
-public final class SessionValues {
-  private SessionValues() {}
+public final class SessionSettingsParser {
+  private SessionSettingsParser() {}
 
   /**
    * Returns the validated settings.

@@ -11,14 +11,14 @@ import org.eclipse.jetty.http.HttpCookie;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the signed-in operator and the last form result in the HTTP session. Thread-safe. */
-final class Visitors {
+final class UserSessions {
   private static final Duration SESSION_TIMEOUT = Duration.ofHours(12);
   private static final String OPERATOR = "operator";
   private static final String FORM_RESULT = "answer";
 
   private final Optional<Login> login;
 
-  Visitors(Optional<Login> login) {
+  UserSessions(Optional<Login> login) {
     this.login = login;
   }
 
@@ -56,13 +56,13 @@ final class Visitors {
   }
 
   /** Returns the user of an HTTP request. */
-  Visitor of(Context request) {
-    return new Visitor(
+  ConsoleUser of(Context request) {
+    return new ConsoleUser(
         login.filter(method -> method.token().isPresent()).isPresent(),
         operator(request),
-        Links.here(request).startsWith("banner?")
+        Links.currentPage(request).startsWith("banner?")
             ? Links.page(request.queryParam("page"))
-            : Links.here(request),
+            : Links.currentPage(request),
         takeFormResult(request));
   }
 
@@ -79,7 +79,7 @@ final class Visitors {
   }
 
   /** Stores a form result for the next page. */
-  void answer(Context request, FormResult result) {
+  void storeFormResult(Context request, FormResult result) {
     request.sessionAttribute(FORM_RESULT, result);
   }
 

@@ -7,11 +7,11 @@ import dev.lanekeeper.worker.process.ProcessListener;
 import dev.lanekeeper.worker.receive.CircuitBreaker;
 
 /** Reports the result of each attempt to the circuit breaker. Thread-safe. */
-public final class ProcessingOutage implements ProcessListener {
+public final class ProcessingOutageDetector implements ProcessListener {
   private final FailureClassifier classifier = new FailureClassifier();
   private final CircuitBreaker circuitBreaker;
 
-  public ProcessingOutage(CircuitBreaker circuitBreaker) {
+  public ProcessingOutageDetector(CircuitBreaker circuitBreaker) {
     this.circuitBreaker = circuitBreaker;
   }
 

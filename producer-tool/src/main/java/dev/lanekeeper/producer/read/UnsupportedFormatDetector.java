@@ -8,13 +8,13 @@ import java.util.Optional;
 /**
  * Recognizes unsupported file formats by their first bytes, regardless of the file name. Stateless.
  */
-final class ForeignFormat {
+final class UnsupportedFormatDetector {
   private static final String ZIP = "PK\u0003\u0004";
   private static final String OLE = "\u00d0\u00cf\u0011\u00e0";
   static final String SAVE_AS_CSV =
       "; open it in a spreadsheet and save it as CSV UTF-8 (comma delimited)";
 
-  private ForeignFormat() {}
+  private UnsupportedFormatDetector() {}
 
   /**
    * Returns the name of an unsupported format and advice on converting it, or empty if no such

@@ -28,12 +28,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Splitting ledger messages, also during a broker outage. */
 @Timeout(60)
-class LedgerSplitTest {
+class LedgerSplitterTest {
   private final Path folder;
   private final SplitFixture fixture;
   private final RecordingSender sender;
 
-  LedgerSplitTest(@TempDir Path folder) {
+  LedgerSplitterTest(@TempDir Path folder) {
     this.folder = folder;
     fixture = new SplitFixture(folder);
     sender = fixture.sender();

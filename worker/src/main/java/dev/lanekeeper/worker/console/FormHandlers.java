@@ -11,13 +11,13 @@ import java.util.function.Supplier;
  * Creates HTTP handlers that perform the action of a submitted form and redirect to the page that
  * shows its result. Thread-safe.
  */
-final class Changes {
+final class FormHandlers {
   private final String consumerGroup;
-  private final Visitors visitors;
+  private final UserSessions userSessions;
 
-  Changes(Pages pages) {
+  FormHandlers(Pages pages) {
     this.consumerGroup = pages.consumerGroup();
-    this.visitors = pages.visitors();
+    this.userSessions = pages.userSessions();
   }
 
   interface Change {
@@ -27,7 +27,7 @@ final class Changes {
      * @return a description for the operator
      * @throws NotPossibleException if the change is refused; the form shows the message
      */
-    String make(Form form);
+    String apply(Form form);
   }
 
   /** A form action after which the browser is redirected to a different page. */
@@ -38,7 +38,7 @@ final class Changes {
      * @return the URL of the new page
      * @throws NotPossibleException if the action is refused; the form shows the message
      */
-    String open(Form form);
+    String execute(Form form);
   }
 
   Handler handler(Change change) {
@@ -48,8 +48,9 @@ final class Changes {
           request,
           form,
           () -> {
-            visitors.answer(
-                request, new FormResult(Links.here(request), true, change.make(form), Map.of()));
+            userSessions.storeFormResult(
+                request,
+                new FormResult(Links.currentPage(request), true, change.apply(form), Map.of()));
             // A form's "next" field overrides the redirect back to the form's page. That page may
             // no longer exist, for example after its dead letter was replayed.
             return Links.page(form.text(form.text("next").isEmpty() ? "page" : "next"));
@@ -60,12 +61,12 @@ final class Changes {
   Handler pageAction(PageAction pageAction) {
     return request -> {
       Form form = form(request);
-      runAndRedirect(request, form, () -> pageAction.open(form));
+      runAndRedirect(request, form, () -> pageAction.execute(form));
     };
   }
 
   private Form form(Context request) {
-    return new Form(request, consumerGroup, visitors.operator(request).orElseThrow());
+    return new Form(request, consumerGroup, userSessions.operator(request).orElseThrow());
   }
 
   /**
@@ -75,10 +76,13 @@ final class Changes {
     try {
       request.redirect(action.get(), HttpStatus.SEE_OTHER);
     } catch (NotPossibleException refusal) {
-      visitors.answer(
+      userSessions.storeFormResult(
           request,
           new FormResult(
-              Links.here(request), false, Text.sentence(refusal.getMessage()), form.all()));
+              Links.currentPage(request),
+              false,
+              Text.capitalize(refusal.getMessage()),
+              form.all()));
       redirectBack(request);
     }
   }

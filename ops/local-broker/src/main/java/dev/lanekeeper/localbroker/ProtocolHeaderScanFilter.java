@@ -13,13 +13,13 @@ import org.reflections.vfs.ZipDir;
  * whole shaded jar takes half of the startup time and allocates 500 MB, for a registry that only
  * access control uses.
  */
-final class HeaderScan implements Vfs.UrlType {
+final class ProtocolHeaderScanFilter implements Vfs.UrlType {
   private static final String PROTOCOL_PACKAGE = "org/apache/rocketmq/remoting/";
 
-  private HeaderScan() {}
+  private ProtocolHeaderScanFilter() {}
 
-  static void narrow() {
-    Vfs.setDefaultURLTypes(List.of(new HeaderScan()));
+  static void install() {
+    Vfs.setDefaultURLTypes(List.of(new ProtocolHeaderScanFilter()));
   }
 
   @Override

@@ -23,7 +23,7 @@ import java.util.function.LongSupplier;
  * <p>Only the latest applied messages are kept. A replica or backup contains all commits up to some
  * moment, so if it has the latest commits, it also has the earlier ones.
  */
-final class Expectations {
+final class ExpectedCommits {
 
   private final Map<String, BrokerPosition> positions = new HashMap<>();
   private final Map<String, BrokerPosition> startingPoints = new HashMap<>();
@@ -56,7 +56,7 @@ final class Expectations {
       List<IncomingMessage> applied,
       Instant resolvedAt) {}
 
-  Expectations(Optional<Duration> inboxRetention, LongSupplier nanoTime) {
+  ExpectedCommits(Optional<Duration> inboxRetention, LongSupplier nanoTime) {
     this.inboxRetention = inboxRetention;
     this.nanoTime = nanoTime;
   }

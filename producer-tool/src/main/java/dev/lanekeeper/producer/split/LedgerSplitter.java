@@ -31,8 +31,8 @@ import org.slf4j.LoggerFactory;
  * broker has stored the order's previous record, so the first copies of the records are in order.
  * The worker discards the second copies as duplicates.
  */
-public final class LedgerSplit {
-  private static final Logger log = LoggerFactory.getLogger(LedgerSplit.class);
+public final class LedgerSplitter {
+  private static final Logger log = LoggerFactory.getLogger(LedgerSplitter.class);
 
   private final MessageSender sender;
   private final SendPolicy policy;
@@ -45,7 +45,7 @@ public final class LedgerSplit {
    * @param folder the folder for temporary files and for the bodies of invalid messages
    * @param backoff delays the retries during a broker outage
    */
-  public LedgerSplit(
+  public LedgerSplitter(
       MessageSender sender, SendPolicy policy, int maxBodyBytes, Path folder, Backoff backoff) {
     this.sender = sender;
     this.policy = policy;

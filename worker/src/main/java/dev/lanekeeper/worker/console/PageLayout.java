@@ -14,12 +14,12 @@ import java.util.Optional;
  * @param scope the page's consumer group; empty for a page about all consumer groups
  * @param hidesBodies whether message payloads, handler results and HTTP response bodies are hidden
  */
-public record Frame(
+public record PageLayout(
     String title,
     Instant now,
     Optional<Scope> scope,
     Links links,
-    Visitor visitor,
+    ConsoleUser user,
     boolean hidesBodies) {
 
   /**

@@ -4,10 +4,10 @@ import dev.lanekeeper.worker.receive.CircuitBreaker;
 import dev.lanekeeper.worker.receive.ReceiveListener;
 
 /** Reports the result of each receive call to the circuit breaker. Thread-safe. */
-public final class ReceiveOutage implements ReceiveListener {
+public final class ReceiveOutageDetector implements ReceiveListener {
   private final CircuitBreaker circuitBreaker;
 
-  public ReceiveOutage(CircuitBreaker circuitBreaker) {
+  public ReceiveOutageDetector(CircuitBreaker circuitBreaker) {
     this.circuitBreaker = circuitBreaker;
   }
 

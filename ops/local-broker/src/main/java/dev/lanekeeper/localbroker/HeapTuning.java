@@ -8,7 +8,7 @@ import java.util.List;
  * Makes the JVM release unused memory; by default the heap may grow to a quarter of the physical
  * memory. Uses the flags that HotSpot can change at runtime.
  */
-final class SmallHeap {
+final class HeapTuning {
   /**
    * The flags in the order in which they are set. {@code MinHeapFreeRatio} is lowered first,
    * because it must never exceed {@code MaxHeapFreeRatio}.
@@ -21,9 +21,9 @@ final class SmallHeap {
 
   private record Flag(String name, String value) {}
 
-  private SmallHeap() {}
+  private HeapTuning() {}
 
-  static void request() {
+  static void apply() {
     HotSpotDiagnosticMXBean diagnostics =
         ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
     for (Flag flag : FLAGS) {

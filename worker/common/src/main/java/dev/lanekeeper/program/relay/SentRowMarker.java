@@ -13,7 +13,7 @@ import org.jdbi.v3.core.statement.PreparedBatch;
  * relays could resend the same rows forever. A group's last sent sequence never decreases
  * (ops/adr/0006). Thread-safe.
  */
-final class SentMarks {
+final class SentRowMarker {
   private static final String MARK =
       """
       update outbox
@@ -48,7 +48,7 @@ final class SentMarks {
 
   private final String topic;
 
-  SentMarks(String topic) {
+  SentRowMarker(String topic) {
     this.topic = topic;
   }
 

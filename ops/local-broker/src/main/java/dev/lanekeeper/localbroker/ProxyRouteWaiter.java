@@ -14,12 +14,12 @@ import org.apache.rocketmq.remoting.protocol.subscription.SubscriptionGroupConfi
  * Waits until the proxy serves a topic or consumer group. The proxy's caches lag behind the broker
  * by their refresh interval.
  */
-final class ServedRoutes {
+final class ProxyRouteWaiter {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private final MessagingProcessor proxy;
   private final Ports ports;
 
-  ServedRoutes(MessagingProcessor proxy, Ports ports) {
+  ProxyRouteWaiter(MessagingProcessor proxy, Ports ports) {
     this.proxy = proxy;
     this.ports = ports;
   }
@@ -59,7 +59,7 @@ final class ServedRoutes {
   }
 
   private static ProxyContext context() {
-    return ProxyContext.createForInner(ServedRoutes.class);
+    return ProxyContext.createForInner(ProxyRouteWaiter.class);
   }
 
   private static void await(String resourceName, Poll.Condition served)
