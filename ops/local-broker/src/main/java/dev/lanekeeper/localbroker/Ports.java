@@ -34,7 +34,7 @@ record Ports(int grpc, int namesrv, int broker) {
     try {
       return new InetSocketAddress(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}), port);
     } catch (UnknownHostException e) {
-      throw new IllegalStateException("an address of four bytes is one", e);
+      throw new IllegalStateException("127.0.0.1 was rejected as an IP address", e);
     }
   }
 

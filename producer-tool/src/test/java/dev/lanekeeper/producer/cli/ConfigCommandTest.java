@@ -40,7 +40,7 @@ class ConfigCommandTest {
     assertThat(run.err())
         .contains("unknown variable 'LANEKEEPER_IN_FLIGTH'; did you mean 'LANEKEEPER_IN_FLIGHT'?")
         .contains("--in-flight")
-        .contains("only one is set");
+        .contains("only one of LANEKEEPER_ACCESS_KEY");
     assertThat(run.err().lines().filter(line -> line.startsWith("error: "))).hasSize(3);
   }
 

@@ -43,7 +43,7 @@ public final class StopSignal {
   /** Requests a stop because of a fatal error. */
   public void fail(Throwable failure) {
     failed = true;
-    log.error("stopping, because of an error that the program cannot survive", failure);
+    log.error("stopping because of a fatal error", failure);
     requested.countDown();
   }
 

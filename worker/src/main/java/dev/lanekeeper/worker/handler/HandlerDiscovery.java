@@ -50,7 +50,7 @@ final class HandlerDiscovery {
           ExitCode.CONFIGURATION,
           String.format(
               Locale.ROOT,
-              "--handlers-path %s: no handler is in it; its jar names one in META-INF/services/%s",
+              "--handlers-path %s: no handler found; a jar must list its provider in META-INF/services/%s",
               jars.origin(),
               HandlerProvider.class.getName()));
     }

@@ -39,7 +39,7 @@ final class RoutedHandler implements EffectHandler {
         (candidate, handler) -> {
           if (candidate.types().isEmpty()) {
             throw configurationError(
-                candidate + " declares no types, so it can only be named alone");
+                candidate + " declares no types, so it cannot be combined with other handlers");
           }
           for (String type : candidate.types()) {
             HandlerCandidate other = owners.putIfAbsent(type, candidate);
@@ -128,7 +128,7 @@ final class RoutedHandler implements EffectHandler {
       throw new RejectedMessageException(
           String.format(
               Locale.ROOT,
-              "no handler was named for type \"%s\"; there are some for %s",
+              "no handler is configured for type \"%s\"; the handled types are %s",
               message.type(),
               byType.keySet()));
     }

@@ -134,7 +134,7 @@ class ConfigCommandTest {
         .contains("(from LANEKEEPER_WATCHDOG in the environment)\n")
         .contains("error: --invisible-time has to be from 10s to 12h\n")
         .contains("error: --receive-batch has to be from 1 to 32\n")
-        .contains("only one is set");
+        .contains("only one of LANEKEEPER_ACCESS_KEY");
     assertThat(run.err().lines().filter(line -> line.startsWith("error: "))).hasSize(9);
   }
 

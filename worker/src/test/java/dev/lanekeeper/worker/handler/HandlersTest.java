@@ -157,7 +157,7 @@ class HandlersTest {
       assertThatThrownBy(() -> handlers.handler().messageGroupOf(message("A")))
           .isInstanceOf(RejectedMessageException.class)
           .hasMessage(
-              "no handler was named for type \"A\"; there are some for [a, b, c,"
+              "no handler is configured for type \"A\"; the handled types are [a, b, c,"
                   + " ledger.order.created.v1, ledger.order.deleted.v1,"
                   + " ledger.transaction.added.v1, ledger.transaction.modified.v1]");
     }
@@ -210,7 +210,7 @@ class HandlersTest {
             .handler("any", List.of(), "return java.util.Optional.empty();")
             .build("doubt.jar");
     assertRefused(List.of(jar), List.of("one", "two"), "type a: both handler 'one'", "'two'");
-    assertRefused(List.of(jar), List.of("one", "any"), "'any'", "declares no types", "alone");
+    assertRefused(List.of(jar), List.of("one", "any"), "'any'", "declares no types", "combined");
   }
 
   @Test
@@ -242,7 +242,7 @@ class HandlersTest {
     assertRefused(
         List.of(plain),
         List.of("ledger"),
-        "no handler is in it",
+        "no handler found",
         "META-INF/services/dev.lanekeeper.api.HandlerProvider");
   }
 

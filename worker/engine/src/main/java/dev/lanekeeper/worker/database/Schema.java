@@ -162,8 +162,8 @@ public final class Schema {
           ExitCode.CONFIGURATION,
           String.format(
               Locale.ROOT,
-              "the schema is newer than this program: a later one has applied migration %s;"
-                  + " use a version that has migration %s, this one ends at %s",
+              "the schema is newer than this program: a newer version applied migration %s;"
+                  + " use a version that has migration %s; this version ends at %s",
               newer,
               oldest,
               own));

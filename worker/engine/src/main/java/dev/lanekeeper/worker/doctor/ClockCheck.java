@@ -50,7 +50,7 @@ final class ClockCheck implements Check {
                 Locale.ROOT,
                 "the clocks of this machine and of the database are %d s apart",
                 skew.toSeconds()),
-            "the lag in metrics and the times in logs are wrong by that; stored data is correct",
+            "the lag in metrics and the times in logs are off by that amount; stored data is correct",
             "timedatectl set-ntp true")
         : Finding.ok(
             "clock",

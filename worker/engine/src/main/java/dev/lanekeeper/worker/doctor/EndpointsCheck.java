@@ -50,7 +50,7 @@ final class EndpointsCheck implements Check {
               name(),
               String.format(
                   Locale.ROOT,
-                  "TLS is off, but %s requires it, or is no gRPC port",
+                  "TLS is off, but %s requires TLS or is not a gRPC port",
                   response.address()),
               "nothing can be received",
               "--tls, or --endpoints HOST:8081");

@@ -77,7 +77,7 @@ final class GroupCheck implements Check {
           : Finding.error(
               name(),
               String.format(Locale.ROOT, "consumer group '%s' is not orderly", group),
-              "the broker delivers it messages out of order, and several of a message group at"
+              "the broker delivers messages out of order, and several from one message group at"
                   + " once",
               Mqadmin.orderlyGroup(group) + "; then restart every worker of the group");
     }

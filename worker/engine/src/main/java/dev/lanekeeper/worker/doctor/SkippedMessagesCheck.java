@@ -54,8 +54,8 @@ final class SkippedMessagesCheck implements Check {
                 CountText.of(skipped, "message"),
                 context.topic()),
             "it starts near the end of queues whose first message is not in the broker's memory",
-            "run with --admin-endpoint starts it at the first message; for workers without, before"
-                + " any of them runs: "
+            "use run with --admin-endpoint to start at the first message; otherwise, before"
+                + " any worker starts: "
                 + Mqadmin.resetOffsetToStart(group, context.topic()));
   }
 }

@@ -142,7 +142,7 @@ public final class EffectCaller {
               epoch,
               answer.result().map(HandlerResults::storable));
       case DID_NOT_HAPPEN -> callAgain(message, epoch, claimTransaction, false);
-      case UNKNOWN -> throw unknown(message, "the handler does not know");
+      case UNKNOWN -> throw unknown(message, "the handler could not determine the outcome");
     };
   }
 

@@ -34,7 +34,10 @@ public final class RetryPolicy {
     }
     if (maxRequestedDelay.compareTo(MIN_DELAY) < 0) {
       throw new IllegalArgumentException(
-          "a handler has to get " + MIN_DELAY + " at least, not " + maxRequestedDelay);
+          "the maximum requested delay must be at least "
+              + MIN_DELAY
+              + ", not "
+              + maxRequestedDelay);
     }
     this.maxAttempts = maxAttempts;
     this.maxRequestedDelay = maxRequestedDelay;

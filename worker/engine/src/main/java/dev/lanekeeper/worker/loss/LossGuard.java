@@ -142,7 +142,7 @@ public final class LossGuard implements CommitGuard {
       }
     } catch (InterruptedException interruption) {
       Thread.currentThread().interrupt();
-      throw new EnvironmentException("the worker stops", RETRY_DELAY, interruption);
+      throw new EnvironmentException("the worker is stopping", RETRY_DELAY, interruption);
     } finally {
       if (locked) {
         auditLock.unlock();

@@ -98,7 +98,7 @@ final class AttemptRecorder {
             new Outcome.TryAgain(
                 RECHECK_INTERVAL,
                 new IllegalStateException(
-                    "another message that may have killed a worker runs alone")));
+                    "another message suspected of crashing a worker is running in isolation")));
       }
     }
     if (mayHaveCrashed && known.attemptOwner().process().isPresent()) {

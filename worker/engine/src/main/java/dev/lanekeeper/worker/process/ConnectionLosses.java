@@ -63,7 +63,7 @@ final class ConnectionLosses {
     }
     return new LostConnectionException(
         name
-            + " lost its connection while the database answers; its handler may exceed"
+            + " lost its connection although the database is reachable; its handler may exceed"
             + " --idle-in-transaction-timeout, --statement-timeout or the server's packet size",
         failure);
   }

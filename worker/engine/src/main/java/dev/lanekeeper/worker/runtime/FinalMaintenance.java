@@ -50,7 +50,7 @@ final class FinalMaintenance {
     maintenance.shutdownNow();
     if (pendingWrites.size() > 0) {
       log.warn(
-          "{} counted although no handler ran, because the database did not remove them: {}",
+          "could not remove {} from the database; each still counts, although no handler ran: {}",
           CountText.of(pendingWrites.size(), "attempt"),
           reason);
     }

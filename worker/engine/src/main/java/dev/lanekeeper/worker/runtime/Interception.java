@@ -15,7 +15,7 @@ final class Interception<T> implements MessageInterceptor.Invocation {
   private Callable<T> outcome =
       () -> {
         throw new IllegalStateException(
-            "an interceptor returned although the handler had not; call proceed(), or throw");
+            "an interceptor returned before the handler completed; call proceed(), or throw");
       };
 
   private Interception(Callable<T> next) {

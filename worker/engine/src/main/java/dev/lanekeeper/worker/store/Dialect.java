@@ -30,7 +30,7 @@ public interface Dialect {
     try {
       return of(DatabaseProduct.ofUrl(handle.getConnection().getMetaData().getURL()).orElseThrow());
     } catch (SQLException failure) {
-      throw new IllegalStateException("the connection does not say where it leads", failure);
+      throw new IllegalStateException("cannot read the JDBC URL of the connection", failure);
     }
   }
 

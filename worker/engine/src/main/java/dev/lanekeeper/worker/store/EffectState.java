@@ -28,6 +28,6 @@ public enum EffectState {
     return Arrays.stream(values())
         .filter(state -> state.label.equals(label))
         .findFirst()
-        .orElseThrow(() -> new IllegalStateException("no state of an effect: " + label));
+        .orElseThrow(() -> new IllegalStateException("unknown effect state: " + label));
   }
 }

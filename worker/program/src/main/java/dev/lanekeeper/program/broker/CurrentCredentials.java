@@ -52,7 +52,7 @@ final class CurrentCredentials implements SessionCredentialsProvider {
     if (accessKey.isPresent() != secretKey.isPresent()) {
       throw new ProgramException(
           ExitCode.CONFIGURATION,
-          "of LANEKEEPER_ACCESS_KEY and LANEKEEPER_SECRET_KEY only one is set; set both or"
+          "only one of LANEKEEPER_ACCESS_KEY and LANEKEEPER_SECRET_KEY is set; set both or"
               + " neither");
     }
     return accessKey.map(access -> new SessionCredentials(access, secretKey.orElseThrow()));

@@ -119,7 +119,7 @@ final class H2Connector implements Connector {
         Statement statement = connection.createStatement()) {
       statement.execute("shutdown immediately");
     } catch (SQLException closed) {
-      log.debug("the embedded database ends while it answers", closed);
+      log.debug("the embedded database closed the connection during shutdown", closed);
     }
   }
 }

@@ -54,7 +54,7 @@ class BrokerOptionsTest {
   void halfTheCredentialsAreRefused() {
     assertThatThrownBy(() -> parse().clientConfiguration(Map.of("LANEKEEPER_SECRET_KEY", "s3cret")))
         .isInstanceOf(ProgramException.class)
-        .hasMessageContaining("only one is set")
+        .hasMessageContaining("only one of LANEKEEPER_ACCESS_KEY")
         .hasMessageNotContaining("s3cret");
   }
 

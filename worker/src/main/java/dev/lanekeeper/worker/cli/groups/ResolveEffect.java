@@ -66,7 +66,7 @@ final class ResolveEffect implements Callable<Integer> {
     if (happened == didNotHappen || (didNotHappen && result != null)) {
       throw new ProgramException(
           ExitCode.USAGE,
-          "name either --happened, if you want with --result TEXT, or --did-not-happen");
+          "specify either --happened (optionally with --result TEXT) or --did-not-happen");
     }
     Operator author = operator.operatorWithReason();
     Reconciliation decision =

@@ -82,7 +82,7 @@ public final class TopCommand implements Callable<Integer> {
     if (result.failures().size() == urls.size()) {
       throw new ProgramException(
           ExitCode.UNAVAILABLE,
-          "no worker answers; name where their metrics are with --url http://HOST:PORT");
+          "no worker responded; specify the metrics address with --url http://HOST:PORT");
     }
     table(result).print(out, output.format());
     return ExitCode.OK.code();

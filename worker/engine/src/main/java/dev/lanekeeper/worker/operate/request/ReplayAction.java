@@ -61,7 +61,9 @@ final class ReplayAction implements ItemAction {
                     handle, letter.key(), Action.REPLAY, context.request().operator(), 1);
                 context.countMessage(handle);
               });
-      return isApplied ? APPLIED : failed("not applied: another message was, under its dedup key");
+      return isApplied
+          ? APPLIED
+          : failed("not applied: another message with the same dedup key was already applied");
     } catch (JdbiException | ProgramException unavailable) {
       throw unavailable;
     } catch (Exception failure) {
