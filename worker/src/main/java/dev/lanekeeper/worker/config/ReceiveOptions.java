@@ -61,7 +61,7 @@ public final class ReceiveOptions {
       names = "--receive-batch",
       paramLabel = "N",
       description =
-          "How many messages to receive at once in simple mode, from 1 to 32. Use 1 for messages of several megabytes, because the worker keeps a batch of each queue in memory. Default: 1 to 16, as many as the worker can soon process.")
+          "How many messages to receive at once in simple mode, from 1 to 32. Use 1 for messages of several megabytes, because the worker keeps a batch of each queue in memory. Default: 1 to 32, as many as the worker can soon process.")
   private @Nullable Integer batch;
 
   @Option(

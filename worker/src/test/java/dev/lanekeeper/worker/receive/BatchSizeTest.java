@@ -16,13 +16,13 @@ class BatchSizeTest {
 
   @Test
   void sizeGrowsForFastMessages() {
-    assertThat(sizes(QUICK, 6)).containsExactly(1, 2, 4, 8, 16, 16);
+    assertThat(sizes(QUICK, 7)).containsExactly(1, 2, 4, 8, 16, 32, 32);
   }
 
   @Test
   void sizeShrinksToOneForSlowMessages() {
     sizes(QUICK, 6);
-    assertThat(sizes(SLOW, 6)).containsExactly(16, 8, 4, 2, 1, 1);
+    assertThat(sizes(SLOW, 7)).containsExactly(32, 16, 8, 4, 2, 1, 1);
   }
 
   /** The duration of a small batch does not predict that of a full one. */

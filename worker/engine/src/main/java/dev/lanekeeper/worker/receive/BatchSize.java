@@ -9,7 +9,7 @@ import java.util.OptionalInt;
  * worker with slow handlers thus leaves messages to other workers (ops/adr/0011). Not thread-safe.
  */
 final class BatchSize {
-  private static final int MAX_SIZE = 16;
+  private static final int MAX_SIZE = 32;
   private static final Duration SLOW_BATCH_TIME = Duration.ofSeconds(1);
 
   private final int minSize;
