@@ -134,4 +134,34 @@ class LostRequestsIT {
       fixture.close(receiver);
     }
   }
+
+  @Execution(ExecutionMode.CONCURRENT)
+  @Test
+  void handBackIsRetriedUntilTheProxyAnswersInPushMode(TestBroker broker) throws Exception {
+    try (ReceiverFixture fixture = new ReceiverFixture(broker, "lost-hand-back");
+        Sender sender = new Sender(broker.endpoints(), "lost-hand-back")) {
+      fixture
+          .processing()
+          .handlerDoes(
+              (message, handle) -> {
+                fixture.proxy().set(Fault.CUTTING);
+                fixture.lanes().pause();
+                throw new IllegalStateException("the paused lane returns this message");
+              });
+      Receiver receiver = fixture.push();
+      receiver.start();
+      sender.send("A", 1, "test.v1", "{}");
+      await()
+          .atMost(TIMEOUT)
+          .during(Duration.ofSeconds(4))
+          .until(() -> fixture.count("lanekeeper.handed.back") == 1);
+
+      fixture.processing().handlerSucceeds();
+      fixture.lanes().resume();
+      fixture.proxy().set(Fault.NONE);
+
+      await().atMost(TIMEOUT).until(() -> fixture.processing().effects("A").size() == 1);
+      fixture.close(receiver);
+    }
+  }
 }

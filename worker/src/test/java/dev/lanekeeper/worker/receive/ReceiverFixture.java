@@ -137,6 +137,10 @@ final class ReceiverFixture implements AutoCloseable {
     return processing;
   }
 
+  LaneScheduler lanes() {
+    return lanes;
+  }
+
   FaultProxy proxy() {
     return proxy;
   }

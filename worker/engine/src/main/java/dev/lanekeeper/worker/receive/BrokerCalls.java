@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.apache.rocketmq.client.apis.consumer.SimpleConsumer;
 import org.apache.rocketmq.client.apis.message.MessageView;
 import org.apache.rocketmq.client.java.impl.ClientImpl;
@@ -80,12 +81,17 @@ final class BrokerCalls {
 
   /** Lets the broker deliver the message again immediately. */
   CompletableFuture<Void> handBack(MessageView message) {
-    return changeInvisibleTime(message, REDELIVERY_DELAY);
+    return start(() -> client.handBack(message, REDELIVERY_DELAY));
   }
 
   CompletableFuture<Void> changeInvisibleTime(MessageView message, Duration invisibleTime) {
+    return start(() -> client.changeInvisibleTime(message, invisibleTime));
+  }
+
+  /** Starts a call. A closed client throws at once, which becomes a failed future. */
+  private static CompletableFuture<Void> start(Supplier<CompletableFuture<Void>> call) {
     try {
-      return client.changeInvisibleTime(message, invisibleTime);
+      return call.get();
     } catch (RuntimeException refused) {
       return CompletableFuture.failedFuture(refused);
     }

@@ -118,7 +118,7 @@ public final class OrderFilter implements DeliveryFilter {
         Duration.ofSeconds(Math.min(message.getDeliveryAttempt(), MAX_POSTPONE_SECONDS));
     listeners.notifyListeners(ReceiveListener::handedBack);
     listeners.notifyListeners(listener -> listener.queueMayBeLocked(delay));
-    return calls.changeInvisibleTime(message, delay);
+    return calls.handBack(message, delay);
   }
 
   private void store(List<MessageView> batch, List<ReceiptHandle> handles, DeliveryCalls calls)

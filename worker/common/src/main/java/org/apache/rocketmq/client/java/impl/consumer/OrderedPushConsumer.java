@@ -5,6 +5,7 @@ import apache.rocketmq.v2.ReceiveMessageRequest;
 import apache.rocketmq.v2.Settings;
 import apache.rocketmq.v2.Status;
 import dev.lanekeeper.program.broker.ClientCalls;
+import dev.lanekeeper.program.broker.ClientFailure;
 import dev.lanekeeper.program.broker.DeliveryCalls;
 import java.time.Duration;
 import java.util.List;
@@ -12,6 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import net.javacrumbs.futureconverter.java8guava.FutureConverter;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
@@ -35,6 +38,9 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements Deliv
   // The defaults of the client's builder.
   private static final int MAX_CACHED_MESSAGES = 4096;
   private static final int MAX_CACHED_BYTES = 64 << 20;
+
+  private static final Executor RETRY_EXECUTOR =
+      CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS);
 
   /** Receives the batches, and observes the calls to the proxy. */
   public interface Listener {
@@ -182,6 +188,21 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements Deliv
           view.setReceiptHandle(response.getReceiptHandle());
           return response.getStatus();
         });
+  }
+
+  /**
+   * {@inheritDoc} Repeats a failed call until the proxy accepts or refuses it, or this consumer
+   * stops. The proxy would otherwise keep extending the invisible time, which blocks the queue.
+   */
+  @Override
+  public CompletableFuture<Void> handBack(MessageView message, Duration delay) {
+    return changeInvisibleTime(message, delay)
+        .exceptionallyCompose(
+            failure ->
+                isRunning() && ClientFailure.of(failure) != ClientFailure.REFUSED
+                    ? CompletableFuture.supplyAsync(() -> handBack(message, delay), RETRY_EXECUTOR)
+                        .thenCompose(Function.identity())
+                    : CompletableFuture.failedFuture(failure));
   }
 
   private static <R> CompletableFuture<Void> checked(
