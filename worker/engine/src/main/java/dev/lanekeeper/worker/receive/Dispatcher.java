@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.apache.rocketmq.client.apis.message.MessageView;
@@ -36,6 +38,9 @@ final class Dispatcher {
   /** How often the finished part of a slow batch is acknowledged. */
   private static final Duration ACKNOWLEDGE_INTERVAL = Duration.ofMillis(250);
 
+  /** How long a slow batch delays the next receive call while handlers are idle. */
+  private static final Duration MAX_BATCH_WAIT = Duration.ofMillis(250);
+
   private final ExecutorService threads =
       Executors.newCachedThreadPool(
           task -> {
@@ -48,7 +53,7 @@ final class Dispatcher {
   private final Acknowledger acknowledger;
   private final Function<MessageView, Optional<Lease>> leases;
   private final Receiver.Parts parts;
-  private volatile boolean cutOff;
+  private volatile boolean interruptedBatch;
 
   /**
    * Creates a dispatcher.
@@ -70,13 +75,31 @@ final class Dispatcher {
   }
 
   /**
-   * Filters the result of a receive call and submits it. May wait for the database, but not for
-   * handlers.
+   * Submits the result of a receive call to the lanes, and waits until the next receive call should
+   * start. That is after the acknowledgement, because the broker can take 100 ms to wake a receive
+   * call that is already waiting for the unlocked queue. A slow batch ends the wait as soon as a
+   * handler is idle. While all handlers are busy, the backlog stays in the broker.
    *
    * @param requestedAt the start of the receive call, for traces
-   * @return completes when all messages are acknowledged or returned
+   * @return whether all messages are acknowledged or returned
    */
-  CompletableFuture<Void> dispatch(List<MessageView> received, Instant requestedAt)
+  boolean dispatch(List<MessageView> received, Instant requestedAt) throws InterruptedException {
+    CompletableFuture<Void> completed = submitByQueue(received, requestedAt);
+    while (true) {
+      try {
+        completed.get(MAX_BATCH_WAIT.toMillis(), TimeUnit.MILLISECONDS);
+        return true;
+      } catch (TimeoutException slow) {
+        if (parts.lanes().idleHandlers() > 0) {
+          return false;
+        }
+      } catch (ExecutionException failure) {
+        throw new IllegalStateException(failure);
+      }
+    }
+  }
+
+  private CompletableFuture<Void> submitByQueue(List<MessageView> received, Instant requestedAt)
       throws InterruptedException {
     Map<Optional<QueueKey>, List<Delivery>> queues = new LinkedHashMap<>();
     for (MessageView view : calls.admit(received)) {
@@ -91,9 +114,7 @@ final class Dispatcher {
         queues.values().stream().map(this::submit).toArray(CompletableFuture<?>[]::new));
   }
 
-  /** Dispatches in another thread. The result completes when the messages are in their lanes. */
-  // The future need not be checked, because failures are reported to the onFatal callback.
-  @SuppressWarnings("FutureReturnValueIgnored")
+  /** Calls {@link #dispatch} in another thread. The result completes when that call returns. */
   CompletableFuture<Void> dispatchAsync(List<MessageView> received) {
     return start(() -> dispatch(received, parts.traces().now()));
   }
@@ -110,24 +131,25 @@ final class Dispatcher {
 
   private CompletableFuture<Void> submit(List<Delivery> deliveries) {
     Batch batch = parts.lanes().submit(deliveries.stream().map(Delivery::forLane).toList());
-    return start(() -> answer(deliveries, batch));
+    return start(() -> acknowledgeOrHandBack(deliveries, batch));
   }
 
-  private void answer(List<Delivery> deliveries, Batch batch) throws InterruptedException {
-    int answered = 0;
+  private void acknowledgeOrHandBack(List<Delivery> deliveries, Batch batch)
+      throws InterruptedException {
+    int acknowledged = 0;
     try {
       for (boolean ended = false; !ended; ) {
         ended = batch.await(ACKNOWLEDGE_INTERVAL);
-        List<Delivery> durable = deliveries.subList(answered, batch.durableCount());
-        answered += durable.size();
+        List<Delivery> durable = deliveries.subList(acknowledged, batch.durableCount());
+        acknowledged += durable.size();
         acknowledger.acknowledge(durable);
       }
     } catch (InterruptedException stopped) {
-      if (answered < deliveries.size()) {
-        cutOff = true;
+      if (acknowledged < deliveries.size()) {
+        interruptedBatch = true;
       }
     }
-    acknowledger.handBack(deliveries.subList(answered, deliveries.size()));
+    acknowledger.handBack(deliveries.subList(acknowledged, deliveries.size()));
   }
 
   private interface Task {
@@ -191,6 +213,6 @@ final class Dispatcher {
    */
   boolean close(Duration limit) {
     threads.shutdownNow();
-    return awaitIdle(limit) && !cutOff;
+    return awaitIdle(limit) && !interruptedBatch;
   }
 }

@@ -5,25 +5,12 @@ import io.github.resilience4j.core.IntervalFunction;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.apache.rocketmq.client.apis.ClientException;
 import org.apache.rocketmq.client.apis.consumer.SimpleConsumer;
 import org.apache.rocketmq.client.apis.message.MessageView;
 
-/**
- * Receives batches for the dispatcher, in one thread. While all handlers are busy, the loop waits
- * for its previous batch to finish, so that the backlog stays in the broker.
- */
+/** Receives batches one after the other, and passes them to the dispatcher. Not thread-safe. */
 final class ReceiveLoop implements Runnable {
-
-  /**
-   * How long the loop waits for its previous batch to finish before it receives more messages for
-   * idle handlers.
-   */
-  private static final Duration MAX_BATCH_WAIT = Duration.ofMillis(250);
 
   private static final IntervalFunction BACKOFF =
       IntervalFunction.ofExponentialRandomBackoff(
@@ -61,9 +48,9 @@ final class ReceiveLoop implements Runnable {
         Instant requestedAt = parts.traces().now();
         List<MessageView> batch = receive();
         long start = parts.nanoTime().getAsLong();
-        boolean answered = awaitAnswerOrIdleHandler(dispatcher.dispatch(batch, requestedAt));
+        boolean completed = dispatcher.dispatch(batch, requestedAt);
         batchSize.settled(
-            answered ? batch.size() : 0, Duration.ofNanos(parts.nanoTime().getAsLong() - start));
+            completed ? batch.size() : 0, Duration.ofNanos(parts.nanoTime().getAsLong() - start));
       }
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
@@ -93,24 +80,5 @@ final class ReceiveLoop implements Runnable {
     watchdog.receiveEnded();
     parts.listeners().notifyListeners(listener -> listener.received(batch.size()));
     return batch;
-  }
-
-  /**
-   * Waits until all messages of the batch are acknowledged or returned to the broker, and returns
-   * true. Returns false earlier if the batch is slow and a handler is idle, so that the loop can
-   * receive more messages.
-   */
-  private boolean awaitAnswerOrIdleHandler(CompletableFuture<Void> answered)
-      throws InterruptedException, ExecutionException {
-    while (true) {
-      try {
-        answered.get(MAX_BATCH_WAIT.toMillis(), TimeUnit.MILLISECONDS);
-        return true;
-      } catch (TimeoutException blocked) {
-        if (parts.lanes().idleHandlers() > 0) {
-          return false;
-        }
-      }
-    }
   }
 }
