@@ -33,7 +33,7 @@ import picocli.CommandLine.Spec;
     showDefaultValues = true,
     exitCodeOnInvalidInput = 64,
     exitCodeOnExecutionException = 70,
-    description = "Measures Lanekeeper beside what people write by hand, on this machine.")
+    description = "Compares Lanekeeper with hand-written consumers on this machine.")
 public final class BenchmarkCommand implements Callable<Integer> {
   private static final int MIN_MESSAGES = 100;
 
@@ -44,21 +44,21 @@ public final class BenchmarkCommand implements Callable<Integer> {
       names = "--databases",
       split = ",",
       defaultValue = "h2,postgresql",
-      description = "Some of h2, postgresql, mariadb.")
+      description = "Any of h2, postgresql, mariadb.")
   private List<DatabaseProduct> databases = List.of();
 
   @Option(
       names = "--pauses",
       split = ",",
       defaultValue = "0,5",
-      description = "How long a handler waits beside its statements, in milliseconds.")
+      description = "How long a handler sleeps for each message, in milliseconds.")
   private List<Integer> pauses = List.of();
 
   @Option(
       names = "--distributions",
       split = ",",
       defaultValue = "uniform,zipf",
-      description = "How messages are spread over groups: some of uniform, zipf.")
+      description = "How messages are spread over groups: any of uniform, zipf.")
   private List<Distribution> distributions = List.of();
 
   @Option(
@@ -91,15 +91,15 @@ public final class BenchmarkCommand implements Callable<Integer> {
   @Option(
       names = "--producer",
       description =
-          "Measures the producer tool, one message at a time and 64 at a time, and nothing else."
-              + " Takes --messages, --groups, --repetitions.")
+          "Measures only the producer tool, with 1 and with 64 messages in flight. Takes"
+              + " --messages, --groups, --repetitions.")
   private boolean producer;
 
   @Option(
       names = "--scaling",
       description =
-          "Measures 4 and 16 queues with 1, 2 and 4 workers, in both modes, and nothing else. Takes"
-              + " --warm-up, --messages, --groups, --rounds, --concurrency.")
+          "Measures only scaling: 4 and 16 queues with 1, 2 and 4 workers, in both modes."
+              + " Takes --warm-up, --messages, --groups, --rounds, --concurrency.")
   private boolean scaling;
 
   @Option(
@@ -107,8 +107,9 @@ public final class BenchmarkCommand implements Callable<Integer> {
       split = ",",
       paramLabel = "GROUPS",
       description =
-          "Measures backlogs of so many groups each, such as 1000,100000,1000000, and nothing else:"
-              + " --messages, or one of each group where there are more.")
+          "Measures only backlogs with these numbers of groups, such as"
+              + " 1000,100000,1000000. A backlog has --messages messages, and at least one for"
+              + " each group.")
   private List<Integer> growth = List.of();
 
   @Option(
@@ -116,13 +117,11 @@ public final class BenchmarkCommand implements Callable<Integer> {
       split = ",",
       paramLabel = "ROWS",
       description =
-          "Measures inboxes of so many rows, such as 0,10000000,100000000, and nothing else. A"
-              + " million take about 0.5 GB of disk. Takes --messages, --concurrency.")
+          "Measures only inboxes with these numbers of rows, such as 0,10000000,100000000."
+              + " A million rows take about 0.5 GB of disk. Takes --messages, --concurrency.")
   private List<Long> inbox = List.of();
 
-  @Option(
-      names = "--jmh",
-      description = "Measures single steps of a message's way by JMH, and nothing else.")
+  @Option(names = "--jmh", description = "Measures only single processing steps, with JMH.")
   private boolean jmh;
 
   @Option(
@@ -280,7 +279,7 @@ public final class BenchmarkCommand implements Callable<Integer> {
   }
 
   private void requireJar(String option, Path jar) {
-    require(Files.exists(jar), option + ": " + jar + " is not there; build it: mvn package");
+    require(Files.exists(jar), option + ": " + jar + " does not exist; build it with mvn package");
   }
 
   private void require(boolean condition, String problem) {

@@ -26,7 +26,14 @@ record IsolationSeries(
     BenchmarkEnvironment environment, Workload workload, List<Disturbance> scenarios) {
   static final int QUEUES = 8;
   static final int MESSAGES_PER_SECOND = 100;
-  private static final int MAX_WARM_UP_SECONDS = 60;
+
+  /**
+   * How long the warm-up sends at a steady rate. Steady traffic runs other code than a backlog, and
+   * the JIT compiler would otherwise compile that code during the first scenario.
+   */
+  private static final int STEADY_WARM_UP_SECONDS = 20;
+
+  private static final int WARM_UP_MESSAGES_PER_SECOND = 2 * MESSAGES_PER_SECOND;
   private static final Duration LISTENER_STALL_TIMEOUT = Duration.ofSeconds(3);
 
   /**
@@ -88,25 +95,23 @@ record IsolationSeries(
     void startWarm() throws IOException, ClientException, InterruptedException {
       database.execute("create table applied (id serial, event_number integer, healthy boolean)");
       int backlog = workload.warmUp * deployment.workers();
-      int maxSeconds = MAX_WARM_UP_SECONDS + scenarios.size() * workload.steadySeconds;
       workers.start(
           deployment.workers(),
-          backlog + maxSeconds * MESSAGES_PER_SECOND,
+          backlog
+              + STEADY_WARM_UP_SECONDS * WARM_UP_MESSAGES_PER_SECOND
+              + scenarios.size() * workload.steadySeconds * MESSAGES_PER_SECOND,
           Optional.of(delaySwitch));
       environment
           .sender()
           .burst(workers.name(), () -> events.next(Disturbance.HEALTHY), Duration.ZERO, backlog);
       workers.await(backlog);
       // Failing events also warm up the code for retries.
-      for (int second = 0; second < MAX_WARM_UP_SECONDS; second++) {
-        send(Disturbance.FLAKY, 1);
-        if (workers.allHaveCommitted()) {
-          workers.await(events.count(Disturbance.HEALTHY));
-          workers.await(this::appliedEvents, events.applicable());
-          return;
-        }
+      send(Disturbance.FLAKY, STEADY_WARM_UP_SECONDS, WARM_UP_MESSAGES_PER_SECOND);
+      workers.await(events.count(Disturbance.HEALTHY));
+      workers.await(this::appliedEvents, events.applicable());
+      if (!workers.allHaveCommitted()) {
+        throw new IllegalStateException(deployment + ": a worker received no message");
       }
-      throw new IllegalStateException(deployment + ": a worker received no message");
     }
 
     /**
@@ -117,9 +122,9 @@ record IsolationSeries(
         throws IOException, ClientException, InterruptedException {
       Files.createFile(delaySwitch);
       long begin = CommitLog.nowMicros();
-      send(scenario, workload.steadySeconds);
+      send(scenario, workload.steadySeconds, MESSAGES_PER_SECOND);
       boolean completed = awaitHealthyEvents(scenario);
-      // The measurement is over, so the hot group may catch up at full speed.
+      // The measurement is over. Turn the handler's delays off, so that slow groups catch up.
       Files.delete(delaySwitch);
       if (completed) {
         workers.await(this::appliedEvents, events.applicable());
@@ -151,7 +156,7 @@ record IsolationSeries(
       return true;
     }
 
-    private void send(Disturbance scenario, int seconds)
+    private void send(Disturbance scenario, int seconds, int perSecond)
         throws ClientException, InterruptedException {
       environment
           .sender()
@@ -159,8 +164,8 @@ record IsolationSeries(
               workers.name(),
               () -> events.next(scenario),
               Duration.ZERO,
-              seconds * MESSAGES_PER_SECOND,
-              MESSAGES_PER_SECOND);
+              seconds * perSecond,
+              perSecond);
     }
 
     /**

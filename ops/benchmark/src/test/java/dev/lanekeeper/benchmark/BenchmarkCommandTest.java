@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -27,7 +26,7 @@ class BenchmarkCommandTest {
           --variants z           | but was
           --concurrency 0        | --concurrency: give at least 1
           --heap much            | --heap: give a number and m or g, such as 512m
-          --broker-jar none.jar  | none.jar is not there; build it
+          --broker-jar none.jar  | none.jar does not exist; build it
           --growth 1000,0        | --growth: give groups from 1
           --inbox -1             | --inbox: give rows from 0
           --workers 0            | --workers: give at least 1
@@ -35,8 +34,7 @@ class BenchmarkCommandTest {
           --http --variants b    | --http needs d or e
           --speed 9              | Unknown option
           """)
-  @DisplayName("an option that makes no sense ends with 64 and says what would")
-  void refused(String arguments, String problem) {
+  void invalidOptionExitsWith64AndNamesTheValidValues(String arguments, String problem) {
     StringWriter err = new StringWriter();
     int code =
         BenchmarkCommand.commandLine()
