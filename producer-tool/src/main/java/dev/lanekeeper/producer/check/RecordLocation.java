@@ -6,6 +6,6 @@ import dev.lanekeeper.program.record.Position;
  * The file position of a record, with the order that it belongs to and its sequence number.
  * Immutable.
  *
- * @param file the index of the file
+ * @param file the file's index in the list of input files
  */
 record RecordLocation(int file, Position position, OrderCheck order, long sequence) {}

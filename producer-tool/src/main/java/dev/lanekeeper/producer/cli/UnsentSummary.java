@@ -11,7 +11,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The JSON summary of a replay that failed before sending. Immutable.
+ * The JSON summary of a {@code replay} command that failed before it sent any message. Immutable.
  *
  * @param failure the error that ended the replay
  * @param check the result of checking the files; empty if the replay ended before that

@@ -11,7 +11,7 @@ import java.util.HexFormat;
 /**
  * The hash of an input file. Immutable.
  *
- * @param file the file's name; it is not compared, so the file may be moved
+ * @param file the file's name; a resumed run compares only the hash, so the file may be moved
  * @param sha256 the hash of the raw bytes, in hexadecimal
  */
 record FileDigest(String file, String sha256) {

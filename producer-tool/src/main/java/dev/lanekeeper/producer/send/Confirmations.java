@@ -10,7 +10,7 @@ public interface Confirmations {
   /**
    * Returns whether a record has already been confirmed.
    *
-   * @param number the record's index across all files
+   * @param number the record's index across all input files
    */
   default boolean contains(long number) {
     return false;

@@ -7,7 +7,7 @@ import dev.lanekeeper.program.send.EventMessage;
 /**
  * A message that awaits confirmation. Immutable.
  *
- * @param number the record's index across all files
+ * @param number the index of the message's record across all input files
  */
 public record PendingMessage(long number, Position position, EventMessage message)
     implements Dispatchable {}

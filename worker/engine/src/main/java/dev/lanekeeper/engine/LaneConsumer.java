@@ -23,6 +23,9 @@ public interface LaneConsumer {
    */
   List<String> parkedGroups();
 
-  /** Returns the operator actions. Each one is recorded with this author and reason. */
+  /**
+   * Returns the actions that an operator can take on this consumer, such as pausing it. Each action
+   * is recorded with the given author and reason.
+   */
   Operations operations(String author, String reason);
 }

@@ -39,7 +39,10 @@ public class SpringProducer {
     }
   }
 
-  /** Extends the timeout of route requests. Its default is too short for a busy build machine. */
+  /**
+   * Extends the timeout for looking up a topic's brokers. The default is too short for a busy build
+   * machine.
+   */
   @Bean
   static BeanPostProcessor routeTimeout() {
     return new BeanPostProcessor() {
@@ -70,7 +73,10 @@ public class SpringProducer {
     }
   }
 
-  /** Sends each line to its recorded queue, with the remoting client that the template uses. */
+  /**
+   * Sends each message of a recording to the queue that was recorded with it, using the underlying
+   * producer of the {@link RocketMQTemplate}.
+   */
   private static void sendRecording(RocketMQTemplate template, String topic, Path file)
       throws Exception {
     ObjectMapper mapper = new ObjectMapper();

@@ -32,7 +32,7 @@ record HandlerCandidate(
   private static final String NAME_PATTERN = "[a-z0-9][a-z0-9-]{0,63}";
 
   /**
-   * Reads the name and types of a provider.
+   * Creates a candidate with the name and message types that a {@link HandlerProvider} declares.
    *
    * @throws IllegalStateException if the name is invalid
    */
@@ -87,8 +87,9 @@ record HandlerCandidate(
   }
 
   /**
-   * Returns a label such as {@code ledger (built in)}, with the suffix before the closing
-   * parenthesis.
+   * Returns the handler's name and origin, such as {@code ledger (built in)}.
+   *
+   * @param suffix text to append to the origin, such as {@code ", idempotent"}; may be empty
    */
   String label(String suffix) {
     return String.format(Locale.ROOT, "%s (%s%s)", name, origin, suffix);

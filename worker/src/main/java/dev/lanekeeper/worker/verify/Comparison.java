@@ -21,8 +21,8 @@ final class Comparison {
   /**
    * Returns the discrepancies; none if the message was applied once, in order and unchanged.
    *
-   * @param records the database rows for the receipt's dedup key; at least one, and they differ
-   *     only in their held message or dead letter
+   * @param records the database rows for the receipt's dedup key; at least one. There are several
+   *     if the key has several held messages or dead letters, and they are otherwise equal
    */
   static List<Finding> of(Receipt receipt, List<MessageRecord> records) {
     MessageRecord first = records.get(0);
@@ -66,8 +66,8 @@ final class Comparison {
   }
 
   /**
-   * Returns the discarded dead letter, unless the same dedup key also has a held message or dead
-   * letter that was neither discarded nor replaced.
+   * Finds a discarded dead letter in the database rows of one dedup key. Returns empty if the rows
+   * also have a held message or dead letter that was neither discarded nor replaced.
    */
   private static Optional<HeldEntry> discarded(List<MessageRecord> records) {
     List<HeldEntry> rows =

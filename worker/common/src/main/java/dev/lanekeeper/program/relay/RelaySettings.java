@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * The settings of a relay, which sends outbox rows to RocketMQ. Immutable.
  *
- * @param pageSize the maximum number of rows that are read, sent and marked together
+ * @param pageSize the maximum number of rows that are read, sent and marked as sent in one batch
  * @param pollInterval the pause if there is nothing to send or another relay is active
  * @param lease the time after which a relay's exclusive right to send expires without renewal
  * @param retention how long sent rows are kept; empty to keep them forever

@@ -83,7 +83,10 @@ public final class RocketMqSender implements MessageSender {
     return producer.sendAsync(builder.build()).thenApply(RocketMqSender::stored);
   }
 
-  /** Converts a receipt. Only the client's implementation class exposes the queue and offset. */
+  /**
+   * Returns the id, queue and offset under which the broker stored a message. Only {@link
+   * SendReceiptImpl} exposes the queue and offset.
+   */
   private static Receipt.Stored stored(SendReceipt receipt) {
     String messageId = receipt.getMessageId().toString();
     return receipt instanceof SendReceiptImpl implementation

@@ -7,7 +7,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An event for the sending thread: a response or a scheduled retry. Immutable.
+ * An event for the thread that sends messages: the result of a send attempt, or a scheduled retry.
+ * Immutable.
  *
  * @param attempt the number of attempts so far
  * @param stored the broker's confirmation, if any

@@ -92,7 +92,10 @@ public final class BlockedQueues {
     }
   }
 
-  /** Restarts the timers, so that a known outage does not count as blocked time. */
+  /**
+   * Resets the time without progress of each queue that is not blocked yet, so that a known outage
+   * does not make a queue count as blocked.
+   */
   public synchronized void restartTimers() {
     long now = nanoTime.getAsLong();
     for (Progress progress : queues.values()) {
@@ -102,7 +105,10 @@ public final class BlockedQueues {
     }
   }
 
-  /** Returns whether the backlog was read at least once. Until then, the counts are not valid. */
+  /**
+   * Returns whether the backlog was read at least once. Until then, {@link #blocked} and {@link
+   * #backlog} are not valid.
+   */
   public synchronized boolean hasReading() {
     return hasReading;
   }

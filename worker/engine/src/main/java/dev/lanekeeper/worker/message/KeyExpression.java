@@ -120,7 +120,7 @@ public final class KeyExpression {
             + ProducerHints.describe(raw, option));
   }
 
-  /** Returns the option with its value. */
+  /** Returns this expression as a command-line option, such as {@code --dedup-key key}. */
   @Override
   public String toString() {
     return option + " " + String.join(",", fields.stream().map(MessageField::name).toList());

@@ -24,7 +24,7 @@ final class Activity {
     this.lastReceive = new AtomicLong(nanoTime.getAsLong());
   }
 
-  /** Resets the idle times when receiving starts. */
+  /** Records that receiving has started, which counts as the latest receive call and delivery. */
   void receivingStarted() {
     lastDelivery.set(nanoTime.getAsLong());
     lastReceive.set(nanoTime.getAsLong());

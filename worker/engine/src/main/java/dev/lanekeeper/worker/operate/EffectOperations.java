@@ -54,8 +54,8 @@ public final class EffectOperations {
   }
 
   /**
-   * Returns the epoch of an unknown effect. An effect that is still in progress although its
-   * worker's lease has expired is first marked as unknown.
+   * Returns the epoch of an unknown effect. An effect that is still recorded as in progress,
+   * although its worker's time to make the call has expired, is first marked as unknown.
    */
   private long epochOfUnknown(Handle handle, EffectReport.Effect effect) {
     require(

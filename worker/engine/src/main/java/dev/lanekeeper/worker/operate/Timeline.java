@@ -110,7 +110,7 @@ public final class Timeline {
    * An event, or a series of equal events. Immutable.
    *
    * @param event a {@link GroupEvent}, a {@link Fate}, an operator's action, or {@code received}
-   * @param why the label of the reason; may be empty
+   * @param why the cause of the event, such as the label of a {@code Reason}; may be empty
    * @param id the dedup key of the last message in the series
    * @param attempts how often the handler had been started
    * @param author the operator's name; may be empty

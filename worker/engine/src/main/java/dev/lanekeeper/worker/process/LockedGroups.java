@@ -71,9 +71,9 @@ final class LockedGroups {
     if (message.incoming().deferredPosition() == incoming.deferredPosition()) {
       throw new BehindDeferredException();
     }
-    // The message was itself deferred, or its deferred position changed, while the query ran. The
-    // query may have mistaken the message's own row for a predecessor, so retry with the new
-    // position.
+    // While lockIfFirst ran, this message was deferred, or its position among the deferred messages
+    // changed. lockIfFirst may have mistaken the message's own row for a predecessor, so retry with
+    // the new position.
     return lock(handle, message);
   }
 

@@ -93,6 +93,9 @@ public sealed interface Outcome {
     }
   }
 
-  /** No message was settled, and this process does not retry. */
+  /**
+   * No message was settled and no retry is scheduled, for example because the worker is stopping,
+   * or another worker has processed the message.
+   */
   record Nothing() implements Outcome {}
 }

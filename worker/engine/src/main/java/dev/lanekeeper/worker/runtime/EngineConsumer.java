@@ -111,8 +111,9 @@ public final class EngineConsumer implements LaneConsumer {
     ConsumerSettings settings =
         definition.settings().withDefault(EngineSetting.DB_POOL_SIZE, database.poolSize());
     if (context.transactions().isPresent()) {
-      // Default to one message per transaction. Messages that share a transaction would also share
-      // the framework's persistence context.
+      // If a framework such as Spring provides the transactions, default to one message per
+      // transaction. Messages that share a transaction would also share its JPA persistence
+      // context.
       settings = settings.withDefault(EngineSetting.MESSAGES_PER_TRANSACTION, 1);
     }
     // By default, handlers use half of the connection pool. The other half is for the application,

@@ -130,7 +130,7 @@ public final class HeldMessages {
     insert(handle, key, OptionalLong.empty(), status, message, sinceDelivery);
   }
 
-  /** Inserts the removed row of a held message again, at its old position. */
+  /** Stores a formerly held message again at its old position, after its row was deleted. */
   public void restore(Handle handle, IncomingMessage incoming) {
 
     HeldMessage message = incoming.hold(Reason.BEHIND, 0, Optional.empty());
@@ -211,8 +211,8 @@ public final class HeldMessages {
   }
 
   /**
-   * Sets {@link Reason#REORDERED} on the group's other held messages that were sent before the
-   * applied message, but to a different queue.
+   * Sets {@link Reason#REORDERED} on the group's other held messages that were overtaken: they were
+   * sent before a message that is already applied, but to a different queue.
    */
   public void markOvertaken(Handle handle, GroupKey key, long exceptPosition, Origin applied) {
     Columns.bindGroup(handle.createUpdate(MARK_OVERTAKEN), key)

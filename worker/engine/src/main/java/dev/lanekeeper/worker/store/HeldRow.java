@@ -27,8 +27,8 @@ public record HeldRow(
   private static final TypeReference<Map<String, String>> PROPERTIES = new TypeReference<>() {};
 
   /**
-   * Returns whether this is the message that was read before: with the same content, and with no
-   * attempt that another process has started since.
+   * Returns whether this row has the same message and content as {@code before}, and no other
+   * process has started an attempt since {@code before} was read.
    */
   public boolean isUnchangedSince(HeldRow before, String self) {
     return position == before.position

@@ -58,12 +58,16 @@ public final class ProvidedTransaction implements InvocationHandler, Transaction
           ? Optional.of(connection.unwrap(ProvidedTransaction.class))
           : Optional.empty();
     } catch (SQLException closed) {
-      // The closed connection is reported later, when the transaction is verified.
+      // These calls fail if the connection is closed. The caller's next statement on the connection
+      // then fails too, so the error is not lost.
       return Optional.empty();
     }
   }
 
-  /** Sets the check that runs after the framework's flush and before-commit actions. */
+  /**
+   * Sets a check to run just before the commit, after the provider has flushed pending changes and
+   * run its own before-commit actions.
+   */
   void verifyBeforeCommit(Runnable check) {
     verification = check;
   }

@@ -65,7 +65,10 @@ final class ShowSettings implements Callable<Integer> {
     }
   }
 
-  /** Returns false for this command's own options and for those common to all commands. */
+  /**
+   * Returns whether an option is listed as a setting. This command's own options and those common
+   * to all commands are not listed.
+   */
   private static boolean isSetting(OptionSpec option) {
     return option.longestName().startsWith("--")
         && !option.usageHelp()

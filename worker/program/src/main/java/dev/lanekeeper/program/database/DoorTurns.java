@@ -40,7 +40,10 @@ public final class DoorTurns {
     BY_TOKEN.remove(token);
   }
 
-  /** Acquires the transaction lock. Returns false on timeout, or if the server is closed. */
+  /**
+   * Acquires the transaction lock. Returns false on timeout, or if the {@link EmbeddedServer}
+   * through which the caller is connected has been closed.
+   */
   public static boolean take(Connection caller, String token) throws SQLException {
     SerialConnections connections = BY_TOKEN.get(token);
     return connections != null && connections.lockFor(session(caller));

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Extracts the ledger record from a CloudEvent in the JSON event format 1.0. The CloudEvents SDK
- * validates the event. The event's own id and source are not sent, because the dedup key is derived
+ * validates the event. The event's own id and source are dropped, because the dedup key is derived
  * from the record. Stateless.
  */
 final class CloudEventJson {

@@ -7,7 +7,7 @@ import java.util.OptionalLong;
  *
  * @param source the CloudEvents source
  * @param id the id, which is unique within the source
- * @param numbered whether the message carries its sequence
+ * @param numbered whether the record is sent with a sequence number
  * @param type the CloudEvents type, which is also the tag
  * @param body the whole record as JSON
  */
