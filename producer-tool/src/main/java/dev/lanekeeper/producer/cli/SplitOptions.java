@@ -119,8 +119,8 @@ final class SplitOptions {
   /**
    * Returns the limits for concurrent sends and retries.
    *
-   * @throws ProgramException if {@code --in-flight} is out of range, the topics are equal, or a
-   *     name is invalid
+   * @throws ProgramException if {@code --in-flight} is out of range, {@code --topic} equals {@code
+   *     --ledger-topic}, or the name of a topic or consumer group is invalid
    */
   SendPolicy policy() {
     Problems problems = new Problems();

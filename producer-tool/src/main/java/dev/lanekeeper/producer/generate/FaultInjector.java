@@ -16,8 +16,8 @@ import java.util.Random;
 
 /**
  * Injects duplicates, reorderings and invalid values into a stream of records. The same seed gives
- * the same faults, and the generator produces the same records with or without faults. Single-use
- * and not thread-safe.
+ * the same faults, and injecting faults does not change which records {@link LedgerGenerator}
+ * produces. Single-use and not thread-safe.
  */
 public final class FaultInjector implements LedgerGenerator.Receiver {
   private static final int MAX_DUPLICATE_DISTANCE = 100;
@@ -86,7 +86,7 @@ public final class FaultInjector implements LedgerGenerator.Receiver {
     }
   }
 
-  /** Writes the delayed records and duplicates at the end of the stream. */
+  /** Ends the stream by writing the reordered records and duplicates that are still pending. */
   public void finish() throws IOException {
     List<LedgerRecord> rest = new ArrayList<>(delayed.values());
     rest.sort((one, other) -> one.orderId().compareTo(other.orderId()));

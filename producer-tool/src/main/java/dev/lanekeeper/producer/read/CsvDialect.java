@@ -50,7 +50,7 @@ record CsvDialect(int linesAbove, char separator, boolean spaced) {
         }
       }
     }
-    return bestMatch; // The row parser reports which columns are missing.
+    return bestMatch; // No valid header. CsvRowParser later reports the missing columns.
   }
 
   private static List<String> split(String line, char separator) {

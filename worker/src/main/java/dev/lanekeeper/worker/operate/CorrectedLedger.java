@@ -55,8 +55,8 @@ final class CorrectedLedger {
   /**
    * Reads the whole file, and reports each invalid line.
    *
-   * @param orders the ids of the orders whose records the consumer receives; other records are only
-   *     validated
+   * @param orders the ids of the orders whose records are passed to {@code consumer}; other records
+   *     are only validated
    */
   void forEach(Set<String> orders, RecordConsumer consumer) throws IOException {
     long lineNumber = 0;

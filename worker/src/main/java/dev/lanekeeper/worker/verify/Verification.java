@@ -18,7 +18,8 @@ public final class Verification {
 
   /**
    * The number of {@code long} values kept for each receipt: two for the hash of its dedup key, and
-   * one for the bit set of its discrepancies. These rows are sorted to count each message once.
+   * one for the bit set of its discrepancies. Sorting the receipts by this hash lets each message
+   * be counted once.
    */
   private static final int ROW_WIDTH = 3;
 

@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 /** Reads the packaged migrations. Stateless. */
 final class MigrationFiles {
   /**
-   * The folder is inside Lanekeeper's package, because an application may have a folder {@code sql}
-   * too.
+   * The classpath folder of the migrations. It is inside Lanekeeper's package, because an
+   * application may have a folder {@code sql} too.
    */
   private static final String ROOT = "/dev/lanekeeper/sql/";
 
@@ -50,8 +50,7 @@ final class MigrationFiles {
     return switch (product) {
       case H2 -> List.of("common/", "h2/");
       case POSTGRESQL -> List.of("common/", "postgresql/");
-      case MARIADB ->
-          List.of("mariadb/"); // MariaDB lacks the column types of the common migrations.
+      case MARIADB -> List.of("mariadb/"); // MariaDB lacks the column types that common/ uses.
     };
   }
 
@@ -62,7 +61,8 @@ final class MigrationFiles {
   private static List<String> list(URL folder) throws IOException, URISyntaxException {
     if (folder.openConnection() instanceof JarURLConnection jar) {
       String prefix = jar.getEntryName();
-      // Bypass the cache, because the jar file is closed below and a cached one is shared.
+      // Bypass the JDK's cache of jar files, because a cached file is shared and must not be
+      // closed.
       jar.setUseCaches(false);
       try (JarFile file = jar.getJarFile()) {
         return file.stream()

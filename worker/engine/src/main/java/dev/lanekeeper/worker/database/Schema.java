@@ -61,7 +61,8 @@ public final class Schema {
   }
 
   /**
-   * Returns the SQL that {@link #migrate} would run, with its history rows. Changes nothing.
+   * Returns the SQL that {@link #migrate} would run, including the statements that record the
+   * migrations as applied. Changes nothing.
    *
    * @throws ProgramException if the schema cannot be read, or must not be migrated
    */

@@ -32,7 +32,10 @@ final class BrokersCheck implements Check {
     this.known = known;
   }
 
-  /** Returns the recorded brokers of the topic; none if the tables are not up to date. */
+  /**
+   * Returns the brokers that have served the topic according to the database, or none if schema
+   * migrations are pending.
+   */
   static List<KnownBroker> recordedIn(SqlDatabase database, CheckContext checkContext) {
     return new Schema(database).pending() > 0
         ? List.of()

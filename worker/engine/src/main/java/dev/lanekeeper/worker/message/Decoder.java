@@ -54,7 +54,7 @@ public final class Decoder {
       Event event = Event.of(raw, isStructured ? MessageFormat.STRUCTURED : MessageFormat.PLAIN);
       String type = type(event);
       if (rules.ignoredTypes().contains(type)) {
-        // Ignored types, such as heartbeats, often lack the configured key fields.
+        // Messages of a type that the rules ignore, such as heartbeats, often lack the key fields.
         return decoded(
             event,
             readOr(() -> dedupKey(event), raw.messageIdDedupKey()),

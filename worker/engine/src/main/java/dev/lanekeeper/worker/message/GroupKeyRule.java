@@ -9,7 +9,8 @@ public sealed interface GroupKeyRule {
    * Returns the group for a message that is still in its initial group, the {@link QueueGroup}
    * shared by all ungrouped messages of its queue.
    *
-   * @throws UndecodableMessageException if the message has no usable value
+   * @throws UndecodableMessageException if this rule reads the group from fields of the message,
+   *     and their value is missing or is not a valid group name
    */
   String groupOf(RawMessage raw);
 

@@ -59,7 +59,8 @@ public final class EffectReport {
   /**
    * A stored effect. Immutable.
    *
-   * @param isClaimed whether the call is in progress, and the calling process still has its lease
+   * @param isClaimed whether the call is in progress, and the calling process's exclusive claim on
+   *     the effect has not expired
    */
   public record Effect(
       EffectKey key,

@@ -7,8 +7,8 @@ import java.util.Optional;
 import tools.jackson.core.JacksonException;
 
 /**
- * A replacement payload that an operator provides for a held message. Callers must not modify the
- * array.
+ * A replacement payload that an operator provides for a held message. Callers must not modify
+ * {@code body}.
  */
 public record Payload(byte[] body) {
 
@@ -17,7 +17,7 @@ public record Payload(byte[] body) {
     return message.keys().format().fingerprint(message.raw().withBody(body));
   }
 
-  /** Returns the syntax error if the message requires JSON and this payload is not valid JSON. */
+  /** Returns the syntax error if the held message is JSON and this payload is not valid JSON. */
   public Optional<String> jsonProblem(HeldMessage message) {
     return isJson(message)
         ? problem(body).map(where -> "is not valid JSON" + where)

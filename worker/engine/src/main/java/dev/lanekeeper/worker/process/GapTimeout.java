@@ -92,8 +92,8 @@ public final class GapTimeout {
   }
 
   /**
-   * Applies the change to a group. If the group's row is locked, skips the group until the next
-   * check, so that it does not delay the others.
+   * Runs {@code change} for a group. If the group's row is locked, skips the group until the next
+   * check, so that it does not delay other groups.
    */
   private void unlessLocked(GroupKey key, Consumer<GroupKey> change) {
     try {

@@ -97,8 +97,9 @@ final class ExpiredRows {
       """;
 
   /**
-   * Selects expired history rows. Keeps those of a group with a held message or a dead letter,
-   * because they explain what happened to that message.
+   * Selects expired rows of {@code group_history}, the log of unusual events in each group. Keeps
+   * those of a group with a held message or a dead letter, because they explain what happened to
+   * that message.
    */
   private static final String FIND_HISTORY =
       """
@@ -178,8 +179,8 @@ final class ExpiredRows {
       """;
 
   /**
-   * Removes inbox rows of messages that were applied, stale or ignored before the cutoff, and their
-   * history.
+   * Removes inbox rows of messages that were applied, stale or ignored before the cutoff. Also
+   * removes expired rows of {@code group_history}.
    */
   int purgeMessages(Handle handle, String consumerGroup, Instant before) {
     purge(handle, FIND_HISTORY, DELETE_HISTORY, consumerGroup, before);

@@ -12,8 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finishes the database work of a stopping worker: waits for running maintenance, flushes the
- * pending writes and records the clean stop. Not reusable.
+ * Finishes the database work of a stopping worker: waits for running maintenance tasks, runs the
+ * database writes that still await a retry, and records that the worker has stopped cleanly. Not
+ * reusable.
  */
 final class FinalMaintenance {
   private static final Logger log = LoggerFactory.getLogger(FinalMaintenance.class);

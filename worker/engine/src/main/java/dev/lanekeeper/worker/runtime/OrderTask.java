@@ -50,7 +50,7 @@ final class OrderTask {
     return order;
   }
 
-  // The future need not be checked, because MaintenanceTask reports its own failures.
+  // The scheduler's future is ignored, because MaintenanceTask reports its own failures.
   @SuppressWarnings("FutureReturnValueIgnored")
   void start(CircuitBreaker circuitBreaker, Consumer<Throwable> onFatal) {
     thread.scheduleWithFixedDelay(

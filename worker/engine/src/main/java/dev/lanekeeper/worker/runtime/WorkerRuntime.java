@@ -71,8 +71,7 @@ public final class WorkerRuntime {
     return view.add(target);
   }
 
-  // The future of the liveness task need not be checked: if the task dies, the liveness probe
-  // fails.
+  // The scheduler's future is ignored: if checkLiveness() stops running, the liveness probe fails.
   @SuppressWarnings("FutureReturnValueIgnored")
   synchronized void start() {
     if (started || isStopping()) {
@@ -253,7 +252,7 @@ public final class WorkerRuntime {
     return parts.metrics.summary();
   }
 
-  /** Describes the mode, topic, consumer group and proxy for the log. */
+  /** Describes the receive mode (simple or push), topic, consumer group and proxy for the log. */
   public String description() {
     return parts.description;
   }

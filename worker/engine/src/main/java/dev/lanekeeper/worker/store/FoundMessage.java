@@ -43,7 +43,7 @@ public record FoundMessage(
   }
 
   /**
-   * The large columns of a message. Callers must not modify the array.
+   * The body, result and error of a stored message. Callers must not modify the body's bytes.
    *
    * @param payload the message body; empty if only its hash is stored
    * @param result the value that the handler returned

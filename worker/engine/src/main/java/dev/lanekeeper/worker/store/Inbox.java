@@ -172,7 +172,7 @@ public final class Inbox {
         .execute();
   }
 
-  /** Returns whether the row that this attempt wrote for its message exists. */
+  /** Returns whether the inbox contains a row that the given attempt wrote. */
   public boolean hasRowOf(Handle handle, IncomingMessage attempt) {
     return Columns.bindAttempt(handle.createQuery("select count(*)" + WRITTEN_BY_ATTEMPT), attempt)
             .mapTo(Long.class)
@@ -180,7 +180,7 @@ public final class Inbox {
         > 0;
   }
 
-  /** Deletes the row that this attempt wrote for its message, and returns whether it existed. */
+  /** Deletes the inbox row that the given attempt wrote, and returns whether it existed. */
   public boolean deleteRowOf(Handle handle, IncomingMessage attempt) {
     return Columns.bindAttempt(handle.createUpdate("delete" + WRITTEN_BY_ATTEMPT), attempt)
             .execute()

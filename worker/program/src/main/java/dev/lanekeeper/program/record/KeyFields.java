@@ -27,14 +27,18 @@ public record KeyFields(String option) {
     return exists.test(option) ? List.of(option) : List.of(option.split(",", -1));
   }
 
-  /** Returns the message group, or null after adding a problem to the reader. */
+  /**
+   * Returns a record's message group. If it is invalid, adds a problem to {@code reader} and
+   * returns null.
+   */
   @Nullable String parseGroup(GenericFieldReader reader) {
     return parse(reader, "message group", MAX_GROUP_BYTES, false);
   }
 
   /**
-   * Returns the id, or null after adding a problem to the reader. If the id consists of several
-   * fields, some of them may be empty, such as a refund number that only refunds have.
+   * Returns a record's id. If it is invalid, adds a problem to {@code reader} and returns null. If
+   * the id consists of several fields, some of them may be empty, such as a refund number that only
+   * refunds have.
    */
   @Nullable String parseId(GenericFieldReader reader) {
     return parse(reader, "id", MAX_ID_BYTES, true);

@@ -132,7 +132,7 @@ final class LedgerFieldReader {
 
   /** Parses an unusual but unambiguous notation. */
   interface FallbackRule<T> {
-    /** Returns the value, or null to report the problem that the strict rule found. */
+    /** Returns the value, or null if this rule does not recognize the notation either. */
     @Nullable T parse(String text) throws FieldException;
   }
 

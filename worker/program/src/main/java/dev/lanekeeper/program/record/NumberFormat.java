@@ -29,8 +29,7 @@ public enum NumberFormat {
   }
 
   /**
-   * Returns whether this format has thousands separators, and the given list also contains the same
-   * format without them.
+   * Returns whether this format only adds thousands separators to one of {@code matchingFormats}.
    */
   public boolean isRedundantIn(List<NumberFormat> matchingFormats) {
     return switch (this) {
@@ -43,7 +42,7 @@ public enum NumberFormat {
   /** Returns an amount with a dot and without grouping, or empty if it has another format. */
   Optional<String> toPlain(String text) {
     if (this == DOT && Digits.isDecimal(text)) {
-      return Optional.of(text); // The common case needs no regular expression.
+      return Optional.of(text); // Most amounts are plain; skip the regular expression.
     }
     if (!pattern.matcher(text).matches()) {
       return Optional.empty();

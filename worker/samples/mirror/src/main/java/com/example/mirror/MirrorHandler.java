@@ -44,7 +44,7 @@ public final class MirrorHandler implements MessageHandler {
         for (int i = 0; i < rows.size(); i++) {
           JsonNode oldValues = change.path("old").path(i);
           if (oldValues.has("id")) {
-            delete(oldValues, handle); // The primary key has changed.
+            delete(oldValues, handle); // The update changed the row's primary key.
           }
           save(rows.get(i), handle);
         }

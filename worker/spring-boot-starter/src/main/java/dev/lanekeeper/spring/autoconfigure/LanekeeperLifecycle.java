@@ -33,8 +33,9 @@ final class LanekeeperLifecycle
   }
 
   /**
-   * Returns false, so that this listener runs in the thread that publishes the event. An exception
-   * from starting the engine then propagates to {@code SpringApplication}.
+   * Returns false, so that the engine starts in the thread that publishes the {@link
+   * ApplicationReadyEvent}. An exception from starting the engine then propagates to {@code
+   * SpringApplication}.
    */
   @Override
   public boolean supportsAsyncExecution() {

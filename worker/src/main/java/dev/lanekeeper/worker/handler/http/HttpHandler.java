@@ -54,7 +54,7 @@ public final class HttpHandler implements EffectHandler, AutoCloseable {
     this.requests = new EventRequest(settings.signature(), wallClock);
     this.addressPolicy = addressPolicy;
     addressPolicy.requireAllowedAtStart(settings.url());
-    // No proxy is used, so the checked address is the one that is called.
+    // No HTTP proxy is used, so requests go to the address that addressPolicy has checked.
     this.transport = new HttpTransport(effectiveConnectTimeout(settings));
   }
 

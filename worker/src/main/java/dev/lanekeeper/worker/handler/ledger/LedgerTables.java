@@ -106,7 +106,10 @@ final class LedgerTables {
         == 1;
   }
 
-  /** Changes the balance. Returns false if there is no open order in the entry's currency. */
+  /**
+   * Adds {@code difference} to an order's balance. Returns false unless the order is open and has
+   * the currency of {@code entry}.
+   */
   boolean change(Handle handle, Message message, LedgerEntry entry, BigDecimal difference) {
     return bind(handle.createUpdate(CHANGE_ORDER), message, entry)
             .bind("currency", entry.currency())
@@ -134,8 +137,8 @@ final class LedgerTables {
         .bind("operation", entry.operation().tag())
         .bind("sequence", message.sequence())
         .bind("amount", entry.amount())
-        // The time is truncated, not rounded, so that the row agrees with the message up to the
-        // microsecond.
+        // Truncate occurred_at instead of rounding it, so that the row agrees with the message up
+        // to the microsecond.
         .bind("occurred_at", entry.occurredAt().map(time -> time.truncatedTo(ChronoUnit.MICROS)))
         .bind("note", entry.note())
         .execute();
