@@ -7,8 +7,8 @@ import org.apache.rocketmq.store.hook.PutMessageHook;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Clears the store's "disk full" flag before each message. RocketMQ rejects messages above 90 %
- * disk usage regardless of its settings, and build machines often exceed that.
+ * Clears the broker's "disk full" flag before each message is stored. RocketMQ rejects messages
+ * above 90 % disk usage regardless of its settings, and build machines often exceed that.
  */
 final class DiskFullOverride implements PutMessageHook {
   private final MessageStore store;

@@ -77,7 +77,10 @@ public final class CheckedRecords {
     /** Receives a record, and returns whether to continue. */
     boolean accept(Position position, FileRecord record, long sequence);
 
-    /** Called for each valid or invalid record that is skipped. */
+    /**
+     * Called for each record that is skipped because of an error in it or in another record of its
+     * order.
+     */
     default void skip(String orderId) {}
 
     /**

@@ -49,7 +49,7 @@ final class CrossRecordCheck implements AutoCloseable {
     /**
      * Reports a problem of a record.
      *
-     * @param text a format string for the values
+     * @param text the description of the problem, as a format string for {@code values}
      */
     void add(SortedRecords.Row row, String text, Object... values) {
       String problem = String.format(Locale.ROOT, text, values);
@@ -62,7 +62,7 @@ final class CrossRecordCheck implements AutoCloseable {
     }
 
     OrderCheck order(SortedRecords.Row row) {
-      // The index of orders is built lazily, because most checks never need it.
+      // Build the lookup table lazily, because most checks never look up an order by its number.
       if (byNumber.length == 0) {
         byNumber = new OrderCheck[orders.size()];
         orders.forEach(order -> byNumber[order.number()] = order);

@@ -97,9 +97,9 @@ public final class SplitLoop {
       return delivery;
     } catch (ExecutionException failure) {
       receiveBackoff.awaitRetry(failure.getCause() == null ? failure : failure.getCause());
-      // The broker may have assigned a message to the failed receive call. That message blocks its
-      // queue until it is redelivered. Until then, empty responses do not prove that the topic is
-      // idle.
+      // A receive call can fail after the broker has assigned a message to it. That message blocks
+      // its queue until it is redelivered. Until then, empty responses do not prove that the topic
+      // is idle.
       postponeIdleTimeout(consumer.invisibleTime());
       return Optional.empty();
     }

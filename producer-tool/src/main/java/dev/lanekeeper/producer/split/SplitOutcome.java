@@ -17,7 +17,7 @@ public sealed interface SplitOutcome {
    * The ledger message is invalid, so none of its records was sent.
    *
    * @param problems the problems, each with its position
-   * @param kept the file with the message's body
+   * @param kept the file in which the message's body was saved
    */
   record Refused(List<String> problems, Path kept) implements SplitOutcome {
     public Refused {

@@ -121,9 +121,9 @@ final class ConsoleCommand implements Callable<Integer> {
   }
 
   /**
-   * Creates the client that submits a consumer group's redrives and replays. The console runs its
-   * own handler only for the consumer group of {@code --group}, because the handler options may be
-   * wrong for the others.
+   * Creates the client that submits a consumer group's redrives and replays. The console can
+   * execute them itself only for the consumer group of {@code --group}, because the message handler
+   * given on its command line may be wrong for the others.
    */
   private RequestClient newClient(LocalHandler handler, Database database, String consumerGroup) {
     if (consumerGroup.equals(groupOptions.consumerGroup())) {

@@ -38,8 +38,10 @@ public final class WorkerCommand implements Callable<Integer> {
   private WorkerCommand() {}
 
   /**
-   * Builds the worker's command line, with {@code ledger} as the built-in ledger handler. If the
-   * first argument names a subcommand, only that subcommand is built.
+   * Builds the worker's picocli command line. If the first argument names a subcommand, only that
+   * subcommand is built.
+   *
+   * @param ledger the built-in handler for ledger records
    */
   public static CommandLine commandLine(MessageHandler ledger, String... arguments) {
     List<HandlerProvider> builtIn = List.of(new LedgerProvider(ledger));

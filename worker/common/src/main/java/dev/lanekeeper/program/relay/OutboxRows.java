@@ -102,9 +102,8 @@ final class OutboxRows {
   }
 
   /**
-   * Returns the rows that continue their group's confirmed sequence without a gap, in sequence
-   * order. A row whose predecessor is uncommitted or missing waits, as do its successors
-   * (ops/adr/0006).
+   * Returns the rows that follow their group's last sent row without a gap, in sequence order. A
+   * row whose predecessor is uncommitted or missing waits, as do its successors (ops/adr/0006).
    */
   static List<OutboxRow> readyRows(List<OutboxRow> page) {
     Map<String, List<OutboxRow>> groups = new LinkedHashMap<>();

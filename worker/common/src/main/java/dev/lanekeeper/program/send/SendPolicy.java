@@ -8,7 +8,7 @@ import java.util.Optional;
  * The limits for concurrency and retries when sending. Immutable.
  *
  * @param inFlight the maximum number of groups with a message in flight
- * @param lookAhead the maximum number of buffered messages besides the current one
+ * @param lookAhead the maximum number of messages to buffer without blocking the caller
  * @param maxAttempts the maximum number of attempts after transient failures
  * @param maxBrokerAttempts the maximum number of attempts if the failure suggests that a broker is
  *     down

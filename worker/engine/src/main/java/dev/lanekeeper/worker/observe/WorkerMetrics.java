@@ -144,7 +144,7 @@ public final class WorkerMetrics implements ProcessListener, ReceiveListener {
     return new Summary(messages.counts(), (long) attempts.count(), activity.busy());
   }
 
-  /** Resets the idle times when receiving starts. */
+  /** Resets the time since the last delivery and the time since the last receive call to zero. */
   public void receivingStarted() {
     activity.receivingStarted();
   }

@@ -42,15 +42,17 @@ public final class ConsumerOperations {
   /**
    * Lets all workers continue.
    *
-   * @throws NotPossibleException if the consumer group is not paused, or has lost commits
+   * @throws NotPossibleException if the consumer group is not paused, or the database has lost some
+   *     of its commits in a restore or failover
    */
   public void resume(String consumerGroup, Operator operator) {
     resume(consumerGroup, operator, LossDecision.NONE);
   }
 
   /**
-   * Marks any lost database commits as accepted or as recovered by an offset reset, according to
-   * the operator's decision, and lets all workers continue.
+   * Lets all workers continue. If the database has lost commits in a restore or failover, records
+   * the operator's decision: either the loss is accepted, or the broker's offsets were reset so
+   * that the messages are delivered again.
    *
    * @throws NotPossibleException if the consumer group is not paused, or commits were lost and no
    *     decision is given
@@ -110,7 +112,10 @@ public final class ConsumerOperations {
                 Dialect.of(handle).now(handle)));
   }
 
-  /** Returns the key for an action on a whole consumer group: topic and name are empty. */
+  /**
+   * Returns the {@link GroupKey} under which an action on a whole consumer group is recorded. Its
+   * topic and message group name are empty.
+   */
   private static GroupKey consumerGroupKey(String consumerGroup) {
     return new GroupKey(consumerGroup, "", "");
   }

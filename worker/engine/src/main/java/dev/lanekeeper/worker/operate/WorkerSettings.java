@@ -19,7 +19,8 @@ public final class WorkerSettings {
   /**
    * An SQL condition that is true if the policy allows repeating a held message's external call.
    * The query must give the message's row the alias {@code held}. With the policy {@code auto}, the
-   * handler decides; the condition detects a refusal from the message's last error.
+   * handler decides. SQL cannot ask the handler, so the condition is then false only if the
+   * message's last error says that the call's outcome is unknown.
    */
   public static final String MAY_CALL_AGAIN =
       """

@@ -86,8 +86,9 @@ final class AttemptRecorder {
     if (!candidate.getsOneAttempt()) {
       if (failures.isExhaustedAfter(before)) {
         state.begin(before);
-        // Record a completed external call before choosing the reason for giving up, which would
-        // otherwise report the call's outcome as unknown.
+        // If the handler has completed a call to an external service, record its result first.
+        // Otherwise the message would be given up with the reason that the call's outcome is
+        // unknown.
         effects.recordResult(handle, state.effect());
         Reason reason = effects.reason(handle, candidate.incoming(), Reason.ATTEMPTS);
         String error = state.lastError().orElseGet(() -> unfinishedAttemptError(known));

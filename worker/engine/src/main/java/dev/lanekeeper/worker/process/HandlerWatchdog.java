@@ -124,9 +124,9 @@ public final class HandlerWatchdog {
   }
 
   /**
-   * Returns whether the group's row can be locked, which proves that the handler's transaction has
-   * ended. Uses a separate connection, because a query on the handler's connection would restart
-   * that connection's idle timeout.
+   * Returns whether a message group's row can be locked. A handler's transaction holds that lock,
+   * so success proves that the transaction has ended. Uses a separate connection, because a query
+   * on the handler's connection would restart that connection's idle timeout.
    */
   private boolean isUnlocked(GroupKey key) {
     try {

@@ -169,7 +169,7 @@ public final class HeldMessageProcessor {
         });
   }
 
-  /** A held message that was next when it was read. */
+  /** A held message that was next in its group when it was read from the database. */
   private final class Held implements Candidate {
     private final GroupKey key;
     private final HeldRow row;

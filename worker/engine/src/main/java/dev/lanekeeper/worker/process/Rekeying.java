@@ -69,7 +69,8 @@ final class Rekeying {
    */
   boolean rekey(GroupKey key, HeldRow head) {
     // A handler that derives the group from the body rejects every message in a placeholder group
-    // as being in the wrong group. Such messages must be rekeyed although they could be decoded.
+    // as being in the wrong group. Such messages need new keys too, although extracting their keys
+    // did not fail.
     boolean lacksGroupKeys =
         head.message().raw().isGroupedByQueue()
             && jdbi.withHandle(handle -> groupRows.read(handle, key))

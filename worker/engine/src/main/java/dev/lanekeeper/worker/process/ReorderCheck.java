@@ -34,7 +34,10 @@ final class ReorderCheck {
     this.listeners = listeners;
   }
 
-  /** Parks the group if its next message was overtaken and the policy forbids applying it. */
+  /**
+   * Parks the group if its next message was overtaken and the {@link OnReordered} policy forbids
+   * applying it.
+   */
   Optional<Outcome> parkIfOvertaken(Handle handle, IncomingMessage message, MessageGroup group) {
     if (policy != OnReordered.PARK || !isOvertaken(message, group)) {
       return Optional.empty();
@@ -69,8 +72,9 @@ final class ReorderCheck {
 
   /**
    * Does the same as {@link #applied} for a held message, unless its group was parked because this
-   * message was overtaken. Such a message has already been reported, and the operator's decision to
-   * apply it is extended to the group's other overtaken messages.
+   * message was overtaken. Such a message has already been reported, and an operator has decided to
+   * apply it. The group's other overtaken messages are then marked, so that the redrive applies
+   * them too.
    */
   void appliedHeld(Handle handle, IncomingMessage message, MessageGroup group, HeldRow row) {
     boolean hasParkedGroup =

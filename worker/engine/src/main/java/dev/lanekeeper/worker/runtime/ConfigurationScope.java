@@ -9,7 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Collects the settings and interceptors of a builder. Not thread-safe. */
+/**
+ * The base class of the engine's builder and of each consumer's builder. Collects their settings
+ * and message interceptors. Not thread-safe.
+ */
 abstract class ConfigurationScope<B> implements Configurable<B> {
   /** A setting as the user has given it. */
   record Entry(String name, String value, Optional<String> origin) {}

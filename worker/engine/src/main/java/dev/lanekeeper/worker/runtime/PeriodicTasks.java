@@ -128,8 +128,8 @@ final class PeriodicTasks {
   }
 
   /**
-   * Checks for a pause. A paused worker closes its connections, so that the database can be
-   * stopped, renamed or restored.
+   * Checks whether the consumer group is paused. A paused worker closes its connections, so that
+   * the database can be stopped, renamed or restored.
    */
   private void checkPause() {
     boolean before = pause.isPaused();

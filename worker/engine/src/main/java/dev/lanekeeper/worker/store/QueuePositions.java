@@ -12,9 +12,9 @@ import org.jdbi.v3.core.statement.Update;
  */
 public record QueuePositions(String consumerGroup, String topic) {
   /**
-   * Selects the state of each queue. An unordered delivery counts as recent for 30 s, so that this
-   * period outlasts the 20 s for which a RocketMQ proxy caches a consumer group's settings,
-   * including whether it is ordered.
+   * Selects the state of each queue, including whether it had an unordered delivery in the last 30
+   * seconds. That period must outlast the 20 s for which a RocketMQ proxy caches a consumer group's
+   * settings, including whether it is ordered.
    */
   private static final String READ =
       """

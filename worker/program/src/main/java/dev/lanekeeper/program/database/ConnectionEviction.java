@@ -10,7 +10,7 @@ import java.util.function.Predicate;
  * @param isFatal whether a failure makes its connection useless
  */
 record ConnectionEviction(Predicate<SQLException> isFatal) implements SQLExceptionOverride {
-  @java.lang.Override // Qualified, because the interface has a nested type named Override.
+  @java.lang.Override // The simple name refers to SQLExceptionOverride.Override.
   public Override adjudicate(SQLException failure) {
     return isFatal.test(failure) ? Override.MUST_EVICT : Override.CONTINUE_EVICT;
   }

@@ -40,7 +40,7 @@ final class H2Url {
    */
   static String withRequiredSettings(String url) {
     if (url.startsWith("jdbc:h2:tcp:")) {
-      return url; // The process that serves the file has already applied the settings.
+      return url; // An H2 server applies the settings when it opens the database.
     }
     StringBuilder durable = new StringBuilder(url);
     for (String needed : REQUIRED_SETTINGS) {

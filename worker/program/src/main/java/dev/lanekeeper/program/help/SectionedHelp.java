@@ -8,7 +8,7 @@ import picocli.CommandLine.Help;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** The parts of a help text, with the options under the headings of their {@link Section}s. */
+/** Renders picocli help that lists the options under the headings of their {@link Section}s. */
 final class SectionedHelp extends Help {
   SectionedHelp(CommandSpec command, ColorScheme colors) {
     super(command, colors);

@@ -32,9 +32,9 @@ final class ExportSpellings {
           String text = value.text();
           if (value.kind() == RawValue.Kind.UNTYPED) {
             text = markers.removeBacktick(position, text, backticks);
-            // By default, whether NULL means "missing" depends on the record's other values. The
-            // order id is exempt from this rule, because it must be read identically in all records
-            // of an order.
+            // Unless the user has set an option for it, the record's other values decide whether
+            // the text NULL means "missing". The order id is exempt from this rule, because it must
+            // be read identically in all records of an order.
             if (text.isEmpty()
                 || markers.isMissing(
                     position, text, field == Field.ORDER_ID ? Cleanup.KEEP : nulls)) {

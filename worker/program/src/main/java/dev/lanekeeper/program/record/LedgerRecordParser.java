@@ -28,8 +28,9 @@ public final class LedgerRecordParser {
   static final int MAX_TXN_ID_BYTES = 255;
 
   /**
-   * Thrown by the strict parser for an id that is a spreadsheet formula or has surrounding spaces.
-   * The lenient parser then reads the id, and adds a note for the user.
+   * Thrown by an id's {@link FieldRule} if the id is a spreadsheet formula, or has surrounding
+   * spaces that must be removed. The id is then parsed by its {@link FallbackRule}, and the user
+   * gets a note about it.
    */
   private static final FieldException USE_FALLBACK = new FieldException("a formula");
 
@@ -171,7 +172,8 @@ public final class LedgerRecordParser {
       fields.optional(Field.CURRENCY, Kind.TEXT, CurrencyCode::parse, currencies);
       return null;
     }
-    // An amount may be a JSON number, or a string, which other JSON tools cannot round.
+    // An amount may be a JSON number or a string. Strings are allowed because some JSON tools round
+    // numbers.
     RawValue rawAmount = values.get(Field.AMOUNT);
     NumberFormat numbers =
         rawAmount != null && rawAmount.kind() == Kind.NUMBER ? NumberFormat.DOT : rules.numbers();

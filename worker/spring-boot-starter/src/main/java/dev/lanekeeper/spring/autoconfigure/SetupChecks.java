@@ -50,7 +50,10 @@ final class SetupChecks {
     return bean;
   }
 
-  /** Begins a transaction, and verifies that it covers the data source and its JPA entities. */
+  /**
+   * Begins a transaction, and verifies that the data source takes part in it, as does each JPA
+   * entity manager factory that uses the data source.
+   */
   static void checkTransactions(
       ApplicationContext context, PlatformTransactionManager manager, DataSource dataSource) {
     String name = manager.getClass().getSimpleName();

@@ -105,8 +105,8 @@ public final class ConsumerGroupOptions {
   }
 
   /**
-   * Opens the database, warns if it does not know the consumer group, and runs the callback. An
-   * embedded database is reached through its worker, if one is running.
+   * Opens the database, warns if the consumer group is unknown, and runs the callback. If a running
+   * worker has an embedded database open, the connection goes through that worker.
    *
    * @throws ProgramException if the database fails or the operation is refused
    */

@@ -199,8 +199,8 @@ final class RequestExecution {
   private void record(CurrentItem item, ItemOutcome outcome) {
     ItemRows.Row row = item.row();
     GroupKey key = row.item().group();
-    // An automatic redrive counts toward the limit only if it failed without processing any
-    // message.
+    // A group gets a limited number of automatic redrives. A redrive uses up one of them only if it
+    // failed without processing any message.
     boolean usesUpRedrive =
         request.kind() == Request.Kind.AUTOMATIC_REDRIVE
             && outcome.status() == ItemOutcome.Status.FAILED
@@ -270,8 +270,9 @@ final class RequestExecution {
     }
 
     /**
-     * Counts a message without renewing the lease. A renewal would lock the request's row, possibly
-     * for as long as the handler runs in this transaction.
+     * Adds one to the item's count of processed messages, without renewing the request's lease. A
+     * renewal would lock the request's row, possibly for as long as the handler runs in this
+     * transaction.
      */
     @Override
     public void countMessage(Handle handle) {
