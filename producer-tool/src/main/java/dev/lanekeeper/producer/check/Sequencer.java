@@ -20,8 +20,8 @@ public final class Sequencer {
   }
 
   /**
-   * Creates a sequencer that continues after the last sequence numbers of earlier runs. These
-   * numbers come from the reading options, which are the same for all files.
+   * Creates a sequencer that continues after the last sequence numbers of earlier runs. Every file
+   * carries the same numbers, so they are taken from the first file.
    */
   static Sequencer of(List<CheckedFile> files) {
     return new Sequencer(

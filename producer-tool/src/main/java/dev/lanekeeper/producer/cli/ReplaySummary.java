@@ -20,7 +20,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The summary of a replay. Immutable.
+ * The summary of the {@code replay} command, which sends the records of files. Immutable.
  *
  * @param records the number of records in the files
  * @param skippedRecords the number of records that were skipped because their order contains an

@@ -72,7 +72,8 @@ final class CsvRecordReader implements RecordReader {
     Position position = Position.ofLine(file, header.line());
     dialect.notes().forEach(note -> notes.addSpelling(position, note, () -> note));
     List<String> problems = parser.readHeader(position, header.values());
-    // The real header may be in the text that could not be decoded.
+    // If the first row is not a header and later lines could not be decoded, the header may be
+    // among those lines, so report the decoding error.
     Optional<MalformedTextException> undecoded =
         text.decodingFailure().filter(failure -> !parser.isHeader(header.values()));
     if (undecoded.isPresent() && genericData) {

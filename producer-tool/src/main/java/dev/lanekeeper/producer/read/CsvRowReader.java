@@ -98,8 +98,8 @@ final class CsvRowReader {
     if (message.contains("Unclosed quote")) {
       return "a quote opens here and never closes; close it, or write it twice within a field";
     }
-    // If the buffer overflowed although no line is long, a field spans many lines, which is only
-    // possible after an opening quote.
+    // If FastCSV's buffer overflowed although no line is long, a field spans many lines, which is
+    // only possible after an opening quote.
     boolean quoted =
         message.contains("buffer size") && text.longestLineLength() < MAX_ROW_LENGTH / 2;
     return quoted

@@ -139,7 +139,8 @@ public final class IncompleteOrders {
     if (unsorted.isEmpty()) {
       return;
     }
-    // Each row holds the order's index, the sequence number, and 0 if confirmed or else 1.
+    // Sort the records of these orders as rows of three numbers: the order's index, the sequence
+    // number, and 0 if the record is confirmed or else 1.
     try (SortedRows rows = new SortedRows(3)) {
       read(
           (orderId, sequence, confirmed) -> {

@@ -31,7 +31,9 @@ import tools.jackson.databind.json.JsonMapper;
  * and unencrypted. Not thread-safe.
  */
 final class RemotingConnection implements AutoCloseable {
-  private static final int MAX_FRAME = 16 << 20; // The limit in RocketMQ's NettySystemConfig.
+  /** The maximum frame length in bytes, as in RocketMQ's {@code NettySystemConfig}. */
+  private static final int MAX_FRAME = 16 << 20;
+
   private static final String SIGNATURE_ALGORITHM = "HmacSHA1";
 
   /** Accepts unquoted JSON keys, because NameServers write numeric map keys without quotes. */
@@ -127,7 +129,8 @@ final class RemotingConnection implements AutoCloseable {
 
   private static Response read(DataInputStream in) throws IOException {
     int length = in.readInt();
-    int headerLength = in.readInt() & 0xFFFFFF; // The first byte is the header's encoding.
+    // The header's length has three bytes, after one byte that identifies the header's encoding.
+    int headerLength = in.readInt() & 0xFFFFFF;
     if (length > MAX_FRAME || headerLength > length - 4) {
       throw new IOException("this is not RocketMQ's remoting protocol");
     }

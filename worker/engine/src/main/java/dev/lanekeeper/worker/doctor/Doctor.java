@@ -112,7 +112,8 @@ public final class Doctor {
                 new ClockCheck(database),
                 new PoolCheck(database, context),
                 new InboxCheck(database, context)));
-    // With a NameServer, SkippedMessagesCheck asks the brokers for the start offset instead.
+    // StartOffsetCheck uses the database to guess whether a new consumer group may skip messages.
+    // With a NameServer it is not needed, because SkippedMessagesCheck asks the brokers.
     if (context.nameServers().isEmpty()) {
       checks.add(new StartOffsetCheck(receivedBefore, context));
     }

@@ -16,11 +16,10 @@ public enum Step {
   DECODED,
   /** The group's row is locked, and the transaction has written nothing yet. */
   GROUP_LOCKED,
-  /** The record that an attempt is starting is committed, but the handler has not run. */
+  /** The start of an attempt is recorded and committed, but the handler has not run. */
   ATTEMPT_RECORDED,
   /**
-   * The record that reserves an external call for this worker is committed, but the call has not
-   * started.
+   * This worker has committed its reservation of an external call, but has not started the call.
    */
   EFFECT_CLAIMED,
   /** The external call has returned, but its result is not stored. */
@@ -61,7 +60,10 @@ public enum Step {
     return this == EFFECT_CLAIMED || this == EFFECT_CALLED;
   }
 
-  /** Returns the step's name in the system property, such as {@code group-locked}. */
+  /**
+   * Returns the step's name in the system property {@code lanekeeper.fault}, such as {@code
+   * group-locked}.
+   */
   public String label() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }

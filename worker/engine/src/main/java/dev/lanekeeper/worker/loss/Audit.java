@@ -82,9 +82,10 @@ final class Audit {
     this.settings = settings;
     this.expected = expected;
     this.now = Dialect.of(handle).now(handle);
-    // The order of these reads matters: the time of the last scan, settled_offset, checkpoints. A
-    // concurrent CheckpointWriter copies offsets from the inbox to settled_offset, and later
-    // replaces them with a checkpoint. Reading in the same order ensures that none is missed.
+    // Read in this order: the time when the inbox was last scanned, settled_offset, the
+    // checkpoints. A concurrent CheckpointWriter copies offsets from the inbox to settled_offset,
+    // and later replaces them with a checkpoint. Reading in the same order ensures that no offset
+    // is missed.
     this.state =
         settings
             .checkpoints()

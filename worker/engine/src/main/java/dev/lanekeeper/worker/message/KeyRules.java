@@ -19,7 +19,9 @@ public record KeyRules(
     int minSequence,
     Set<String> ignoredTypes) {
 
-  /** The value of a key option that selects the CloudEvents attribute. */
+  /**
+   * The value with which an option such as {@code --dedup-key} selects the CloudEvents attribute.
+   */
   public static final String CLOUD_EVENTS = "cloudevents";
 
   /** The rules of a new consumer group without options. */

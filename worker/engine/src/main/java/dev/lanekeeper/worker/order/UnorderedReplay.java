@@ -26,8 +26,8 @@ import org.jdbi.v3.core.Jdbi;
  * Restores the order of messages that were stored because the broker delivered them without its
  * ordering guarantee. Submits them to their lanes in the order of their offsets, and removes them
  * once they are settled, that is, once their results are committed. Pauses the consumer group if an
- * offset stays missing, or if a stored message was overtaken. One thread runs this task every
- * {@link #INTERVAL}; the task never waits for a handler.
+ * offset stays missing, or if later messages of the same queue have overtaken a stored message. One
+ * thread runs this task every {@link #INTERVAL}; the task never waits for a handler.
  */
 public final class UnorderedReplay implements Runnable {
   public static final Duration INTERVAL = Duration.ofMillis(100);
@@ -126,7 +126,10 @@ public final class UnorderedReplay implements Runnable {
     return jdbi.inTransaction(handle -> order.positions().claim(handle, queue, workerId));
   }
 
-  /** Removes the settled messages of finished batches, and returns whether a batch had finished. */
+  /**
+   * Removes the settled messages of each queue whose submitted messages have all finished
+   * processing. Returns whether there was such a queue.
+   */
   private boolean removeSettled() {
     List<List<Submission>> finished =
         running.values().stream()

@@ -53,13 +53,14 @@ final class DeadLetterPolicy implements FailurePolicy {
       case CONFLICT -> {
         boolean isRecorded = inbox.find(handle, message).isPresent();
         if (isRecorded) {
-          removeFromHeldCount(handle, message, group); // Keep the inbox row of the earlier message.
+          // A different message with the same dedup key is already in the inbox. Keep its row.
+          removeFromHeldCount(handle, message, group);
           yield new Outcome.DeadLettered(Fate.CONFLICT, reason, group.heldCount() > 0);
         }
         yield settleAndAdvance(handle, message, group, Fate.CONFLICT, reason, attempts);
       }
-      // The message belongs to another group, so do not advance this group, and do not record the
-      // dedup key in the inbox.
+      // A misrouted message arrived in a group to which its body does not belong. Do not advance
+      // that group, and do not record the dedup key in the inbox.
       case MISROUTED -> {
         removeFromHeldCount(handle, message, group);
         yield new Outcome.DeadLettered(Fate.REJECTED, reason, group.heldCount() > 0);

@@ -39,8 +39,8 @@ public final class EngineRuntime implements Lanekeeper {
   @Override
   public synchronized void start() {
     try {
-      consumers.forEach(
-          EngineConsumer::prepare); // No consumer receives unless all pass their checks.
+      // Run the startup checks of all consumers first, so that none receives if a check fails.
+      consumers.forEach(EngineConsumer::prepare);
       ApiFailures.run(spelling, outboxRuntime::start);
       consumers.forEach(EngineConsumer::start);
     } catch (RuntimeException | Error failure) {

@@ -28,7 +28,8 @@ final class PreflightCheck {
   }
 
   /**
-   * Runs the checks and logs their warnings. Errors are thrown or logged, depending on the mode.
+   * Runs the checks and logs their warnings. Errors are thrown or logged, depending on the {@link
+   * Preflight} setting.
    *
    * @throws ProgramException if the checks are enforced and one fails
    */

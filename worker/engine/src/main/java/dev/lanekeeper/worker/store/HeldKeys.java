@@ -63,7 +63,7 @@ public final class HeldKeys {
 
   /**
    * Finds RocketMQ keys that are shared by undecodable messages with a different payload, tag or
-   * group. Copies of one event are equal in all of these, so they do not count as a repeated key.
+   * group. Copies of one event are equal in all of these, so they are not reported.
    */
   private static final String REPEATED_KEYS =
       """
@@ -97,7 +97,10 @@ public final class HeldKeys {
         .list();
   }
 
-  /** Returns the positions of a group's held messages in the order of their arrival. */
+  /**
+   * Returns the positions of a group's held messages in ascending order. A position identifies a
+   * held message within its group, and follows the order of arrival.
+   */
   public List<Long> positions(Handle handle, GroupKey key) {
     return Columns.bindGroup(handle.createQuery(BY_ARRIVAL), key).mapTo(Long.class).list();
   }

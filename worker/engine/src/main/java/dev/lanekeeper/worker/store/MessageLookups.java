@@ -187,10 +187,12 @@ public final class MessageLookups {
     return found;
   }
 
-  /** Returns the inbox rows that match the search text in one of the optional indexes. */
+  /**
+   * Returns the inbox rows that match the search text in the given optional {@link SearchIndex}.
+   */
   public List<FoundMessage> byIndex(SearchIndex index, String text) {
-    // The exclamation mark follows the space in byte order, so the range also covers lists of keys
-    // that start with the search text.
+    // RocketMQ keys are stored as a space-separated list, and "!" follows the space in byte order.
+    // The range from text to text + "!" therefore also covers lists whose first key is the text.
     return list(
         FoundMessage.Table.INBOX,
         query(INBOX + " and " + index.condition() + FIRST_ROWS, text)

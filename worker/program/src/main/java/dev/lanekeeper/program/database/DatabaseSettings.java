@@ -101,7 +101,10 @@ public record DatabaseSettings(
         sharing);
   }
 
-  /** Describes the database without its password or the token of an embedded server. */
+  /**
+   * Describes the database without secrets: its password, or the access token in the URL of an
+   * embedded database that a worker serves.
+   */
   @Override
   public String toString() {
     return (url.startsWith("jdbc:h2:tcp:") ? "of the running worker" : Passwords.masked(url))

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * Hands out one connection at a time, so that no transaction of an embedded H2 writes while another
  * commits. On commit, H2 saves its tables and indexes one by one without blocking concurrent
  * writes, so killing the process could otherwise leave partial transactions in the file
- * (https://github.com/h2database/h2database/issues/2080, comment of 2019-08-21; ops/adr/0008).
- * Other processes use the same lock as local threads. Thread-safe.
+ * (https://github.com/h2database/h2database/issues/2080, comment of 2019-08-21; ops/adr/0008). One
+ * lock enforces this, for both local threads and other processes. Thread-safe.
  */
 final class SerialConnections implements ConnectionFactory {
   private static final long CHECK_INTERVAL_MILLIS = 100;

@@ -32,7 +32,7 @@ final class Amount {
 
   private Amount() {}
 
-  /** Parses an amount in the declared format; see {@link #parseLenient} for other notations. */
+  /** Parses an amount in the given number format; see {@link #parseLenient} for other notations. */
   static BigDecimal parse(String original, NumberFormat format) throws FieldException {
     checkLength(original);
     Optional<String> plain = format.toPlain(original);

@@ -100,9 +100,9 @@ public record FieldMapping(
   }
 
   private Optional<RecordIdentity> identity(@Nullable String messageGroup) {
-    // The identity of an invalid record is used to skip the later records of its group. The
-    // sequence number is not needed for that, because generic data must be in sequence order, so
-    // the position in the file suffices.
+    // An invalid record keeps its message group, so that the group's later records can be skipped.
+    // Its sequence number is not needed for that: generic data must be in sequence order, so the
+    // position in the file suffices.
     return Optional.ofNullable(messageGroup)
         .map(name -> new RecordIdentity(name, sequence.isPresent(), OptionalLong.empty()));
   }

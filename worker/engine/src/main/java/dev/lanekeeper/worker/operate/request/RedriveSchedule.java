@@ -81,8 +81,8 @@ final class RedriveSchedule {
   private final GroupHeads heads = new GroupHeads();
 
   /**
-   * Returns up to 100 groups that have had the given number of redrives, and whose delay has
-   * passed.
+   * Returns up to 100 groups that have had the given number of redrives, and have been neither
+   * changed nor redriven for {@code delay}.
    */
   List<GroupKey> due(Handle handle, String consumerGroup, int redrives, Duration delay) {
     return query(handle, OLDEST_DUE, consumerGroup, redrives, delay)
@@ -92,7 +92,10 @@ final class RedriveSchedule {
         .list();
   }
 
-  /** Locks a group and restarts its delay. Returns empty if the group is no longer due. */
+  /**
+   * Locks a group and restarts the wait for its next redrive. Returns empty if the group is no
+   * longer due.
+   */
   Optional<BlockedGroup> claim(Handle handle, GroupKey key, int redrives, Duration delay) {
     groups.lock(handle, key);
     return query(handle, IS_DUE, key.consumerGroup(), redrives, delay)
@@ -103,7 +106,7 @@ final class RedriveSchedule {
         .flatMap(due -> updateHead(handle, key, 0));
   }
 
-  /** Locks a group and counts a failed redrive toward its limit. */
+  /** Locks a group and increments its number of failed redrives. */
   void countFailure(Handle handle, GroupKey key) {
     groups.lock(handle, key);
     updateHead(handle, key, 1);

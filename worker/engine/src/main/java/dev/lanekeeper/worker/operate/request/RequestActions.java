@@ -6,8 +6,7 @@ import dev.lanekeeper.worker.process.Processing;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * The handler and settings with which a process executes operator requests, such as redrives.
- * Thread-safe.
+ * Provides the action that executes each kind of operator request, such as a redrive. Thread-safe.
  */
 public final class RequestActions {
   private final ItemAction redrive;
@@ -15,7 +14,8 @@ public final class RequestActions {
   private final ItemAction reconcile;
 
   /**
-   * Creates the actions. The decoder and the handler must be the ones that {@code processing} uses.
+   * Creates the actions. {@code decoder} and {@code handler} must be the ones that {@code
+   * processing} uses.
    */
   public RequestActions(Jdbi jdbi, Processing processing, Decoder decoder, MessageHandler handler) {
     this.redrive = new RedriveAction(jdbi, processing.heldMessages());
