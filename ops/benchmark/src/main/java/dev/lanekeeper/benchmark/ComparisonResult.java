@@ -44,8 +44,8 @@ record ComparisonResult(
   }
 
   /**
-   * Returns the subjects (the compared kinds of consumer) that use a database. They all run the
-   * same business transaction, so their results are comparable.
+   * Returns the kinds of consumer that use a database. They all run the same business transaction,
+   * so their results are comparable.
    */
   List<Subject> comparableSubjects() {
     return runs.keySet().stream().filter(Subject::usesDatabase).toList();
@@ -74,13 +74,13 @@ record ComparisonResult(
         .toList();
   }
 
-  /** Returns the throughput of one subject divided by that of another, for each round. */
+  /** Returns the throughput of one kind of consumer divided by that of another, for each round. */
   List<Double> ratios(Subject subject, Subject other) {
-    List<Double> ours = values(subject, Measurement::perSecond);
-    List<Double> theirs = values(other, Measurement::perSecond);
+    List<Double> throughputs = values(subject, Measurement::perSecond);
+    List<Double> otherThroughputs = values(other, Measurement::perSecond);
     List<Double> ratios = new ArrayList<>();
-    for (int i = 0; i < Math.min(ours.size(), theirs.size()); i++) {
-      ratios.add(ours.get(i) / theirs.get(i));
+    for (int i = 0; i < Math.min(throughputs.size(), otherThroughputs.size()); i++) {
+      ratios.add(throughputs.get(i) / otherThroughputs.get(i));
     }
     return ratios;
   }

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Compares the subjects (Lanekeeper and hand-written consumers) in each benchmark scenario. All
- * subjects of a database stay running and are measured in turn, seconds apart, so that changes in
- * the machine's speed affect them equally. Each repetition starts new processes.
+ * subjects that use the same kind of database stay running and are measured in turn, seconds apart,
+ * so that changes in the machine's speed affect them equally. Each repetition starts new processes.
  */
 record ComparisonSeries(
     BenchmarkEnvironment environment, Workload workload, List<Subject> subjects) {
@@ -34,22 +34,23 @@ record ComparisonSeries(
   /**
    * A subject whose process has been started.
    *
-   * @param statements Lanekeeper's statements per message; null unless the database is PostgreSQL
+   * @param statements the number of Lanekeeper's SQL statements per message; null unless the
+   *     database is PostgreSQL
    */
   private record RunningSubject(Subject subject, WorkerSet workers, @Nullable Double statements) {}
 
-  /** Measures all scenarios, and saves a database's results after each repetition. */
+  /** Measures all scenarios, and saves the results so far after each repetition. */
   void run(List<Scenario> scenarios, ResultFiles files)
       throws IOException, ClientException, InterruptedException {
     Map<Scenario, Map<Subject, List<Measurement>>> runs = new LinkedHashMap<>();
     scenarios.forEach(scenario -> runs.put(scenario, new TreeMap<>()));
-    Map<DatabaseProduct, List<Scenario>> byEngine =
+    Map<DatabaseProduct, List<Scenario>> byProduct =
         scenarios.stream().collect(groupingBy(Scenario::product, LinkedHashMap::new, toList()));
     for (int repetition = 1; repetition <= workload.repetitions; repetition++) {
-      for (List<Scenario> sameEngine : byEngine.values()) {
-        repeat(sameEngine, repetition, runs);
+      for (List<Scenario> sameProduct : byProduct.values()) {
+        repeat(sameProduct, repetition, runs);
         List<ComparisonResult> results = new ArrayList<>();
-        for (Scenario scenario : sameEngine) {
+        for (Scenario scenario : sameProduct) {
           results.add(
               new ComparisonResult(
                   scenario,

@@ -11,7 +11,7 @@ record Deployment(DatabaseProduct product, Subject subject, int workers) {
     return new Deployment(product, Subject.B, 1);
   }
 
-  /** Returns the name without the database. */
+  /** Returns the display name of this deployment, without the kind of database. */
   String label() {
     return subject.isLanekeeper()
         ? subject.label() + ", " + CountText.of(workers, "worker")

@@ -83,7 +83,7 @@ final class InMemoryWorker implements AutoCloseable {
   }
 
   /**
-   * Applies messages, keeping two in flight per handler.
+   * Applies messages, keeping two in flight per handler thread.
    *
    * @throws IllegalStateException if a message is not applied
    */
@@ -118,7 +118,7 @@ final class InMemoryWorker implements AutoCloseable {
     timer.shutdownNow();
   }
 
-  /** Gives the engine a pool of its own, as {@code worker.jar} does. */
+  /** Gives the engine a dedicated connection pool, as {@code worker.jar} does. */
   private record BenchmarkHost(SqlDatabase pool) implements Host {
     @Override
     public SqlDatabase database(ConsumerSettings settings) {

@@ -99,8 +99,8 @@ record InboxSeries(BenchmarkEnvironment environment, Workload workload, List<Lon
   }
 
   /**
-   * Returns events of the sample ledger in round-robin order. Hashed order IDs spread them over the
-   * indexes.
+   * Returns events of the sample ledger in round-robin order. The order IDs are hashed, so that
+   * inserts are spread over the inbox's indexes.
    */
   private static Supplier<Operation> operations(String prefix, int orders) {
     AtomicInteger next = new AtomicInteger();
@@ -111,7 +111,7 @@ record InboxSeries(BenchmarkEnvironment environment, Workload workload, List<Lon
     };
   }
 
-  /** The throughput, and the duration of Lanekeeper's statement per message. */
+  /** The throughput, and the execution time of Lanekeeper's SQL statements per message. */
   private record WriteResult(double perSecond, double statementMillis) {}
 
   private WriteResult write(InMemoryWorker worker, String database, Supplier<Operation> operations)

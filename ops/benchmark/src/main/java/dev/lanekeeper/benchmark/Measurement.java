@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param cpuPerThousand the consumer's CPU seconds per 1,000 messages of the backlog
  * @param databaseCpuPerThousand the same for the database server; null for an embedded database
  * @param peakMib the consumer's peak resident memory
- * @param statements Lanekeeper's statements per message; null unless the database is PostgreSQL
+ * @param statements the number of Lanekeeper's SQL statements per message; null unless the database
+ *     is PostgreSQL
  */
 record Measurement(
     double perSecond,

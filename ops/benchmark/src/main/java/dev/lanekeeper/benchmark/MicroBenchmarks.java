@@ -68,10 +68,10 @@ public class MicroBenchmarks {
       new InMemoryWorker(database, (message, handle) -> Optional.empty(), 16);
 
   /**
-   * Deliveries that the broker no longer reserves for this process. They pass through a lane
-   * without being processed.
+   * Messages whose lease (invisible time) has expired. Lanes return them without running the
+   * handler, so they measure only the cost of scheduling.
    */
-  private final List<DeliveredMessage> lost =
+  private final List<DeliveredMessage> expiredMessages =
       IntStream.range(0, MESSAGES)
           .mapToObj(i -> new DeliveredMessage(message("order-" + i), () -> false))
           .toList();
@@ -148,7 +148,7 @@ public class MicroBenchmarks {
   @Benchmark
   @OperationsPerInvocation(MESSAGES)
   public int handOff() {
-    worker.scheduler().submit(lost).outcomes().forEach(CompletableFuture::join);
+    worker.scheduler().submit(expiredMessages).outcomes().forEach(CompletableFuture::join);
     return worker.scheduler().lanes();
   }
 

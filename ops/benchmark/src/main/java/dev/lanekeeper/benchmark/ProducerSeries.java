@@ -15,7 +15,7 @@ import tools.jackson.databind.json.JsonMapper;
  * Measures the send rate of the producer tool with 1 and with 64 messages in flight, and separately
  * the rate at which it reads and validates a file.
  *
- * @param jar producer-tool.jar
+ * @param jar the path of producer-tool.jar
  */
 record ProducerSeries(BenchmarkEnvironment environment, Workload workload, Path jar) {
   private static final int RECORDS_TO_READ = 1_000_000;
@@ -29,7 +29,7 @@ record ProducerSeries(BenchmarkEnvironment environment, Workload workload, Path 
     List<Double> ratios = new ArrayList<>();
     List<Double> readPerSecond = new ArrayList<>();
     for (int repetition = 0; repetition < workload.repetitions; repetition++) {
-      if (repetition % 2 == 0) { // Alternates the order to avoid a bias.
+      if (repetition % 2 == 0) { // Alternate which runs first, to avoid a bias.
         oneByOne.add(send(sent, 1));
         inFlight.add(send(sent, 64));
       } else {

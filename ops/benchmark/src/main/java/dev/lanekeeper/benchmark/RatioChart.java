@@ -4,7 +4,10 @@ import static dev.lanekeeper.benchmark.Table.format;
 
 import dev.lanekeeper.benchmark.consumer.Subject;
 
-/** An SVG that compares the throughput of the consumers in one benchmark scenario. Stateless. */
+/**
+ * Draws an SVG bar chart of the throughput of each consumer in one benchmark scenario, relative to
+ * the hand-written listener, which a dashed line marks. Stateless.
+ */
 final class RatioChart {
   private static final int ROW_HEIGHT = 30;
   private static final int TOP = 62;
@@ -48,7 +51,7 @@ final class RatioChart {
         LEFT,
         y,
         ratio * BASELINE_WIDTH,
-        LEFT + Math.max(ratio, 1) * BASELINE_WIDTH + 8, // Keeps the label off the baseline.
+        LEFT + Math.max(ratio, 1) * BASELINE_WIDTH + 8, // Keeps the label off the dashed line.
         y + 15,
         ratio);
   }

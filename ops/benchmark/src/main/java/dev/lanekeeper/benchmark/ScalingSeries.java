@@ -21,7 +21,7 @@ import java.util.List;
 record ScalingSeries(BenchmarkEnvironment environment, Workload workload) {
   private static final Duration PAUSE = Duration.ofMillis(5);
 
-  /** Workers of one topic, with a throughput for each round. */
+  /** One combination of mode, queues and workers, with its throughput in each round. */
   private record Configuration(
       Subject subject, int queues, int workers, WorkerSet set, List<Double> perSecond) {}
 
@@ -64,12 +64,13 @@ record ScalingSeries(BenchmarkEnvironment environment, Workload workload) {
 
   private String table(List<Configuration> configurations) throws IOException {
     Table table = new Table("mode | queues | workers | messages/s ÷ one worker | messages/s");
-    List<Double> single = List.of();
+    List<Double> oneWorkerPerSecond = List.of();
     for (Configuration configuration : configurations) {
-      single = configuration.workers() == 1 ? configuration.perSecond() : single;
+      oneWorkerPerSecond =
+          configuration.workers() == 1 ? configuration.perSecond() : oneWorkerPerSecond;
       List<Double> ratios = new ArrayList<>();
       for (int round = 0; round < workload.rounds; round++) {
-        ratios.add(configuration.perSecond().get(round) / single.get(round));
+        ratios.add(configuration.perSecond().get(round) / oneWorkerPerSecond.get(round));
       }
       table.row(
           configuration.subject().label(),

@@ -9,7 +9,7 @@ import java.time.Duration;
  * The conditions under which the benchmark compares consumers. Immutable.
  *
  * @param product the kind of database
- * @param pauseMillis how long the handler sleeps in addition to its statements
+ * @param pauseMillis how long the handler sleeps for each message, in addition to running its SQL
  * @param distribution how the messages are spread over their groups
  */
 record Scenario(

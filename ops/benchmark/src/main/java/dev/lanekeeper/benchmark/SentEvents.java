@@ -10,7 +10,8 @@ import java.util.Optional;
 import java.util.Random;
 
 /**
- * Generates the events of one topic, and checks the handler's table against them. Not thread-safe.
+ * Generates the events of one topic, and checks that the handler applied them in order and without
+ * duplicates. Not thread-safe.
  */
 final class SentEvents {
   private final List<PlainEvent> events = new ArrayList<>();

@@ -2,7 +2,10 @@ package dev.lanekeeper.benchmark;
 
 import static dev.lanekeeper.benchmark.Table.format;
 
-/** The frame and colors of all charts, for light and dark pages. Stateless. */
+/**
+ * Wraps a chart in an SVG document with a title and with colors for light and dark themes.
+ * Stateless.
+ */
 final class Svg {
   private Svg() {}
 

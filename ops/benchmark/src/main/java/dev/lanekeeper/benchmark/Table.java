@@ -8,7 +8,9 @@ import org.apache.commons.math3.stat.descriptive.DescriptiveStatistics;
 final class Table {
   private final StringBuilder text = new StringBuilder(512);
 
-  /** Creates a table whose column headings are separated by {@code " | "}. */
+  /**
+   * Creates a table from its column headings, given as one string and separated by {@code " | "}.
+   */
   Table(String headings) {
     row(headings);
     text.append("|---".repeat(headings.split("\\|", -1).length)).append("|\n");
@@ -26,7 +28,10 @@ final class Table {
     return String.format(Locale.ROOT, format, values);
   }
 
-  /** Returns the median, with minimum and maximum if they differ; empty if there are no values. */
+  /**
+   * Formats the median of the values, followed by their minimum and maximum if these differ.
+   * Returns an empty string if there are no values.
+   */
   static String spread(String format, Collection<Double> values) {
     if (values.isEmpty()) {
       return "";

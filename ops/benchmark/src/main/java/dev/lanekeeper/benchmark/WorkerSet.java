@@ -39,7 +39,7 @@ final class WorkerSet implements AutoCloseable {
   private final List<CommitLog> logs = new ArrayList<>();
   private final List<JavaProcess> processes = new ArrayList<>();
 
-  /** Creates topic and database, but starts no process yet. */
+  /** Creates the topic and the database, but starts no process yet. */
   WorkerSet(
       BenchmarkEnvironment environment,
       Workload workload,
@@ -64,11 +64,11 @@ final class WorkerSet implements AutoCloseable {
    */
   void startWarm(int workers, int messages) throws IOException, InterruptedException {
     int warmUp = workload.warmUp * workers;
-    // Some warm-up messages make the handler sleep. Otherwise that branch would first run during
-    // the measurement, and the JIT would recompile the handler then.
-    int waiting = warmUp / 10;
-    send(Distribution.UNIFORM, Duration.ofMillis(1), waiting);
-    send(Distribution.UNIFORM, Duration.ZERO, warmUp - waiting);
+    // Some warm-up messages make the handler sleep. Otherwise the code that sleeps would first run
+    // during the measurement, and the JIT would recompile the handler then.
+    int sleepingMessages = warmUp / 10;
+    send(Distribution.UNIFORM, Duration.ofMillis(1), sleepingMessages);
+    send(Distribution.UNIFORM, Duration.ZERO, warmUp - sleepingMessages);
     start(workers, warmUp + messages);
     await(warmUp);
   }
@@ -82,7 +82,10 @@ final class WorkerSet implements AutoCloseable {
     start(workers, messages, Optional.empty());
   }
 
-  /** Starts processes with the handler that {@link ConsumerSettings#delaySwitch} selects. */
+  /**
+   * Starts processes with the ledger handler or, if {@code delaySwitch} is present, with a handler
+   * that delays some events while that file exists.
+   */
   void start(int workers, int messages, Optional<Path> delaySwitch) throws IOException {
     for (int number = 1; number <= workers; number++) {
       Path log = environment.file(name + "-" + number + ".commits");
@@ -168,8 +171,8 @@ final class WorkerSet implements AutoCloseable {
   }
 
   /**
-   * Returns the latencies of all commits since the given time from {@link CommitLog#nowMicros}, in
-   * milliseconds.
+   * Returns the latencies, in milliseconds, of all messages committed since the given time, which
+   * is a value of {@link CommitLog#nowMicros}.
    */
   double[] latenciesSince(long micros) {
     return logs.stream()
@@ -213,13 +216,13 @@ final class WorkerSet implements AutoCloseable {
   /** Waits until a counter reaches the target, and returns false if it stalls before that. */
   boolean reaches(IntSupplier counter, int target, Duration stallTimeout)
       throws InterruptedException {
-    int known = -1;
-    long since = System.nanoTime();
-    for (int now = counter.getAsInt(); now < target; now = counter.getAsInt()) {
-      if (now > known) {
-        known = now;
-        since = System.nanoTime();
-      } else if (System.nanoTime() - since > stallTimeout.toNanos()) {
+    int lastCount = -1;
+    long lastProgressAt = System.nanoTime();
+    for (int count = counter.getAsInt(); count < target; count = counter.getAsInt()) {
+      if (count > lastCount) {
+        lastCount = count;
+        lastProgressAt = System.nanoTime();
+      } else if (System.nanoTime() - lastProgressAt > stallTimeout.toNanos()) {
         return false;
       }
       requireAlive();

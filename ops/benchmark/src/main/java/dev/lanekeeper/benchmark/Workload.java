@@ -91,7 +91,9 @@ final class Workload {
     return rate * steadySeconds;
   }
 
-  /** Returns whether the heap size is a number and a unit, as the JVM's -Xmx takes it. */
+  /**
+   * Returns whether the heap size is valid for {@code -Xmx}, such as {@code 512m} or {@code 2g}.
+   */
   boolean hasValidHeap() {
     return heap.matches("[1-9][0-9]*[mg]");
   }

@@ -68,7 +68,7 @@ public final class CommitLog {
     }
     memory.put(entry, Long.parseLong(requireNonNull(properties.get(SENT), SENT)));
     memory.put(entry + 1, nowMicros());
-    VarHandle.releaseFence(); // The reader sees the entry before it sees the new size.
+    VarHandle.releaseFence(); // Publish the entry before the new number of commits.
     memory.put(0, size() + 1L);
   }
 

@@ -6,7 +6,7 @@ import dev.lanekeeper.worker.cli.WorkerCommand;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The process of one consumer. It ends with the benchmark. */
+/** The entry point of a consumer process, which exits when the benchmark process does. */
 public final class ConsumerMain {
   private ConsumerMain() {}
 

@@ -8,14 +8,15 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * The settings of a consumer process, passed as its only argument. Immutable.
  *
- * @param endpoints the address of the proxy
+ * @param endpoints the address of the RocketMQ proxy
  * @param topic the name of both the topic and the consumer group
  * @param databaseUrl the JDBC URL of the handler's database
  * @param concurrency how many messages are processed at once
  * @param commitLog the file of the {@link CommitLog}, which the benchmark creates
- * @param workerOptions more options for Lanekeeper
- * @param delaySwitch if present, the consumer handles {@link PlainEvent}s instead of ledger
- *     operations, and delays them only while this file exists
+ * @param workerOptions additional command-line options for Lanekeeper's worker
+ * @param delaySwitch an optional file path. If given, the consumer handles {@link PlainEvent}s
+ *     instead of ledger operations, and its handler sleeps on slow events only while the file
+ *     exists
  */
 public record ConsumerSettings(
     Subject subject,

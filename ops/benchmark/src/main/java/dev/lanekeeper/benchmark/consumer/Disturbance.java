@@ -2,15 +2,17 @@ package dev.lanekeeper.benchmark.consumer;
 
 /**
  * The ways in which the benchmark slows down or fails some message groups, to measure the effect on
- * the others. They run in the order of declaration.
+ * the others. The benchmark runs them in the order of declaration.
  */
 public enum Disturbance {
   HEALTHY("all healthy"),
   FLAKY("2 % fail for a second"),
   SLOW("2 % take 2 s"),
-  /** One group gets 20 messages a second, and can process 10. */
+  /** One group gets 20 messages per second, but its handler can process only 10. */
   HOT("one hot group"),
-  /** Runs last, because the hand-written listener never recovers from it. */
+  /**
+   * Some messages always fail. Runs last, because they block the hand-written listener permanently.
+   */
   POISON("2 % always fail");
 
   private final String label;

@@ -15,8 +15,8 @@ import org.slf4j.LoggerFactory;
 /** Typical consumers that use only the RocketMQ client. Stateless. */
 final class HandWrittenConsumer {
   /**
-   * The request timeout of all consumers, including Lanekeeper. It keeps running while a process is
-   * suspended, so it must exceed the time needed to send a backlog.
+   * The request timeout of all consumers, including Lanekeeper. It must exceed the time needed to
+   * send a backlog, because the consumer processes are suspended during that time.
    */
   static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
 

@@ -10,7 +10,10 @@ import java.util.Map;
 import org.apache.rocketmq.client.apis.message.MessageView;
 import org.jdbi.v3.core.Jdbi;
 
-/** One transaction for each message, without an inbox or a check of the order. Thread-safe. */
+/**
+ * Runs the handler in one transaction per message, without an inbox or a check of the order.
+ * Thread-safe.
+ */
 final class HandWrittenTransaction implements HandWrittenConsumer.Handler {
   private final MessageHandler handler;
   private final Jdbi jdbi;

@@ -10,12 +10,12 @@ import java.util.concurrent.TimeUnit;
 import org.jdbi.v3.core.Handle;
 
 /**
- * The business transaction of all consumers with a database: waits as a handler that calls another
- * service would, applies the message as Lanekeeper's ledger handler does, and logs the commit.
+ * The handler of all benchmarked consumers that use a database. Sleeps to simulate a call to
+ * another service, passes the message to the handler of the sample ledger, and logs the commit.
  * Thread-safe.
  */
 public final class MeasuredLedgerHandler implements MessageHandler {
-  /** The message property with the time to wait, in milliseconds. */
+  /** The message property with the time to sleep, in milliseconds. */
   public static final String PAUSE = "benchmark-pause-millis";
 
   private final MessageHandler ledger = new LedgerHandler();

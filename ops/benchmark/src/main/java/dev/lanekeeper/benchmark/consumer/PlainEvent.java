@@ -9,7 +9,7 @@ import tools.jackson.databind.json.JsonMapper;
  * An event without a sequence number. Immutable.
  *
  * @param number the position among all events of the topic, which is also the event's ID
- * @param behavior how the handler behaves for this event
+ * @param behavior whether the handler succeeds, is slow or fails on this event
  */
 public record PlainEvent(String messageGroup, int number, Disturbance behavior) implements Event {
   static PlainEvent parse(byte[] body) {

@@ -15,8 +15,8 @@ import org.apache.rocketmq.client.apis.ClientException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A broker, database servers and a sender for all measurements of a run, with a folder that is
- * removed at the end. Not thread-safe.
+ * The broker, database servers, message sender and temporary folder that all measurements of a
+ * benchmark run share. Not thread-safe.
  */
 public final class BenchmarkEnvironment implements AutoCloseable {
   private final PrintWriter progress;
@@ -31,8 +31,8 @@ public final class BenchmarkEnvironment implements AutoCloseable {
   /**
    * Starts the broker, PostgreSQL and the sender.
    *
-   * @param brokerJar local-broker.jar
-   * @param batchAck whether the proxy forwards acknowledgements in batches
+   * @param brokerJar the path of local-broker.jar
+   * @param batchAck whether the RocketMQ proxy forwards acknowledgements in batches
    * @param postgresSettings additional settings, as in postgresql.conf
    * @param progress receives progress messages
    */
@@ -75,7 +75,7 @@ public final class BenchmarkEnvironment implements AutoCloseable {
     return sender;
   }
 
-  /** Creates a topic and a consumer group, and returns the name of both. */
+  /** Creates a topic and a consumer group with the same name, and returns that name. */
   public String createTopic(int queues) throws IOException {
     topics++;
     String name = "benchmark_" + topics;
@@ -93,7 +93,7 @@ public final class BenchmarkEnvironment implements AutoCloseable {
     return url;
   }
 
-  /** Returns the path of a file in the folder that is removed at the end. */
+  /** Returns the path of a file in the temporary folder, which {@link #close} deletes. */
   public Path file(String name) {
     return folder.resolve(name);
   }

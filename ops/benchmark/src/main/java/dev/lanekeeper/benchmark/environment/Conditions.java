@@ -3,7 +3,7 @@ package dev.lanekeeper.benchmark.environment;
 import java.util.Locale;
 
 /**
- * The machine that figures were measured on. Immutable.
+ * The machine and its load during a benchmark run. Immutable.
  *
  * @param at when the run began
  * @param java version of the JVM

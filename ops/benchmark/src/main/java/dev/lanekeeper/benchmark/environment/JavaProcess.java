@@ -11,13 +11,13 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A child JVM of the same version, which {@link #close} kills. Thread-safe. */
+/** A child JVM that uses the same JDK as this one. {@link #close} kills it. Thread-safe. */
 public record JavaProcess(Process process, Path log) implements AutoCloseable {
   private static final Path JDK_BIN = Path.of(System.getProperty("java.home"), "bin");
 
   /**
-   * Raises the priority of the JIT compiler threads, which requires root. Otherwise they wait
-   * behind the busy threads, and warming up takes 100,000 messages.
+   * Raises the priority of the JIT compiler threads, which requires root. Otherwise they compete
+   * with the application threads for the CPU, and warming up takes 100,000 messages.
    */
   private static final List<String> COMPILER_PRIORITY_OPTIONS =
       List.of("-XX:ThreadPriorityPolicy=1", "-XX:CompilerThreadPriority=-15");
@@ -56,7 +56,7 @@ public record JavaProcess(Process process, Path log) implements AutoCloseable {
   }
 
   /**
-   * Runs a packaged program to completion.
+   * Runs an executable jar to completion.
    *
    * @return what it printed to standard output
    * @throws IllegalStateException if it fails; the message contains the last log lines

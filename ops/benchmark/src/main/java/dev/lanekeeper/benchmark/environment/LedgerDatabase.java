@@ -10,7 +10,7 @@ import java.util.Optional;
  * Opens the database of the sample ledger with the worker's default connection settings. Stateless.
  */
 public final class LedgerDatabase {
-  /** The connections that a worker has in addition to those of its handlers. */
+  /** The number of connections that a worker has in addition to those of its handlers. */
   private static final int SPARE_CONNECTIONS = 3;
 
   private LedgerDatabase() {}

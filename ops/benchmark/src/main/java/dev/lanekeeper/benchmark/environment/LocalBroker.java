@@ -20,13 +20,13 @@ final class LocalBroker implements AutoCloseable {
 
   private final JavaProcess process;
   private final PrintWriter commands;
-  private final BufferedReader answers;
+  private final BufferedReader responses;
   private final String endpoints;
 
   /**
    * Starts the broker on free ports.
    *
-   * @param jar local-broker.jar
+   * @param jar the path of local-broker.jar
    * @param folder the folder for the broker's data and log
    */
   LocalBroker(Path jar, boolean batchAck, Path folder) throws IOException {
@@ -46,9 +46,9 @@ final class LocalBroker implements AutoCloseable {
                 "--with-parent",
                 "--batch-ack=" + batchAck));
     this.commands = new PrintWriter(process.process().outputWriter(UTF_8), true);
-    this.answers = process.process().inputReader(UTF_8);
-    String answer = answers.readLine();
-    Matcher ready = READY.matcher(answer == null ? "" : answer);
+    this.responses = process.process().inputReader(UTF_8);
+    String response = responses.readLine();
+    Matcher ready = READY.matcher(response == null ? "" : response);
     if (!ready.find()) {
       throw new IllegalStateException("the local broker did not start: " + process.logTail());
     }
@@ -67,9 +67,9 @@ final class LocalBroker implements AutoCloseable {
 
   private void send(String command) throws IOException {
     commands.println(command);
-    String answer = answers.readLine();
-    if (answer == null || answer.startsWith("error")) {
-      throw new IllegalStateException("the local broker answers " + command + " with " + answer);
+    String response = responses.readLine();
+    if (response == null || response.startsWith("error")) {
+      throw new IllegalStateException("the local broker answers " + command + " with " + response);
     }
   }
 

@@ -13,7 +13,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Measures how much CPU time other programs use during a run, from Linux's proc(5). Immutable.
+ * Measures how much CPU time other programs use during a benchmark run, by reading Linux's /proc.
+ * Immutable.
  *
  * @param begin when the run began
  * @param roots the processes that belong to the run, together with their descendants
@@ -77,13 +78,15 @@ record MachineUsage(
       try {
         seconds += parse(Files.readString(PROC.resolve(process.pid() + "/stat")));
       } catch (NoSuchFileException ended) {
-        continue; // The parent's time now includes that of the exited process.
+        continue; // The process has exited, and its CPU time now counts toward its parent.
       }
     }
     return seconds;
   }
 
-  /** Reads /proc/PID/stat: the time of a process and of its children that have ended. */
+  /**
+   * Parses /proc/PID/stat, and returns the CPU seconds of the process and of its exited children.
+   */
   static double parse(String stat) {
     String afterName = stat.substring(stat.lastIndexOf(')') + 1);
     return seconds(afterName.trim().split("\\s+"), 11, 12, 13, 14);

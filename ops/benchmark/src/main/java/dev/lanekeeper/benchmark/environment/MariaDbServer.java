@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import org.jdbi.v3.core.Jdbi;
 import org.slf4j.event.Level;
 
-/** A {@link DatabaseServer} with MariaDB. */
+/** A MariaDB server that the benchmark starts. */
 final class MariaDbServer extends DB implements DatabaseServer {
   private static final int START_TIMEOUT_MILLIS = 180_000;
 

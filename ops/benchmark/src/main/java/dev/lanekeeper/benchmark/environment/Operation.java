@@ -9,8 +9,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * A ledger operation as the producer tool would send it. The first operation creates the order, and
- * each later one adds an amount. Immutable.
+ * An event of the sample ledger, as the producer tool would send it. An order's first operation
+ * creates the order, and each later one adds an amount. Immutable.
  *
  * @param order the order ID, which is also the message group
  * @param sequence the position within the order, starting at 1

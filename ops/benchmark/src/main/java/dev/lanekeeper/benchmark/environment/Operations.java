@@ -20,7 +20,10 @@ public final class Operations {
     this.sequences = new long[orders];
   }
 
-  /** Returns the next operations of randomly chosen orders. Every supplier uses the same seed. */
+  /**
+   * Returns a supplier that picks a random order and generates its next operation. All suppliers
+   * use the same seed.
+   */
   public Supplier<Operation> random(Distribution distribution) {
     JDKRandomGenerator random = new JDKRandomGenerator(SEED);
     IntegerDistribution orders =
@@ -31,7 +34,7 @@ public final class Operations {
     return () -> next(orders.sample() - 1);
   }
 
-  /** Returns the next operations of all orders in round-robin order. */
+  /** Returns a supplier that cycles through the orders and generates the next operation of each. */
   public Supplier<Operation> roundRobin() {
     var orders = IntStream.iterate(0, order -> (order + 1) % sequences.length).iterator();
     return () -> next(orders.nextInt());

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.jdbi.v3.core.Jdbi;
 
-/** A {@link DatabaseServer} with PostgreSQL, which also counts statements. */
+/** A PostgreSQL server that the benchmark starts, and that can count SQL statements. */
 public final class PostgresServer implements DatabaseServer {
   /**
    * Durability must be enabled explicitly, because the embedded server disables fsync and
@@ -18,8 +18,9 @@ public final class PostgresServer implements DatabaseServer {
       List.of("fsync", "synchronous_commit", "full_page_writes");
 
   /**
-   * Sums up Lanekeeper's own statements. Excludes the ledger's statements, transaction control, and
-   * background tasks, which are recognized by their tables or by being rare.
+   * Sums up Lanekeeper's own statements. Excludes the handler's statements, transaction control and
+   * background tasks. Statements of background tasks are recognized by their tables, or by a low
+   * number of calls.
    */
   private static final String SELECT_STATISTICS =
       """
@@ -45,7 +46,7 @@ public final class PostgresServer implements DatabaseServer {
   }
 
   /**
-   * Averages per message.
+   * The average cost of Lanekeeper's SQL statements per message.
    *
    * @param number the number of Lanekeeper's statements
    * @param millis their execution time in PostgreSQL
@@ -93,7 +94,7 @@ public final class PostgresServer implements DatabaseServer {
     execute("drop database " + database + " with (force)");
   }
 
-  /** Returns access to a database without a pool or timeouts. */
+  /** Returns a Jdbi instance for the database, without a connection pool or timeouts. */
   public Jdbi connect(String database) {
     return Jdbi.create(server.getDatabase("postgres", database));
   }

@@ -63,7 +63,8 @@ public final class Sender implements AutoCloseable {
       sent.whenComplete(
           (receipt, failure) -> {
             if (failure == null) {
-              // A failed future stays in the map, so that the final join throws its exception.
+              // Forget only successful sends, so that the join after the loop throws if a send
+              // failed.
               lastOfGroup.remove(event.messageGroup(), sent);
             }
             permits.release();

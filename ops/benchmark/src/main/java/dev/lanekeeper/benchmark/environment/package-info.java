@@ -1,4 +1,7 @@
-/** Broker, databases, processes and messages that the measurements run on. */
+/**
+ * The infrastructure of the benchmark: broker, database servers, child processes and generated
+ * messages.
+ */
 @NullMarked
 package dev.lanekeeper.benchmark.environment;
 

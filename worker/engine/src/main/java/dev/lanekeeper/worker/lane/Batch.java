@@ -59,8 +59,8 @@ public final class Batch {
 
   /**
    * Returns the outcomes in the order of submission. {@link Outcome.Nothing} means that the worker
-   * is stopping or pausing, or that the message or an earlier one of its lane lost its lease (the
-   * broker's reservation for this worker).
+   * is stopping or pausing, or that the lease (invisible time) of the message, or of an earlier one
+   * in its lane, has expired.
    */
   public List<CompletableFuture<Outcome>> outcomes() {
     return messages.stream().map(MessageTask::outcome).toList();
@@ -84,10 +84,11 @@ public final class Batch {
         awaitQuietly(ended, left);
         continue;
       }
-      Duration patience =
+      Duration timeUntilDeferral =
           settings.deferAfter().get().minus(capacity.idleTime().minus(idleTimeAtStart));
-      if (!patience.isNegative() && !endedOrBlocked.isDone()) {
-        awaitQuietly(endedOrBlocked, Collections.min(List.of(left, patience.plusMillis(1))));
+      if (!timeUntilDeferral.isNegative() && !endedOrBlocked.isDone()) {
+        awaitQuietly(
+            endedOrBlocked, Collections.min(List.of(left, timeUntilDeferral.plusMillis(1))));
       } else if (capacity.idleHandlers() == 0) {
         awaitQuietly(ended, MIN_WAIT);
       } else if (!defer()) {
@@ -111,7 +112,7 @@ public final class Batch {
     try {
       future.get(Math.max(limit.toNanos(), MIN_WAIT.toNanos()), TimeUnit.NANOSECONDS);
     } catch (ExecutionException | TimeoutException expected) {
-      // The futures never fail, and the caller checks them again.
+      // Only a timeout is possible here, and the caller checks the future again.
     }
   }
 }

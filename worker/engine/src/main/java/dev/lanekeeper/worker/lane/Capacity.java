@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * Tracks the number of idle handlers, and the total time during which at least one was idle.
+ * Tracks the number of idle handler threads, and the total time during which at least one was idle.
  * Deferring messages unblocks their queue, which helps only if a handler is free to process further
  * messages. A {@link Batch} of received messages therefore uses this idle time, not elapsed time,
  * to decide when to defer them. Thread-safe.
@@ -32,7 +32,7 @@ final class Capacity {
    * Sets the number of lanes that need a handler.
    *
    * @param busy the lanes that are running or ready
-   * @param stalled the lanes that wait for the end of a possible outage
+   * @param stalled the lanes that wait to retry after a failure that may be an outage
    */
   synchronized void setLanes(int busy, int stalled) {
     advanceClock();
@@ -40,13 +40,16 @@ final class Capacity {
     stalledLanes = stalled;
   }
 
-  /** Changes the number of handlers that call another service, and need no connection. */
+  /**
+   * Adjusts the number of handlers that are calling another service and hold no database
+   * connection.
+   */
   synchronized void addExternalCalls(int change) {
     advanceClock();
     externalCalls += change;
   }
 
-  /** Changes the number of handlers that wait for the rate limit. */
+  /** Adjusts the number of handlers that wait for the rate limit. */
   synchronized void addThrottled(int change) {
     advanceClock();
     throttled += change;

@@ -193,8 +193,8 @@ final class Lane {
 
   /**
    * Marks the given messages as deferred after they were stored in the database. If the group
-   * already had deferred messages, the new ones are dropped from memory and loaded later in their
-   * order, unless they are running or first in the lane.
+   * already had deferred messages, the new ones are dropped from memory, so that they are loaded
+   * after the older ones. Messages that are running or first in the lane stay in memory.
    */
   void deferred(List<MessageTask> stored) {
     if (hasDeferred()) {
@@ -232,8 +232,7 @@ final class Lane {
   }
 
   /**
-   * Returns whether an earlier lane, possibly of another worker, may already have started attempts
-   * on the next deferred messages.
+   * Returns whether this or another worker may already have attempted the next deferred messages.
    */
   boolean isTakenOver() {
     return takenOver;

@@ -17,21 +17,21 @@ import java.util.function.LongSupplier;
 
 /**
  * Runs the messages of each group one at a time in the order of submission, and different groups in
- * parallel (worker/design.md, G2 and G4). A message that waits for a retry blocks its lane, but
- * holds no thread or transaction. If a message returns to the broker, so do the later ones of its
- * lane, which would otherwise overtake it. Thread-safe.
+ * parallel (guarantees G2 and G4 in worker/design.md). A message that waits for a retry blocks its
+ * lane, but holds no thread or transaction. If a message returns to the broker, so do the later
+ * ones of its lane, which would otherwise overtake it. Thread-safe.
  */
 public final class LaneScheduler {
 
   /**
-   * The number of groups that one call of {@link #continueDeferred} takes over for each idle
-   * handler.
+   * How many groups with deferred messages one call of {@link #continueDeferred} may take over per
+   * idle handler.
    */
   private static final int TAKEOVERS_PER_HANDLER = 16;
 
   /**
-   * An estimate of the maximum memory needed for one page (the deferred messages read by one
-   * query). A page can contain a message of the broker's default maximum size, 4 MiB.
+   * The estimated maximum size of the deferred messages that one query reads. It equals the
+   * broker's default maximum message size, because a query may read one such message.
    */
   private static final long MAX_PAGE_BYTES = 4 << 20;
 
@@ -48,7 +48,7 @@ public final class LaneScheduler {
   /**
    * Creates the scheduler.
    *
-   * @param threads run the attempts; their number is the concurrency
+   * @param threads the executor that runs the attempts; its size is the concurrency
    * @param timer wakes lanes that wait for their next attempt
    * @param nanoTime a monotonic clock, in nanoseconds
    * @param onFatal receives errors that must stop the worker, such as an {@link OutOfMemoryError}
@@ -121,8 +121,9 @@ public final class LaneScheduler {
   }
 
   /**
-   * Renews this worker's claims (its time-limited reservations of groups with deferred messages),
-   * and takes over such groups if no worker is processing them. Must be called every second.
+   * Renews this worker's claims on groups with deferred messages, and takes over such groups if no
+   * other worker has claimed them. Claims expire unless they are renewed. This method must be
+   * called every second.
    */
   public void continueDeferred() {
     processing.deferrals().renew(lanes.claimsToRenew());
@@ -158,8 +159,8 @@ public final class LaneScheduler {
   }
 
   /**
-   * Lets running attempts finish and starts no new ones. Waiting messages leave their lanes
-   * unprocessed.
+   * Lets running attempts finish and starts no new ones. Waiting messages are removed from their
+   * lanes without being processed.
    */
   public void stop() {
     lanes.stop();
@@ -182,7 +183,7 @@ public final class LaneScheduler {
   /**
    * Waits until no group has work in this process.
    *
-   * @return false when that took longer than the limit
+   * @return false if the time limit elapsed first
    */
   public boolean awaitIdle(Duration limit) throws InterruptedException {
     return lanes.awaitNone(limit);

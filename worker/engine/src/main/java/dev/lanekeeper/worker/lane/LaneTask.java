@@ -2,7 +2,7 @@ package dev.lanekeeper.worker.lane;
 
 import dev.lanekeeper.worker.process.ProcessingState;
 
-/** A step in a lane. One thread runs it at a time. */
+/** A unit of work in a lane. Only one thread runs a task at a time. */
 sealed interface LaneTask permits MessageTask, LaneTask.NextHeld, LaneTask.LoadDeferred {
 
   /** Processes the next held message of the group. */

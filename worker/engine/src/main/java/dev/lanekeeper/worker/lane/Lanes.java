@@ -47,7 +47,7 @@ final class Lanes {
 
   /**
    * The state that a lane needs to load deferred messages: which ones it has already finished, and
-   * whether an earlier lane may have started attempts on the next ones.
+   * whether this or another worker may already have attempted the next ones.
    */
   record LoadRequest(Set<DeferredCopy> settled, boolean isTakenOver) {}
 
@@ -61,7 +61,8 @@ final class Lanes {
   private final Set<Lane> stalled = new HashSet<>();
 
   /**
-   * The groups whose messages are being stored as deferred. Their lanes may end in the meantime.
+   * The groups whose messages are being stored as deferred. Their lanes may finish and be removed
+   * in the meantime.
    */
   private final Set<GroupKey> storing = new HashSet<>();
 
@@ -77,10 +78,11 @@ final class Lanes {
   /**
    * Creates the lanes. The callbacks run under this object's lock.
    *
-   * @param deferAfter the retry delay above which the messages of a lane become eligible for
-   *     deferral at once
+   * @param deferAfter if a lane must wait longer than this for a retry, its messages may be
+   *     deferred immediately
    * @param onReady is called once each time a lane becomes ready
-   * @param onUnsettled receives each message that leaves its lane unprocessed
+   * @param onUnsettled is called for each message that is removed from its lane without being
+   *     processed
    */
   Lanes(
       Capacity capacity,
@@ -95,7 +97,7 @@ final class Lanes {
     this.nanoTime = nanoTime;
   }
 
-  /** Appends messages to their lanes, all of them before the first one can be taken. */
+  /** Appends messages to their lanes atomically, so that none starts before all are added. */
   synchronized void add(List<MessageTask> messages) {
     for (MessageTask message : messages) {
       Lane lane = laneOrNew(message.key());
@@ -136,9 +138,9 @@ final class Lanes {
   }
 
   /**
-   * Takes the next task, or several messages that may share a transaction. The caller owns their
-   * lanes until it calls {@link #end}, {@link #loaded}, {@link #sleep} or {@link #putBack} for
-   * each.
+   * Takes the next ready task, or several messages that may share a transaction, and returns one
+   * turn per lane. The caller owns each lane until it calls {@link #end}, {@link #loaded}, {@link
+   * #sleep} or {@link #putBack} for that lane.
    */
   synchronized List<Turn> take(int maxShared) {
     List<Lane> taken = new ArrayList<>();
@@ -214,7 +216,7 @@ final class Lanes {
   /**
    * Lets a lane sleep until {@link #wake} is called.
    *
-   * @param isStalled whether the environment caused the failure
+   * @param isStalled whether the lane waits because of a failure that its message did not cause
    * @param isFull whether the group has reached its limit of held messages
    */
   synchronized void sleep(GroupKey key, Duration delay, boolean isStalled, boolean isFull) {
@@ -281,7 +283,10 @@ final class Lanes {
     return requests;
   }
 
-  /** Records the result of storing these messages. Some may have been processed in the meantime. */
+  /**
+   * Records whether the messages from {@link #toDefer} were stored. Some may have been processed in
+   * the meantime.
+   */
   synchronized void storeEnded(Collection<MessageTask> requested, boolean stored) {
     requested.forEach(message -> storing.remove(message.key()));
     if (!stored) {
@@ -313,8 +318,9 @@ final class Lanes {
   }
 
   /**
-   * Returns what a lane knows about its deferred messages. Returns empty while some are being
-   * stored, because the lane would not recognize their rows, and would process them a second time.
+   * Returns the state needed to load a group's deferred messages. Returns empty while messages of
+   * the group are being stored, because the lane could load messages that it already has, and
+   * process them twice.
    */
   synchronized Optional<LoadRequest> toLoad(GroupKey key) {
     Lane lane = lane(key);

@@ -5,7 +5,10 @@ import java.time.Duration;
 import java.util.OptionalDouble;
 import java.util.function.LongSupplier;
 
-/** Spaces the starts of attempts evenly, without bursts after an idle time. Thread-safe. */
+/**
+ * Limits the rate of attempts by starting them at even intervals, without a burst after an idle
+ * period. Thread-safe.
+ */
 final class Throttle {
 
   private final long intervalNanos;

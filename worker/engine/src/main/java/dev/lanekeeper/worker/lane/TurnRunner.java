@@ -38,10 +38,10 @@ final class TurnRunner {
   private static final Duration LOAD_RETRY_INTERVAL = Duration.ofMillis(500);
 
   /**
-   * The duration above which a turn temporarily disables shared transactions. Slow handlers should
-   * not share a transaction, because all its groups wait for the slowest one.
+   * If a turn takes longer than this, shared transactions are disabled for a while, because a slow
+   * handler delays all groups in its transaction.
    */
-  private static final Duration SLOW_TURN = Duration.ofSeconds(1);
+  private static final Duration SLOW_TURN_THRESHOLD = Duration.ofSeconds(1);
 
   private static final Duration SHARING_SUSPENSION = Duration.ofSeconds(10);
 
@@ -74,7 +74,7 @@ final class TurnRunner {
     boolean mayShare = start - sharingResumesAt >= 0 && !throttle.isEnabled() && !lanes.isHalted();
     List<Lanes.Turn> turns = lanes.take(mayShare ? processing.shared().messages() : 1);
     if (turns.isEmpty()) {
-      return; // Another thread took the lane for its shared transaction.
+      return; // Another thread has already taken the ready lane into a shared transaction.
     }
     slot.onAbandon(() -> putBack(turns));
     Lanes.Turn first = turns.get(0);
@@ -100,7 +100,7 @@ final class TurnRunner {
       loadDeferred(first.key());
     }
     long end = nanoTime.getAsLong();
-    if (end - start > SLOW_TURN.toNanos()) {
+    if (end - start > SLOW_TURN_THRESHOLD.toNanos()) {
       sharingResumesAt = end + SHARING_SUSPENSION.toNanos();
     }
   }

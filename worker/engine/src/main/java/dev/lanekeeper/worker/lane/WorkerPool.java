@@ -66,8 +66,9 @@ final class WorkerPool {
   }
 
   /**
-   * The thread and connection permit of one task. The watchdog thread, which abandons attempts that
-   * time out, accesses them only while the task is inside a handler.
+   * The thread and connection permit of one task. The task's own thread uses this object. The
+   * watchdog thread, which abandons attempts that time out, uses it only while the task is inside a
+   * handler.
    */
   final class Slot implements HandlerSlot {
 
@@ -75,7 +76,7 @@ final class WorkerPool {
     private boolean abandoned;
     private Runnable takeOver = () -> {};
 
-    /** Sets the action that lets another thread continue the task's work if it is abandoned. */
+    /** Sets the action that passes the task's work to another thread if the attempt times out. */
     void onAbandon(Runnable action) {
       takeOver = action;
     }

@@ -1,4 +1,4 @@
-/** Lanes: at most one message of a group at a time, many groups at once. */
+/** Schedules messages in lanes: one message of a group at a time, and many groups in parallel. */
 @NullMarked
 package dev.lanekeeper.worker.lane;
 

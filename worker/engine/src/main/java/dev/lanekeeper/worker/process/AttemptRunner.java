@@ -66,17 +66,15 @@ final class AttemptRunner {
     this.faults = faults;
   }
 
-  /**
-   * Makes an attempt, and notifies the listeners if it settled the message, that is, committed its
-   * fate.
-   */
+  /** Makes an attempt, and notifies the listeners if it committed the message's fate. */
   Outcome run(Candidate message, ProcessingState state) {
     Outcome outcome =
         spans == null
             ? attempt(message, state)
             : spans.around(() -> attempt(message, state), message.incoming().raw(), state);
     if (outcome instanceof Outcome.TryAgain again && message.getsOneAttempt()) {
-      // This message is not retried, so record its completed external effect now.
+      // A redrive makes only one attempt, so no retry will record the result of a completed
+      // external call. Record it now.
       effects.recordResult(state.unrecordedEffect(), again.cause());
     }
     if (outcome instanceof Outcome.Settled settled) {
@@ -112,10 +110,11 @@ final class AttemptRunner {
   }
 
   /**
-   * Records the attempt before it starts, if necessary. Returns an outcome if it must not start.
+   * Records the start of the attempt in the database, if the message requires this, so that the
+   * attempt counts even if the worker crashes. Returns an outcome if the handler must not run.
    */
   private Optional<Outcome> record(Candidate message, ProcessingState state) {
-    // An ignored message is settled here, before any code of the handler sees it.
+    // A message of an ignored type gets its fate here, so that it never reaches the handler.
     if (!state.needsRecord(message.incoming()) && !message.incoming().decoded().isIgnored()) {
       return Optional.empty();
     }
@@ -160,7 +159,8 @@ final class AttemptRunner {
   }
 
   /**
-   * Applies a message, or settles it in another way if it is not next.
+   * Applies a message if it is new and next in its group. Otherwise gives it another fate, such as
+   * duplicate or held.
    *
    * @throws Exception what the handler or the database threw
    */

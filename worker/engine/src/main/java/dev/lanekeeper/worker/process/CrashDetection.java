@@ -26,7 +26,7 @@ public final class CrashDetection {
   /**
    * Returns the initial state of a delivered message.
    *
-   * @param hasLease whether this worker still has the message's lease
+   * @param hasLease whether the message's lease (invisible time) is still valid
    */
   public ProcessingState begin(RawMessage raw, BooleanSupplier hasLease) {
     long delivered = nanoTime.getAsLong();
@@ -37,7 +37,7 @@ public final class CrashDetection {
   /**
    * Returns the initial state of a deferred message that was read from the database.
    *
-   * @param isTakenOver whether an earlier lane, perhaps of another worker, may have started it
+   * @param isTakenOver whether this or another worker may already have attempted the message
    */
   public ProcessingState begin(DeferredMessages.Row row, boolean isTakenOver) {
     long read = nanoTime.getAsLong();

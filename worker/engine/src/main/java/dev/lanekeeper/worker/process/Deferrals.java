@@ -32,10 +32,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores the messages that block a queue, and reads them back for the worker that has claimed their
- * group (ops/adr/0013). A claim is an expiring, exclusive right to process a group's deferred
- * messages. {@link MessageProcessor} settles them (commits their fates) like delivered ones.
- * Thread-safe.
+ * Defers messages that block their queue: stores them in the database, and reads them back for the
+ * worker that has claimed their group (ops/adr/0013). A claim is an expiring, exclusive right to
+ * process a group's deferred messages. {@link MessageProcessor} processes deferred messages like
+ * those from the broker. Thread-safe.
  */
 public final class Deferrals {
 
@@ -105,7 +105,7 @@ public final class Deferrals {
       }
     } catch (RuntimeException failure) {
       // Treat the messages as not deferred. This is safe even if the commit succeeded: the stored
-      // copies are then settled first, and the delivered messages are recognized as duplicates.
+      // copies are then processed first, and the delivered messages are recognized as duplicates.
       requests.forEach(request -> request.state().setDeferredCopy(null));
       return !classifier.isOutage(failure) && refuse(first, ErrorText.brief(failure));
     }
@@ -126,8 +126,9 @@ public final class Deferrals {
     List<DeferredCopy> copies =
         messages.add(
             handle, claims.consumerGroup(), requests.stream().map(this::toMessage).toList());
-    // Record each row in its message's state before the commit makes the row visible. A running
-    // attempt would otherwise mistake its own row for an earlier deferred message.
+    // Give each message the id of its row before the commit makes the row visible. An attempt that
+    // is already running on the message would otherwise mistake that row for an earlier deferred
+    // message.
     for (int i = 0; i < copies.size(); i++) {
       requests.get(i).state().setDeferredCopy(copies.get(i));
     }
@@ -151,9 +152,9 @@ public final class Deferrals {
   /**
    * Claims a group and returns its next messages. Releases the claim if the group has no messages.
    *
-   * @param settled the rows of messages that are already settled. Such a row remains in the table
-   *     if its message committed while it was being stored
-   * @return empty if another worker continues the group
+   * @param settled the rows of messages that are already processed, which are deleted instead of
+   *     returned. Such a row is left over if its message finished while the row was being inserted
+   * @return empty if another worker has claimed the group
    */
   public Optional<List<DeferredMessages.Row>> load(GroupKey key, Set<DeferredCopy> settled) {
     while (true) {
@@ -207,7 +208,7 @@ public final class Deferrals {
         .anyMatch(known -> known.isSame(incoming));
   }
 
-  /** Records the time of a retry, in case another worker makes it. */
+  /** Stores when the next attempt is due, in case another worker takes the group over. */
   public void postpone(GroupKey key, DeferredCopy copy, Outcome.TryAgain retry) {
     if (classifier.isOutage(retry.cause())) {
       return;
@@ -232,8 +233,8 @@ public final class Deferrals {
   }
 
   /**
-   * Reads the backlog of deferred messages, against which the consumer group's limits are checked
-   * until the next call.
+   * Reads the current backlog of deferred messages from the database, and updates the totals that
+   * are checked against the consumer group's limits.
    */
   public DeferredBacklog refresh() {
     String consumerGroup = claims.consumerGroup();

@@ -11,11 +11,11 @@ import java.util.stream.Stream;
 /**
  * The deferred messages of a consumer group at one moment. Immutable.
  *
- * @param groups the groups that have deferred messages, the one that has waited longest first
+ * @param groups the groups that have deferred messages, longest waiting first
  * @param claims the claims of all workers; a claim is an expiring, exclusive right to process a
  *     group's deferred messages
- * @param hasOlderWorker whether a worker may be running whose version does not support deferred
- *     messages
+ * @param hasOlderWorker whether a worker of an older version, which does not support deferred
+ *     messages, may be running
  */
 public record DeferredBacklog(
     List<DeferredGroup> groups,

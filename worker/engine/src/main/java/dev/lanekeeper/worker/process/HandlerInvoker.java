@@ -63,11 +63,11 @@ final class HandlerInvoker {
   }
 
   /**
-   * Commits a claim, which reserves the call for this process, then calls the external service
-   * without a transaction. Does nothing if the message has no effect, or if an earlier attempt of
-   * this process has made the call.
+   * Performs the message's effect. First commits a claim, which reserves the call for this process,
+   * and then calls the external service without a transaction. Does nothing if the message has no
+   * effect, or if an earlier attempt of this process has made the call.
    *
-   * @return the outcome, if the message is not next in its group
+   * @return the outcome if the message is not next in its group; otherwise empty
    * @throws Exception what the handler threw
    */
   Optional<Outcome> callOutside(Candidate candidate, ProcessingState state) throws Exception {
@@ -127,8 +127,8 @@ final class HandlerInvoker {
 
   /**
    * Runs the handler for messages whose inbox rows are written, and verifies that the handler has
-   * left the transaction intact. If a message's effect has happened, the handler receives the
-   * result of the call to record it.
+   * left the transaction intact. For a message with an effect, passes the result of the external
+   * call to the handler.
    *
    * @throws Exception what the handler threw, or why the transaction cannot commit
    */
@@ -187,8 +187,8 @@ final class HandlerInvoker {
     if (result.isPresent()) {
       inbox.storeResult(handle, message, storable(result.get()));
     }
-    // Delete the row that counts the attempts. A message that had to wait for the claim on its
-    // effect also has such a row.
+    // Delete the message's attempt counter. The counter exists if the attempt was recorded in
+    // advance, and may exist if the message had to wait for another claim on its effect.
     if (state.recorded().isPresent() || effect.isPresent()) {
       new Attempts(message).delete(handle);
     }
@@ -205,9 +205,10 @@ final class HandlerInvoker {
   }
 
   /**
-   * Checks that the message was sent with the message group that its body belongs to.
+   * Checks that the message group set by the producer equals the one that the handler derives from
+   * the message.
    *
-   * @throws MisroutedMessageException if it was not
+   * @throws MisroutedMessageException if they differ
    */
   private void requireOwnGroup(Message message) {
     Optional<String> owner = handler.messageGroupOf(message);
@@ -226,8 +227,8 @@ final class HandlerInvoker {
   }
 
   /**
-   * Passes the stored result of a duplicate to the handler, outside a transaction. A failure is
-   * only reported.
+   * Passes the stored result of a duplicate to the handler, outside a transaction. If the handler
+   * throws, the listeners are notified and processing continues.
    */
   void notifyRepeated(Message message, String result) {
     try {

@@ -17,8 +17,8 @@ import org.jdbi.v3.core.Handle;
 
 /**
  * Processes delivered and deferred messages (worker/design.md, "The path of a message").
- * Thread-safe. The caller submits one message of a group at a time; between processes, the lock on
- * the group's row ensures this.
+ * Thread-safe. The caller must submit only one message of a group at a time. Across processes, the
+ * lock on the group's row serializes the messages.
  */
 public final class MessageProcessor {
   private final DeferredMessages deferred = new DeferredMessages();
@@ -41,12 +41,18 @@ public final class MessageProcessor {
     this.faults = faults;
   }
 
-  /** Returns the message with its final message group, which selects its lane. */
+  /**
+   * Returns the message with the message group that selects its lane. {@code --group-key} may
+   * assign a group to a message that was sent without one.
+   */
   public RawMessage grouped(RawMessage raw) {
     return decoder.grouped(raw);
   }
 
-  /** Makes one attempt on a message. Returns {@link Outcome.Nothing} if its lease has ended. */
+  /**
+   * Makes one attempt on a message. Returns {@link Outcome.Nothing} if its lease (invisible time)
+   * has expired.
+   */
   public Outcome process(RawMessage raw, ProcessingState state) {
     return runner.run(decode(raw, state), state);
   }

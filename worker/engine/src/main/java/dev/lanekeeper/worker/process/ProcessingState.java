@@ -20,14 +20,14 @@ public final class ProcessingState {
   private final BooleanSupplier hasLease;
   private final Supplier<Duration> sinceDelivery;
   private @Nullable DedupKey dedupKey;
-  private boolean cautious;
+  private boolean mayBeRetry;
   private boolean excludedFromSharing;
-  private boolean refused;
+  private boolean fastPathRefused;
   private boolean tooLarge;
   private volatile boolean partlyApplied;
-  private int current;
+  private int currentAttempt;
   private boolean reachedHandler;
-  private int used;
+  private int failedAttempts;
   private int environmentFailures;
   private @Nullable RecordedAttempt recorded;
   private @Nullable EffectResult effect;
@@ -39,8 +39,8 @@ public final class ProcessingState {
   private volatile boolean deferred;
 
   /**
-   * An attempt whose start is recorded in the database, but which can still be released so that it
-   * does not count toward the limit.
+   * An attempt whose start is recorded in the database. Releasing it undoes that record, so that
+   * the attempt does not count toward the maximum number of attempts.
    */
   record RecordedAttempt(Candidate candidate, int number) {
     void release(Handle handle, String process) {
@@ -49,24 +49,27 @@ public final class ProcessingState {
   }
 
   /**
-   * Creates the state of a stored message, which has no lease.
+   * Creates the state of a message that comes from the database, and so needs no lease (invisible
+   * time) from the broker.
    *
-   * @param cautious whether a process that died may have started the message before
+   * @param mayBeRetry whether the message may already have been attempted, such as by a worker that
+   *     crashed
    */
-  public ProcessingState(boolean cautious) {
-    this(cautious, () -> true, () -> Duration.ZERO);
+  public ProcessingState(boolean mayBeRetry) {
+    this(mayBeRetry, () -> true, () -> Duration.ZERO);
   }
 
   /**
    * Creates the state of a delivered message.
    *
-   * @param cautious whether a process that died may have started the message before
+   * @param mayBeRetry whether the message may already have been attempted, such as by a worker that
+   *     crashed
    * @param hasLease whether this worker still has the message's lease
    * @param sinceDelivery how long ago the message was delivered
    */
   public ProcessingState(
-      boolean cautious, BooleanSupplier hasLease, Supplier<Duration> sinceDelivery) {
-    this.cautious = cautious;
+      boolean mayBeRetry, BooleanSupplier hasLease, Supplier<Duration> sinceDelivery) {
+    this.mayBeRetry = mayBeRetry;
     this.hasLease = hasLease;
     this.sinceDelivery = sinceDelivery;
   }
@@ -107,9 +110,7 @@ public final class ProcessingState {
     return deferred;
   }
 
-  /**
-   * Sets the slot (the thread and its share of the connection pool) in which the next attempt runs.
-   */
+  /** Sets the thread and connection permit that the next attempt uses. */
   public void runIn(HandlerSlot next) {
     slot = next;
   }
@@ -118,7 +119,10 @@ public final class ProcessingState {
     return slot;
   }
 
-  /** Keeps the failure of an abandoned attempt for the thread that takes the message over. */
+  /**
+   * Stores the exception of an attempt that timed out. The attempt's thread may still hang, so
+   * another thread handles the failure.
+   */
   void timedOut(HandlerTimeoutException failure) {
     timeout = failure;
   }
@@ -146,9 +150,11 @@ public final class ProcessingState {
     }
   }
 
-  /** Returns whether the message may share a transaction, which only a first attempt may. */
+  /**
+   * Returns whether the message may share a transaction with others. Only first attempts may do so.
+   */
   public boolean mayShare() {
-    return !excludedFromSharing && !cautious && current == 0;
+    return !excludedFromSharing && !mayBeRetry && currentAttempt == 0;
   }
 
   /** Excludes the message from shared transactions. */
@@ -161,14 +167,14 @@ public final class ProcessingState {
    * that are new and next in their group. Later attempts skip that path.
    */
   void refuse() {
-    refused = true;
+    fastPathRefused = true;
   }
 
   boolean mayTakeFastPath() {
-    return !refused;
+    return !fastPathRefused;
   }
 
-  /** Records that the database refuses statements with the body of this message. */
+  /** Records that the message's body exceeds the database's maximum statement size. */
   void markTooLarge() {
     tooLarge = true;
   }
@@ -177,7 +183,10 @@ public final class ProcessingState {
     return tooLarge;
   }
 
-  /** Records that the message is held as partly applied. Any thread may call this. */
+  /**
+   * Records that the message is held because its handler may have committed part of its changes.
+   * Any thread may call this.
+   */
   void markPartlyApplied() {
     partlyApplied = true;
   }
@@ -186,7 +195,10 @@ public final class ProcessingState {
     return partlyApplied;
   }
 
-  /** Returns whether this state belongs to the message. The first call binds it to its argument. */
+  /**
+   * Returns whether the message has the same dedup key as the one passed to the first call of this
+   * method.
+   */
   boolean isOf(IncomingMessage message) {
     if (dedupKey == null) {
       dedupKey = message.message().dedupKey();
@@ -195,29 +207,33 @@ public final class ProcessingState {
   }
 
   /**
-   * Returns whether the next attempt must be recorded before the handler runs. This is necessary
-   * after a possible crash, and for held messages, which have no delivery count.
+   * Returns whether the next attempt must be recorded in the database before the handler runs, so
+   * that it counts even if the worker crashes. This is necessary after a failed attempt or a
+   * possible crash, and for held messages, for which no redelivery would reveal a crash.
    */
   boolean needsRecord(IncomingMessage message) {
-    return (cautious || message.isHeld()) && recorded == null;
+    return (mayBeRetry || message.isHeld()) && recorded == null;
   }
 
   /** Returns the number of the current or last attempt; 0 before the first. */
   int current() {
-    return current;
+    return currentAttempt;
   }
 
   void begin(int attempt) {
-    current = attempt;
+    currentAttempt = attempt;
     reachedHandler = false;
   }
 
   /** Discards an attempt whose shared transaction was rolled back. */
   void undo() {
-    current = 0;
+    currentAttempt = 0;
   }
 
-  /** Records that the handler has started, so that it may be the cause of a failure. */
+  /**
+   * Records that the handler has started. Earlier failures of the attempt cannot be caused by the
+   * handler.
+   */
   void reachHandler() {
     reachedHandler = true;
   }
@@ -228,16 +244,16 @@ public final class ProcessingState {
 
   /** Returns the number of failed attempts that this process knows of. */
   public int used() {
-    return used;
+    return failedAttempts;
   }
 
   /** Counts a failed attempt. All later attempts are recorded before they start. */
   void use(int attempt, String error) {
     lastError = error;
-    used = Math.max(used, attempt);
+    failedAttempts = Math.max(failedAttempts, attempt);
     released();
     environmentFailures = 0;
-    cautious = true;
+    mayBeRetry = true;
   }
 
   /** Returns the error of the last failed attempt in this process. */
@@ -267,7 +283,7 @@ public final class ProcessingState {
     return effect().filter(happened -> !happened.isRecorded());
   }
 
-  /** Keeps the result of the effect, so that later attempts do not call again. */
+  /** Keeps the result of the effect, so that later attempts do not repeat the call. */
   void effectHappened(EffectResult result) {
     effect = result;
   }

@@ -30,8 +30,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Applies several messages in one transaction, or none of them. A failure does not count as an
  * attempt: the messages are processed again, and those that caused it get their own transactions
- * (ops/adr/0010). Thread-safe; the caller ensures that no other thread has messages of the same
- * groups.
+ * (ops/adr/0010). Thread-safe; the caller ensures that no other thread processes messages of the
+ * same groups.
  */
 public final class SharedTransaction {
   private static final Logger log = LoggerFactory.getLogger(SharedTransaction.class);
@@ -71,7 +71,7 @@ public final class SharedTransaction {
     this.listeners = listeners;
     this.faults = faults;
     this.rules = rules;
-    // A traced message needs its own span around its transaction.
+    // Tracing disables sharing, because each message's span must enclose its own transaction.
     this.maxMessages = traces.isEnabled() ? 1 : rules.messagesPerTransaction();
   }
 
@@ -91,7 +91,7 @@ public final class SharedTransaction {
    * @return whether all messages were applied and committed
    */
   public boolean apply(List<Part> parts) {
-    boolean applied = isCommitted(parts);
+    boolean applied = tryCommit(parts);
     listeners.notifyListeners(listener -> listener.shared(applied));
     if (applied) {
       for (Part part : parts) {
@@ -105,7 +105,7 @@ public final class SharedTransaction {
     return applied;
   }
 
-  private boolean isCommitted(List<Part> parts) {
+  private boolean tryCommit(List<Part> parts) {
     try {
       List<Attempt> attempts = attemptsInLockOrder(parts);
       if (attempts.size() == parts.size()
@@ -113,7 +113,8 @@ public final class SharedTransaction {
         return true;
       }
     } catch (Exception failure) {
-      // If the result of the commit is unknown, the next attempts find it in the inbox.
+      // Retrying is safe even if the commit succeeded, because the inbox then detects the
+      // duplicates.
       logFailure(failure, parts.size());
     }
     parts.forEach(part -> part.state().undo());
@@ -125,9 +126,9 @@ public final class SharedTransaction {
   }
 
   /**
-   * Returns the first message of each group, then the second, and so on. Groups are sorted by name,
-   * so that two workers lock their rows in the same order. Omits messages that need their own
-   * transaction.
+   * Orders the messages: the first of each group, then the second of each group, and so on. Groups
+   * are sorted by name, so that two workers lock their rows in the same order. Omits messages that
+   * need their own transaction.
    */
   private List<Attempt> attemptsInLockOrder(List<Part> parts) {
     record Ranked(Attempt attempt, int rank) {}
@@ -136,9 +137,10 @@ public final class SharedTransaction {
     List<Ranked> ranked = new ArrayList<>();
     for (Part part : parts) {
       int rank = counts.merge(part.raw().messageGroup(), 1, Integer::sum);
-      // A message is refused while its group has a deferred row at a lower position. These rows
-      // are deleted only at the end of the transaction, so give all messages of a group the
-      // position of the first one. Otherwise its row would block the others.
+      // A message cannot be applied while the table of deferred messages has an earlier row of its
+      // group. The rows of this transaction's messages are deleted only at its end. So check all
+      // messages of a group with the position of the first, whose row would otherwise block the
+      // others.
       long position =
           positions.computeIfAbsent(
               part.raw().messageGroup(), group -> part.state().deferredPosition());
@@ -175,7 +177,9 @@ public final class SharedTransaction {
     }
   }
 
-  /** Writes all inbox rows first, so that no handler runs if a message is not next. */
+  /**
+   * Writes all inbox rows first, so that no handler runs if any message is not next in its group.
+   */
   private boolean applyAll(MessageTransaction transaction, List<Attempt> attempts)
       throws Exception {
     attempts.forEach(attempt -> attempt.state().begin(1));

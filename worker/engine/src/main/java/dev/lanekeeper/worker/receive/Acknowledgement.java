@@ -6,7 +6,7 @@ import java.util.Locale;
 public enum Acknowledgement {
   /** The broker accepted the acknowledgement. */
   ACCEPTED,
-  /** The broker refused it, or was unreachable until the message's lease ended. */
+  /** The broker refused the acknowledgement, or did not respond to any attempt. */
   REFUSED,
   /**
    * Processing finished after the message's lease (invisible time) had ended, so the message is

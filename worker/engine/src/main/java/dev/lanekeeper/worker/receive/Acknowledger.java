@@ -21,8 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Acknowledges messages or returns them to the broker, and reports each result once. If a call to
- * the broker fails, the message is redelivered when its lease (invisible time) ends. Thread-safe.
+ * Acknowledges messages or returns them to the broker, and reports each result to the listeners
+ * once. If a call to the broker fails, the message is redelivered when its lease (invisible time)
+ * ends. Thread-safe.
  */
 final class Acknowledger {
 
@@ -53,11 +54,14 @@ final class Acknowledger {
     this.listeners = listeners;
   }
 
-  /** Acknowledges messages of one receive call, and retries while their leases last. */
+  /**
+   * Acknowledges messages of one receive call. Retries a failed acknowledgement a few times while
+   * the lease is valid, and in push mode for as long as the proxy may renew the lease.
+   */
   void acknowledge(List<Delivery> deliveries) throws InterruptedException {
     List<Span> spans =
         deliveries.stream().map(delivery -> delivery.trace().startSettleSpan()).toList();
-    IdentityHashMap<Delivery, CompletableFuture<Void>> answers = new IdentityHashMap<>();
+    IdentityHashMap<Delivery, CompletableFuture<Void>> responses = new IdentityHashMap<>();
     try {
       awaitAll(deliveries.stream().map(Delivery::release).toList());
       List<Delivery> pending = deliveries;
@@ -65,29 +69,31 @@ final class Acknowledger {
         if (attempt > 1) {
           sleeper.sleep(Duration.ofMillis(BACKOFF.apply(attempt - 1)));
         }
-        pending = send(pending.stream().filter(Delivery::isOurs).toList(), answers);
+        pending = send(pending.stream().filter(Delivery::isOurs).toList(), responses);
         if (attempt >= MAX_ATTEMPTS) {
           pending =
               pending.stream()
                   .filter(
-                      delivery -> isRenewedByProxy(delivery, requireNonNull(answers.get(delivery))))
+                      delivery ->
+                          isRenewedByProxy(delivery, requireNonNull(responses.get(delivery))))
                   .toList();
         }
       }
     } finally {
       for (int i = 0; i < deliveries.size(); i++) {
-        reportAcknowledgement(deliveries.get(i), answers.get(deliveries.get(i)), spans.get(i));
+        reportAcknowledgement(deliveries.get(i), responses.get(deliveries.get(i)), spans.get(i));
       }
     }
   }
 
   /**
-   * Returns whether the proxy may still renew the lease after a failed acknowledgement. It does so
-   * for a connected push consumer, whose queue would then stay blocked if the worker gave up.
+   * Returns whether the RocketMQ proxy may still renew the lease after a failed acknowledgement, as
+   * it does for a connected push consumer. The worker must then keep retrying, or the message would
+   * block its queue indefinitely.
    */
-  private boolean isRenewedByProxy(Delivery delivery, CompletableFuture<Void> answer) {
+  private boolean isRenewedByProxy(Delivery delivery, CompletableFuture<Void> response) {
     boolean isRefused =
-        answer
+        response
             .handle(
                 (done, failure) ->
                     failure != null && ClientFailure.of(failure) == ClientFailure.REFUSED)
@@ -95,42 +101,44 @@ final class Acknowledger {
     return delivery.lease().isEmpty() && !isRefused && !isDisconnecting.getAsBoolean();
   }
 
-  /** Makes one attempt, and returns the messages for which it failed. */
+  /** Sends the acknowledgements once, and returns the messages whose acknowledgement failed. */
   private List<Delivery> send(
-      List<Delivery> deliveries, IdentityHashMap<Delivery, CompletableFuture<Void>> answers)
+      List<Delivery> deliveries, IdentityHashMap<Delivery, CompletableFuture<Void>> responses)
       throws InterruptedException {
     List<CompletableFuture<Void>> sent =
         calls.acknowledge(deliveries.stream().map(Delivery::view).toList());
     for (int i = 0; i < sent.size(); i++) {
-      answers.put(deliveries.get(i), sent.get(i));
+      responses.put(deliveries.get(i), sent.get(i));
     }
     awaitAll(sent);
-    return deliveries.stream().filter(delivery -> !succeeded(answers.get(delivery))).toList();
+    return deliveries.stream().filter(delivery -> !succeeded(responses.get(delivery))).toList();
   }
 
   private void reportAcknowledgement(
-      Delivery delivery, @Nullable CompletableFuture<Void> answer, Span span) {
+      Delivery delivery, @Nullable CompletableFuture<Void> response, Span span) {
     Acknowledgement result;
-    if (answer == null && !delivery.isOurs()) {
+    if (response == null && !delivery.isOurs()) {
       listeners.notifyListeners(ReceiveListener::leaseLost);
       result = Acknowledgement.LATE;
     } else {
-      result = succeeded(answer) ? Acknowledgement.ACCEPTED : Acknowledgement.REFUSED;
+      result = succeeded(response) ? Acknowledgement.ACCEPTED : Acknowledgement.REFUSED;
     }
     DeliveryTrace.settled(span, result.label());
     listeners.notifyListeners(listener -> listener.acknowledged(result));
   }
 
-  /** Returns messages for immediate redelivery. No handler starts on them afterwards. */
+  /**
+   * Returns messages to the broker for immediate redelivery. No handler starts on them afterwards.
+   */
   void handBack(List<Delivery> deliveries) throws InterruptedException {
     awaitAll(deliveries.stream().map(this::handBack).toList());
   }
 
   private CompletableFuture<?> handBack(Delivery delivery) {
     Span span = delivery.trace().startSettleSpan();
-    boolean wasOurs = delivery.isOurs();
+    boolean hadLease = delivery.isOurs();
     delivery.lease().ifPresent(Lease::end);
-    if (!wasOurs) {
+    if (!hadLease) {
       DeliveryTrace.settled(span, Acknowledgement.LATE.label());
       listeners.notifyListeners(ReceiveListener::leaseLost);
       return CompletableFuture.completedFuture(true);
@@ -149,8 +157,8 @@ final class Acknowledger {
                     span, failure == null ? HANDED_BACK : Acknowledgement.REFUSED.label()));
   }
 
-  private static boolean succeeded(@Nullable CompletableFuture<Void> answer) {
-    return answer != null && answer.isDone() && !answer.isCompletedExceptionally();
+  private static boolean succeeded(@Nullable CompletableFuture<Void> response) {
+    return response != null && response.isDone() && !response.isCompletedExceptionally();
   }
 
   private void awaitAll(List<? extends CompletableFuture<?>> futures) throws InterruptedException {

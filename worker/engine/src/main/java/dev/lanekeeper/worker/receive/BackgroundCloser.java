@@ -9,7 +9,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Closes clients in the background, each with a time limit. Thread-safe. */
+/** Closes RocketMQ clients in the background, each with a time limit. Thread-safe. */
 final class BackgroundCloser {
 
   /**
@@ -20,7 +20,7 @@ final class BackgroundCloser {
 
   private final List<CompletableFuture<Void>> pending = new ArrayList<>();
 
-  /** Closes a client; returns at once. */
+  /** Starts closing a client, and returns immediately. */
   synchronized void add(AutoCloseable client) {
     pending.removeIf(CompletableFuture::isDone);
     pending.add(

@@ -56,7 +56,10 @@ final class BatchAcknowledge {
         .toList();
   }
 
-  /** Finds the status by receipt handle, because a message that was sent again has the same id. */
+  /**
+   * Returns the status of one acknowledgement. Matches by receipt handle, because a batch can
+   * contain the same message id twice if the producer retried a send.
+   */
   private static Status status(AckMessageResponse response, AckMessageEntry entry) {
     return response.getEntriesList().stream()
         .filter(result -> result.getReceiptHandle().equals(entry.getReceiptHandle()))

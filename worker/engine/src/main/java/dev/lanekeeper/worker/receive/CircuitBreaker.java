@@ -53,24 +53,24 @@ public final class CircuitBreaker {
   }
 
   /**
-   * Reports the results of a periodic task, which also runs when no messages arrive. Its failures
-   * can open the breaker. Its successes cannot close it, because they prove nothing about the
-   * services that handlers call. Used by one thread.
+   * Reports the results of a periodic database task, so that an outage is detected even if no
+   * messages arrive. The task's failures can open the breaker. Its successes cannot close the
+   * breaker, because the services that handlers call may still be down. Used by one thread.
    */
   public final class TaskReporter {
-    private final FailureStreak own = new FailureStreak(nanoTime);
+    private final FailureStreak taskStreak = new FailureStreak(nanoTime);
 
     private TaskReporter() {}
 
-    /** Records a failure of the environment. */
+    /** Records a failure of the task that may indicate an outage. */
     public void failed(Throwable cause) {
-      if (report(own.failed(false), cause)) {
-        own.end();
+      if (report(taskStreak.failed(false), cause)) {
+        taskStreak.end();
       }
     }
 
     public void succeeded() {
-      own.end();
+      taskStreak.end();
     }
   }
 
@@ -91,13 +91,16 @@ public final class CircuitBreaker {
     return failures;
   }
 
-  /** Records a failure of the environment. */
+  /** Records a failure that may indicate an outage. */
   public synchronized void failed(Throwable cause) {
     failing = true;
     report(streak.failed(open), cause);
   }
 
-  /** Records a failure, and returns whether the breaker is open. */
+  /**
+   * Counts a failure, opens the breaker if failures have lasted long enough, and returns whether
+   * the breaker is open.
+   */
   private synchronized boolean report(Duration length, Throwable cause) {
     failures++;
     if (!open && length.compareTo(threshold) >= 0) {
@@ -117,8 +120,9 @@ public final class CircuitBreaker {
   }
 
   /**
-   * Keeps the breaker open until it is released. A message that succeeds while receiving is paused
-   * must not make the worker report itself as ready.
+   * Keeps the breaker open until {@link #release} is called. Otherwise a message that succeeds
+   * while receiving is paused would close the breaker, and the paused worker would report itself as
+   * ready.
    *
    * @return false if the breaker has already closed
    */
@@ -135,7 +139,10 @@ public final class CircuitBreaker {
     return succeeded;
   }
 
-  /** Lets the next success close the breaker. Closes it now if a success is pending. */
+  /**
+   * Lets the next success close the breaker. Closes it now if a success occurred while it was held
+   * open.
+   */
   synchronized void release() {
     held = false;
     if (takePendingSuccess()) {
@@ -178,16 +185,17 @@ public final class CircuitBreaker {
      */
     Duration failed(boolean ignoreInterval) {
       long now = nanoTime.getAsLong();
-      boolean same = active && (ignoreInterval || now - lastFailure <= MAX_INTERVAL.toNanos());
+      boolean continuesStreak =
+          active && (ignoreInterval || now - lastFailure <= MAX_INTERVAL.toNanos());
       lastFailure = now;
-      if (!same) {
+      if (!continuesStreak) {
         active = true;
         since = now;
       }
       return length();
     }
 
-    /** Records a success. */
+    /** Ends the streak. */
     void end() {
       active = false;
     }

@@ -9,7 +9,7 @@ import java.util.function.LongSupplier;
  */
 final class ClientWatchdog {
   private final LongSupplier nanoTime;
-  private boolean asked;
+  private boolean awaitingResponse;
   private long since;
 
   ClientWatchdog(LongSupplier nanoTime) {
@@ -17,18 +17,21 @@ final class ClientWatchdog {
   }
 
   synchronized void receiveStarted() {
-    if (!asked) {
-      asked = true;
+    if (!awaitingResponse) {
+      awaitingResponse = true;
       since = nanoTime.getAsLong();
     }
   }
 
-  /** Resets the time, because a receive call returned or the open calls were abandoned. */
+  /**
+   * Resets the measured time. Called when a receive call returns, or when the open calls are
+   * abandoned.
+   */
   synchronized void receiveEnded() {
-    asked = false;
+    awaitingResponse = false;
   }
 
   synchronized Duration silentFor() {
-    return asked ? Duration.ofNanos(nanoTime.getAsLong() - since) : Duration.ZERO;
+    return awaitingResponse ? Duration.ofNanos(nanoTime.getAsLong() - since) : Duration.ZERO;
   }
 }

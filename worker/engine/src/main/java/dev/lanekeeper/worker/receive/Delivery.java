@@ -26,7 +26,8 @@ record Delivery(MessageView view, RawMessage raw, Optional<Lease> lease, Deliver
   }
 
   /**
-   * Stops extending the lease. The receipt handle may change until the returned future completes.
+   * Stops extending the lease. The returned future completes when the last extension request has
+   * finished; until then, the message's receipt handle may change.
    */
   CompletableFuture<?> release() {
     return lease.isPresent() ? lease.get().release() : CompletableFuture.completedFuture(true);

@@ -12,6 +12,6 @@ public interface DeliveryFilter {
    */
   List<MessageView> admit(List<MessageView> batch, DeliveryCalls calls) throws InterruptedException;
 
-  /** Called before an admitted message is acknowledged. */
+  /** Called before a message that {@link #admit} returned is acknowledged. */
   default void settled(MessageView message) {}
 }

@@ -5,9 +5,11 @@ import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 
 /**
- * Measures how long the broker has had no message for this worker. The time starts with the first
- * receive call after the last activity, because an older long poll can miss that a queue was
- * unlocked. It does not run after a failure, or while a queue may be locked. Thread-safe.
+ * Measures how long the broker has had no message for this worker. The broker locks a queue while
+ * it has unacknowledged messages, and a long poll that is already open may not notice the
+ * unlocking. The timer therefore starts only with the first receive call after a message was last
+ * received, acknowledged or returned. It does not run after a failure, or while a queue may be
+ * locked. Thread-safe.
  */
 public final class IdleTimer implements ReceiveListener {
   private final Duration invisibleTime;
@@ -69,7 +71,8 @@ public final class IdleTimer implements ReceiveListener {
   }
 
   /**
-   * Assumes that a queue is locked, because the broker may have handed messages to the failed call.
+   * Assumes that a queue is locked, because the broker may have sent messages in a response that
+   * was lost.
    */
   @Override
   public void receiveFailed(Throwable failure) {

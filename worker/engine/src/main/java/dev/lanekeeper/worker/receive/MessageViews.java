@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.apache.rocketmq.client.apis.message.MessageView;
 import org.apache.rocketmq.client.java.message.MessageViewImpl;
 
-/** Converts the RocketMQ client's message views to raw messages. */
+/** Converts the RocketMQ client's {@link MessageView} to the engine's {@link RawMessage}. */
 final class MessageViews {
   private MessageViews() {}
 
@@ -52,8 +52,8 @@ final class MessageViews {
   }
 
   /**
-   * Returns the properties, with a mark if the body is damaged. A SimpleConsumer delivers such
-   * bodies without an error.
+   * Returns the message's properties, and adds {@link RawMessage#DAMAGED} if the client found the
+   * body corrupted. A SimpleConsumer delivers such messages without an error.
    */
   private static Map<String, String> properties(MessageView view) {
     Map<String, String> properties = new HashMap<>(view.getProperties());

@@ -7,9 +7,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Polls the database for a pause of the consumer group. If the database is unavailable, the last
- * result stays valid, because the pause may be for its maintenance. One thread runs it; any thread
- * may read it.
+ * Polls the database to learn whether the consumer group is paused. If the database is unavailable,
+ * the last result stays valid, because the group may have been paused for database maintenance. One
+ * thread polls; any thread may read the result.
  */
 public final class PauseWatch implements Runnable {
   private static final Logger log = LoggerFactory.getLogger(PauseWatch.class);
@@ -26,7 +26,7 @@ public final class PauseWatch implements Runnable {
   private volatile boolean paused;
 
   /**
-   * @param database reads the pause of the consumer group
+   * @param database queries the consumer group's current pause; returns empty if it is not paused
    */
   public PauseWatch(Supplier<Optional<ConsumerPause>> database, Listener listener) {
     this.database = database;

@@ -9,10 +9,10 @@ import java.util.Set;
 import org.apache.rocketmq.client.apis.message.MessageView;
 
 /**
- * Reports the first offset of each queue in an accepted batch to the {@link LossGuard}, which
- * detects acknowledged messages that the database has lost. The broker delivers an ordered batch
- * only after all earlier messages of its queue are acknowledged, so this offset shows which
- * messages the database must know. Thread-safe.
+ * Wraps a delivery filter, and reports the first offset of each queue among the messages that pass
+ * the filter to the {@link LossGuard}, which detects acknowledged messages that the database has
+ * lost. The broker delivers an ordered batch only after all earlier messages of its queue are
+ * acknowledged, so the database must have a record of the messages before this offset. Thread-safe.
  */
 public record PositionReporter(DeliveryFilter filter, LossGuard guard) implements DeliveryFilter {
 

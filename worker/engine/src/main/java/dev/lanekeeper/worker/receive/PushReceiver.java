@@ -9,19 +9,22 @@ import org.apache.rocketmq.client.java.impl.consumer.OrderedPushConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Push mode: a PushConsumer receives from each queue, and the RocketMQ proxy extends each message's
- * lease (invisible time). While receiving is paused, there is no client. Thread-safe; one thread
- * pauses and resumes.
+ * The receiver for push mode. One PushConsumer receives from all assigned queues, and the RocketMQ
+ * proxy extends each message's lease (invisible time). Pausing closes the PushConsumer.
+ * Thread-safe; one thread pauses and resumes.
  */
 public final class PushReceiver implements Receiver {
 
   /**
    * How long the proxy keeps a receive call open while there are no messages (ops/rocketmq.md,
-   * "Long polls"). The client waits longer.
+   * "Long polls"). The client's own timeout for the call is longer.
    */
   public static final Duration LONG_POLL = Duration.ofSeconds(20);
 
-  /** The lease that a proxy takes for a push consumer ({@code defaultInvisibleTimeMills}). */
+  /**
+   * The duration of a lease in push mode, which is the default of the proxy setting {@code
+   * defaultInvisibleTimeMills}.
+   */
   public static final Duration INVISIBLE_TIME = Duration.ofMinutes(1);
 
   private static final Duration MAX_ANSWER_TIME = Duration.ofHours(1);
@@ -94,8 +97,8 @@ public final class PushReceiver implements Receiver {
   /**
    * Creates a receiver that is not started.
    *
-   * @param shortPolls whether to poll as briefly as simple mode, so that an idle worker is detected
-   *     sooner
+   * @param shortPolls whether to shorten long polls to {@link SimpleReceiver#LONG_POLL}, so that
+   *     the worker notices sooner that no messages are left
    */
   public PushReceiver(Parts parts, boolean shortPolls) {
     this.parts = parts;
@@ -119,7 +122,7 @@ public final class PushReceiver implements Receiver {
             });
   }
 
-  /** Makes this the current client, or closes it if the worker is stopping. */
+  /** Makes the given client the current one, or closes it if the worker is stopping. */
   private synchronized void use(Client built) {
     watchdog.receiveEnded();
     if (stopping) {
@@ -155,12 +158,12 @@ public final class PushReceiver implements Receiver {
 
   @Override
   public void resume() {
-    if (!isOver()) {
+    if (!isStopping()) {
       use(build());
     }
   }
 
-  private synchronized boolean isOver() {
+  private synchronized boolean isStopping() {
     return stopping;
   }
 

@@ -7,7 +7,10 @@ public interface ReceiveListener {
   /** Called before each receive call. */
   default void receiveStarted() {}
 
-  /** Called when a queue may deliver nothing for this long, although it has messages. */
+  /**
+   * Called when the broker may keep a queue locked for the given duration, so that the queue
+   * delivers nothing although it has messages.
+   */
   default void queueMayBeLocked(Duration duration) {}
 
   /** Called when a receive call returns, with the number of messages, which may be zero. */

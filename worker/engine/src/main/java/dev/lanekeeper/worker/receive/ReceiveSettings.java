@@ -8,14 +8,14 @@ import org.apache.rocketmq.client.apis.consumer.FilterExpression;
  * The settings of a receiver. Immutable.
  *
  * @param topic a FIFO or NORMAL topic
- * @param consumerGroup the consumer group, which has to be orderly
+ * @param consumerGroup the consumer group, which must be configured for ordered delivery
  * @param filter the tags that the broker delivers
  * @param loops the number of receive loops in simple mode
  * @param batch the batch size in simple mode, from 1 to 32; empty for an adaptive size
  * @param invisibleTime how long a received message stays invisible to other consumers, from 10 s to
  *     12 h
- * @param watchdog the time without a completed receive call after which push mode counts as
- *     disconnected
+ * @param watchdog the time without a completed receive call after which a receiver in push mode is
+ *     considered disconnected
  */
 public record ReceiveSettings(
     String topic,

@@ -10,8 +10,9 @@ import java.util.function.LongSupplier;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
 
 /**
- * Takes messages off RocketMQ, passes them through the lanes, and acknowledges each once the
- * database has the message or its result (worker/design.md, G3). Started and stopped once.
+ * Receives messages from RocketMQ, passes them through the lanes, and acknowledges each once the
+ * database has the message or its result (guarantee G3 in worker/design.md). A receiver can be
+ * started and stopped only once.
  */
 public interface Receiver {
 
@@ -39,7 +40,8 @@ public interface Receiver {
   void start();
 
   /**
-   * Returns false while the broker does not answer receive calls, or an acknowledgement is pending.
+   * Returns whether the broker responds to receive calls, and every received message has been
+   * acknowledged or returned.
    */
   boolean isReceiving();
 
@@ -59,7 +61,7 @@ public interface Receiver {
   /**
    * Waits until all received messages are acknowledged or returned, then disconnects.
    *
-   * @param work the time for finishing messages, after which they are interrupted
+   * @param work how long to wait for messages to finish before their processing is interrupted
    * @param disconnectTimeout the further time for returning interrupted messages and disconnecting
    * @return false if a message was interrupted
    */

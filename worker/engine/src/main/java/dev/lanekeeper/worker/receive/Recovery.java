@@ -12,13 +12,14 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Pauses a worker while an outage of the database or of a called service prevents processing, and
- * resumes it afterwards. Resuming after an operator's pause follows the same steps. Called
- * frequently by one thread.
+ * resumes it afterwards. Resuming after an operator's pause follows the same steps. One thread runs
+ * this task at short intervals.
  *
  * <p>During the outage, messages return to the broker, and the database is probed with growing
- * delays. When the probe succeeds, the worker receives again for a trial period. The outage ends if
- * the result of a message is committed, if none arrives, or if none fails within the maximum trial
- * time. A failure during the trial pauses the worker again, within the same outage.
+ * delays. When the probe succeeds, the worker receives again for a trial period. The outage ends
+ * when a message's result is committed, when no attempt runs for a few seconds, or when the maximum
+ * trial time passes without a failure. A failure during the trial pauses the worker again, within
+ * the same outage.
  */
 public final class Recovery implements Runnable {
   private static final Logger log = LoggerFactory.getLogger(Recovery.class);

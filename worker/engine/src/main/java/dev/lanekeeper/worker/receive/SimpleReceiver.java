@@ -14,12 +14,15 @@ import org.apache.rocketmq.client.apis.message.MessageView;
 import org.apache.rocketmq.client.java.impl.consumer.OrderedSimpleConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Simple mode: loops of receive, process, acknowledge over one SimpleConsumer. Thread-safe. */
+/**
+ * The receiver for simple mode. Several threads share one SimpleConsumer, and each receives,
+ * processes and acknowledges messages in a loop. Thread-safe.
+ */
 public final class SimpleReceiver implements Receiver {
 
   /**
-   * How long the proxy keeps a receive call open while there are no messages. This is the shortest
-   * time that a proxy allows (ops/rocketmq.md, "Long polls").
+   * How long the RocketMQ proxy keeps a receive call open while there are no messages. This is the
+   * shortest time that a proxy allows (ops/rocketmq.md, "Long polls").
    */
   public static final Duration LONG_POLL = Duration.ofSeconds(5);
 

@@ -1,4 +1,4 @@
-/** Receives messages from RocketMQ, extends their leases and acknowledges them. */
+/** Receives messages from RocketMQ, extends their leases (invisible time) and acknowledges them. */
 @NullMarked
 package dev.lanekeeper.worker.receive;
 

@@ -11,7 +11,7 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.PreparedBatch;
 
 /**
- * Stores claims, which record the worker that processes a group's deferred messages. A claim only
+ * Stores claims. A claim records which worker processes a group's deferred messages. A claim only
  * avoids wasted work: correctness relies on the group's row lock and the inbox. A claim expires ten
  * seconds after its last renewal. Immutable.
  *

@@ -16,12 +16,12 @@ import org.jdbi.v3.core.statement.SqlStatement;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The table of deferred messages. None of its statements needs the row of the group, which a
- * running handler may have locked. Stateless and thread-safe.
+ * Reads and writes the table of deferred messages. No statement uses the group's row in {@code
+ * message_group}, which a running handler may have locked. Stateless and thread-safe.
  *
- * <p>A message can be processed only if its group has no row with a lower position, that is, no
- * earlier deferred message. A redelivered message gets a second row, which the inbox recognizes as
- * a duplicate.
+ * <p>A message can be processed only if its group has no earlier deferred message, that is, none
+ * with a lower position. A redelivered message may be stored twice; the inbox then recognizes the
+ * second copy as a duplicate.
  */
 public final class DeferredMessages {
 
@@ -32,8 +32,8 @@ public final class DeferredMessages {
 
   /**
    * The condition that no deferred message of the group precedes {@code :deferred_position}. It
-   * compares with the minimum position, because MariaDB evaluates a minimum before it locks any
-   * row, but not a large {@code not exists}.
+   * uses {@code min}, which MariaDB evaluates before it locks any row. With {@code not exists} over
+   * many rows, MariaDB may lock the group's row first.
    */
   static final String NONE_AHEAD =
       """
@@ -133,7 +133,7 @@ public final class DeferredMessages {
   /**
    * Returns the first messages of a group in their order.
    *
-   * @param maxBytes the size of bodies after which no further message is read
+   * @param maxBytes no further message is read once the bodies reach this total size
    */
   public List<Row> first(Handle handle, GroupKey key, int maxMessages, long maxBytes) {
     record Size(long position, int bytes) {}
@@ -154,7 +154,10 @@ public final class DeferredMessages {
             .list();
   }
 
-  /** Returns any of the given groups that has at least {@code maxMessages} deferred messages. */
+  /**
+   * Returns one of the given groups that has at least {@code maxMessages} deferred messages, if
+   * there is any.
+   */
   public Optional<GroupKey> findFull(Handle handle, List<GroupKey> keys, int maxMessages) {
     GroupKey first = keys.get(0);
     return handle
@@ -191,7 +194,7 @@ public final class DeferredMessages {
     bind(handle.createUpdate(POSTPONE), key, copy).bind("retry_in", seconds(retryIn)).execute();
   }
 
-  /** Returns the groups that have deferred messages, the one that has waited longest first. */
+  /** Returns the groups that have deferred messages, longest waiting first. */
   public List<DeferredGroup> groups(Handle handle, String consumerGroup) {
     return handle
         .createQuery(GROUPS)
