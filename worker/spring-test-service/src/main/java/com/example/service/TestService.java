@@ -26,7 +26,10 @@ public class TestService {
     }
   }
 
-  /** Extends the timeout of route requests. Its default is too short for a busy build machine. */
+  /**
+   * Extends the time for which RocketMQ producers wait for the NameServer. The default is too short
+   * for a busy build machine.
+   */
   @Bean
   static BeanPostProcessor routeTimeout() {
     return new BeanPostProcessor() {

@@ -49,7 +49,7 @@ public record PayloadText(Format format, String text, boolean isComplete) {
     return isComplete && format != Format.BYTES;
   }
 
-  /** Returns the changed lines and their neighbors, each with the prefix of a unified diff. */
+  /** Returns a unified diff from the given payload to this one, without names or line numbers. */
   public List<String> differenceFrom(PayloadText original) {
     List<String> before = original.text.lines().toList();
     Patch<String> patch = DiffUtils.diff(before, text.lines().toList());

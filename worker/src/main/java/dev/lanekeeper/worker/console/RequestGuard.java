@@ -12,7 +12,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** Authorizes HTTP requests and sets the security headers. Immutable and thread-safe. */
+/**
+ * Authorizes the web console's HTTP requests and sets the security headers. Immutable and
+ * thread-safe.
+ */
 final class RequestGuard {
   private static final String CONTENT_SECURITY_POLICY =
       "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:;"
@@ -32,8 +35,8 @@ final class RequestGuard {
   }
 
   /**
-   * Rejects unauthorized changes. A console on a loopback address also rejects unknown {@code Host}
-   * headers, to prevent DNS rebinding.
+   * Rejects unauthorized requests other than GET and HEAD. A console on a loopback address also
+   * rejects unknown {@code Host} headers, to prevent DNS rebinding.
    */
   void check(Context request) {
     request
@@ -76,8 +79,9 @@ final class RequestGuard {
 
   /**
    * Returns whether the {@code Origin} of a request is this console. If a reverse proxy passes the
-   * operator's name in a header, only the public URL is accepted as the origin. A malicious site
-   * could otherwise reach the console directly through DNS rebinding, and forge the name header.
+   * operator's name in a header, only {@code --public-url} is accepted as the origin. A malicious
+   * site could otherwise reach the console directly through DNS rebinding, and forge the name
+   * header.
    */
   private boolean isOwnOrigin(String origin, Context request) {
     return publicUrl.filter(url -> origin.equalsIgnoreCase(originOf(url))).isPresent()

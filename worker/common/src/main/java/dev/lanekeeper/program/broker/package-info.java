@@ -1,4 +1,7 @@
-/** Connections to RocketMQ: addresses, credentials, leases and the classification of failures. */
+/**
+ * Connections to RocketMQ: addresses, credentials, leases on received messages, and the
+ * classification of failures.
+ */
 @NullMarked
 package dev.lanekeeper.program.broker;
 

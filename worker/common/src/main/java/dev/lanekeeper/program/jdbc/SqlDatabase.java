@@ -95,7 +95,9 @@ public class SqlDatabase {
     return product;
   }
 
-  /** Returns whether the database runs inside this or another Lanekeeper process. */
+  /**
+   * Returns whether the database is H2, which is embedded in this or another Lanekeeper process.
+   */
   public final boolean isEmbedded() {
     return product == DatabaseProduct.H2;
   }
@@ -111,10 +113,11 @@ public class SqlDatabase {
   }
 
   /**
-   * Applies the settings to a transaction that a framework has just begun. On H2 nothing is
+   * Applies the session settings to a transaction that a framework has just begun. On H2 nothing is
    * applied, because changing a session setting there can commit the transaction.
    *
-   * @param changes records the changes, which the caller must undo before the transaction ends
+   * @param changes records the changed settings, which the caller must restore before the
+   *     transaction ends
    */
   public final Connection join(Connection connection, ConnectionChanges changes)
       throws SQLException {

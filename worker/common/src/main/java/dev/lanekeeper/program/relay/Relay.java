@@ -83,7 +83,8 @@ public final class Relay {
   }
 
   /**
-   * Relays until a stop is requested or the idle limit is reached.
+   * Relays until a stop is requested or there has been nothing to send for the configured idle
+   * time, if any.
    *
    * @throws ProgramException if the broker refuses all messages
    */

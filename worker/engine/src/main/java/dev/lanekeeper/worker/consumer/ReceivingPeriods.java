@@ -60,7 +60,10 @@ public final class ReceivingPeriods {
     }
   }
 
-  /** Records that a worker is receiving now, unless a known broker is missing. */
+  /**
+   * Records that a worker is receiving now, unless one of the {@link KnownBrokers} of its consumer
+   * group is missing.
+   */
   public void confirm(Handle handle, String consumerGroup) {
     if (!new KnownBrokers().missing(handle, consumerGroup).isEmpty()) {
       return;

@@ -24,8 +24,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The expected contents of a schema. They are listed in one resource per database product, which a
- * test compares with the migrations. Immutable.
+ * The expected parts of a schema: its tables, columns, keys and indexes. They are listed in one
+ * resource per database product, which a test compares with the migrations. Immutable.
  *
  * @param names the table names, and on PostgreSQL the names of other objects that share a namespace
  *     with tables, such as indexes
@@ -62,7 +62,10 @@ record SchemaParts(Set<SchemaPart> parts, Set<String> names, Set<String> migrati
     return product.name().toLowerCase(Locale.ROOT) + "-schema.txt";
   }
 
-  /** Returns the parts that a database lacks. A missing table is reported without its contents. */
+  /**
+   * Returns the parts that a database lacks. A missing table is reported without its columns, keys
+   * and indexes.
+   */
   List<SchemaPart> missingIn(Connection connection, String schema) throws SQLException {
     List<SchemaPart> missing = new ArrayList<>();
     Map<String, Set<SchemaPart>> expected = new TreeMap<>();

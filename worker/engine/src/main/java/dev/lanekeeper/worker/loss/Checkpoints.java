@@ -217,7 +217,10 @@ public record Checkpoints(String consumerGroup, String topic) {
         .execute();
   }
 
-  /** Locks the checkpoints against other writers. Returns false if the topic has no row. */
+  /**
+   * Locks the checkpoints against other writers. Returns false if the topic has no row in {@code
+   * topic_checkpoint}.
+   */
   boolean lock(Handle handle) {
     return bind(handle.createQuery(LOCK_TOPIC)).mapTo(String.class).findOne().isPresent();
   }

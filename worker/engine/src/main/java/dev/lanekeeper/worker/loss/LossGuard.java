@@ -132,7 +132,7 @@ public final class LossGuard implements CommitGuard {
     return passedAudits.get() < requestedAudits.get() && !blocked;
   }
 
-  /** Runs the requested audit, unless a concurrent transaction completes it first. */
+  /** Runs a pending audit, unless a concurrent transaction completes it first. */
   private void auditOnce(Handle handle) {
     boolean locked = false;
     try {
@@ -150,7 +150,10 @@ public final class LossGuard implements CommitGuard {
     }
   }
 
-  /** Compares the database with the expectations, and blocks the worker unless they agree. */
+  /**
+   * Compares the database with the {@link ExpectedCommits}, and blocks the worker unless they
+   * agree.
+   */
   Audit audit(Handle handle) {
     long requested = requestedAudits.get();
     Audit audit = new Audit(handle, settings, expectations.snapshot());
@@ -181,8 +184,8 @@ public final class LossGuard implements CommitGuard {
         () -> {
           expectation.run();
           if (newConnections.get() != before) {
-            // A new connection was audited during this transaction, when this commit was not yet
-            // expected. Request another audit to check it.
+            // Another connection ran its first audit during this transaction, before this commit
+            // was added to the ExpectedCommits. Request another audit to check the commit.
             requestedAudits.incrementAndGet();
           }
         });

@@ -10,7 +10,7 @@ final class SequenceNumbers {
   /** Allows leading zeros, which the CloudEvents sequence extension recommends. */
   private static final Pattern DECIMAL = Pattern.compile("0*[0-9]{1,19}");
 
-  /** Matches the name of a log file up to its number, as in {@code mysql-bin.000003}. */
+  /** Matches the name of a binlog file up to its number, as in {@code mysql-bin.000003}. */
   private static final Pattern FILE_NAME = Pattern.compile("^[A-Za-z].*\\.");
 
   // The bits per field when several fields are packed into one number. They fit a binlog position:
@@ -45,8 +45,8 @@ final class SequenceNumbers {
   }
 
   /**
-   * Reads the sequence number from the message fields that the expression selects. Several fields
-   * are packed into one number, with the first field in the most significant bits.
+   * Reads the sequence number from the message fields that {@code rule} selects. Several fields are
+   * packed into one number, with the first field in the most significant bits.
    *
    * @throws UndecodableMessageException if a field is missing, not a number or too large
    */

@@ -6,7 +6,10 @@ import dev.lanekeeper.worker.process.Outcome;
 import dev.lanekeeper.worker.process.ProcessListener;
 import dev.lanekeeper.worker.receive.CircuitBreaker;
 
-/** Reports the result of each attempt to the circuit breaker. Thread-safe. */
+/**
+ * Reports committed results of messages, and failures that indicate an outage, to the {@link
+ * CircuitBreaker} that detects outages of message processing. Thread-safe.
+ */
 public final class ProcessingOutageDetector implements ProcessListener {
   private final FailureClassifier classifier = new FailureClassifier();
   private final CircuitBreaker circuitBreaker;

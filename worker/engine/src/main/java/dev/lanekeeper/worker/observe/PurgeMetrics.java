@@ -16,7 +16,7 @@ public final class PurgeMetrics {
     this.effects = Metric.EFFECTS_PURGED.counter(registry);
   }
 
-  /** Counts one batch. */
+  /** Adds the rows that one batch has deleted to the counters. */
   public void count(PurgeResult purged) {
     inboxRows.increment(purged.inboxRows());
     groups.increment(purged.groups());

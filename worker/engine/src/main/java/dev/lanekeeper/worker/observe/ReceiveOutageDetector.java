@@ -3,7 +3,10 @@ package dev.lanekeeper.worker.observe;
 import dev.lanekeeper.worker.receive.CircuitBreaker;
 import dev.lanekeeper.worker.receive.ReceiveListener;
 
-/** Reports the result of each receive call to the circuit breaker. Thread-safe. */
+/**
+ * Reports the result of each receive call to the {@link CircuitBreaker} that detects outages of the
+ * broker. Thread-safe.
+ */
 public final class ReceiveOutageDetector implements ReceiveListener {
   private final CircuitBreaker circuitBreaker;
 

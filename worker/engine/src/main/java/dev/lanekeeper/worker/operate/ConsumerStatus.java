@@ -52,7 +52,7 @@ public record ConsumerStatus(
 
   private static final String UNKNOWN = "The state is unknown";
 
-  /** Returns the live workers that have not finished pausing. */
+  /** Returns the live workers that are not paused, or are still processing messages. */
   public List<WorkerRow> unpausedWorkers() {
     return workers.stream()
         .filter(WorkerRow::isAlive)

@@ -30,7 +30,7 @@ final class ConnectionLosses {
   /**
    * Returns a {@link LostConnectionException} if the failure is a lost connection and the database
    * is still reachable, otherwise the failure itself. If the message is too large for the database,
-   * records this in {@code state}.
+   * marks it as too large in its {@link ProcessingState}.
    */
   Throwable explain(RawMessage message, ProcessingState state, Throwable failure) {
     boolean isLost =

@@ -56,8 +56,8 @@ final class PartialCommits {
    * Checks whether the group's registered attempts have committed a part of their work, and parks
    * the group if so.
    *
-   * @return the outcome of the message to which {@code state} belongs if it was partly applied;
-   *     otherwise empty
+   * @param state the processing state of one message of the group
+   * @return that message's outcome if it was partly applied; otherwise empty
    */
   Optional<Outcome> resolve(GroupKey key, ProcessingState state) {
     pendingWrites.flush(key);
@@ -84,8 +84,8 @@ final class PartialCommits {
   }
 
   /**
-   * Resets the group's last sequence number to just before these messages, unless another worker
-   * has applied later ones.
+   * Resets the group's last sequence number to just before the messages of the given attempts,
+   * unless another worker has applied later ones.
    */
   private void resetSequence(Handle handle, GroupKey key, List<Attempt> attempts) {
     LongSummaryStatistics sequences =
@@ -105,8 +105,8 @@ final class PartialCommits {
     }
     MessageGroup group = groups.lock(handle, message.key());
     if (group.state() != GroupState.PAUSED) {
-      // Treat the group as open, so that it is parked with the new reason. The handler's commit
-      // may have ended it, and during a redrive it is still parked for an older reason.
+      // Treat the group as open, so that it is parked as PARTLY_APPLIED. The handler's commit may
+      // have ended the group, and during a redrive it is still parked for an older reason.
       group =
           new MessageGroup(
               GroupState.OPEN,

@@ -26,7 +26,7 @@ final class MaintenanceTask implements Runnable {
   private boolean failing;
 
   /**
-   * @param subject the subject of the tasks, for log lines
+   * @param subject what the tasks work on, such as "deferred messages", for log lines
    * @param circuitBreaker the circuit breaker to which database failures are reported; tasks are
    *     skipped while it is open
    */

@@ -25,7 +25,8 @@ public record AttemptOwner(Optional<String> process, boolean recent) {
   public static final AttemptOwner NONE = new AttemptOwner(Optional.empty(), false);
 
   /**
-   * Returns the select expression for {@code started_recently}.
+   * Returns an SQL expression, named {@code started_recently}, that tests whether an attempt is
+   * recent.
    *
    * @param startedAt the column with the time of the start
    */
@@ -37,7 +38,7 @@ public record AttemptOwner(Optional<String> process, boolean recent) {
         RECENT_SECONDS);
   }
 
-  /** Reads {@code started_by} and {@code started_recently}. */
+  /** Reads the owner from the columns {@code started_by} and {@code started_recently}. */
   static AttemptOwner read(ResultSet row) throws SQLException {
     return new AttemptOwner(
         Optional.ofNullable(row.getString("started_by")), row.getBoolean("started_recently"));

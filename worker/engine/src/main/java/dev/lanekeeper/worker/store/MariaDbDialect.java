@@ -260,7 +260,7 @@ final class MariaDbDialect implements Dialect {
     long used =
         handle.createQuery(USED_CONNECTIONS).map((row, context) -> row.getLong("Value")).one();
     long free =
-        // Count this connection as free, because it belongs to the pool.
+        // Add 1 for the connection that runs this check, because poolSize already includes it.
         Long.parseLong(text(handle, "@@max_connections")) - used + 1;
     return Problem.ofConnections(
         free, poolSize, "set global max_connections = N, or a smaller --concurrency");

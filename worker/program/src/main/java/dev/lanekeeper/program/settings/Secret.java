@@ -36,7 +36,10 @@ public enum Secret {
     return read(environment, variable());
   }
 
-  /** Returns the secret's origin with a masked value, or empty if it is not set. */
+  /**
+   * Returns the secret as a setting for display, with a masked value and the name of the variable
+   * that provides it; empty if the secret is not set.
+   */
   Optional<Setting> masked(Map<String, String> environment) {
     for (String variable : new String[] {variable(), variable() + "_FILE"}) {
       if (!environment.getOrDefault(variable, "").isEmpty()) {

@@ -62,7 +62,10 @@ final class HttpTransport implements AutoCloseable {
     client.start();
   }
 
-  /** Sends a request asynchronously, and reports its outcome to the exchange. */
+  /**
+   * Sends a request asynchronously, and passes its response or failure to the given {@link
+   * Exchange}.
+   */
   void send(HttpRequest request, byte[] body, Exchange exchange) {
     request.addHeader("Connection", "close");
     HttpClientContext context = HttpClientContext.create();
