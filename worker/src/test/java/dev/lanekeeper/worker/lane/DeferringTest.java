@@ -302,6 +302,22 @@ class DeferringTest {
   }
 
   @Test
+  void expiredClaimOnAGroupWithoutMessagesIsRemoved() {
+    fixture
+        .database()
+        .jdbi()
+        .useHandle(
+            handle ->
+                new DeferredClaims(ProcessingFixture.CONSUMER_GROUP, "dead")
+                    .add(handle, List.of(ProcessingFixture.key("A"))));
+    execute("update deferred_claim set renewed_at = timestamp '2020-01-01 00:00:00'");
+
+    first.lanes.continueDeferred();
+
+    awaitCaughtUp();
+  }
+
+  @Test
   void slowHandlerSuspendsSharing() throws Exception {
     blockOnSlow();
     fixture.setMessagesPerTransaction(4);

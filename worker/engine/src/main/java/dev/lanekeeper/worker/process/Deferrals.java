@@ -157,7 +157,7 @@ public final class Deferrals {
    * @return empty if another worker has claimed the group
    */
   public Optional<List<DeferredMessages.Row>> load(GroupKey key, Set<DeferredCopy> settled) {
-    while (true) {
+    while (!releaseIfEmpty(key)) {
       Optional<List<DeferredMessages.Row>> page =
           MessageTransaction.call(
               jdbi, transaction -> readPage(transaction.handle(), key, settled));
@@ -168,12 +168,22 @@ public final class Deferrals {
         faults.passed(Step.DEFERRED_LOADED);
         return page;
       }
-      // Check again after releasing the claim. Another worker may have deferred messages just
-      // before the release, and relied on this worker's claim to process them.
-      if (jdbi.withHandle(handle -> messages.count(handle, key)) == 0) {
-        return page;
-      }
     }
+    return Optional.of(List.of());
+  }
+
+  /** Releases the claim on a group and returns true, unless the group has deferred messages. */
+  private boolean releaseIfEmpty(GroupKey key) {
+    return jdbi.withHandle(
+        handle -> {
+          if (messages.count(handle, key) > 0) {
+            return false;
+          }
+          claims.release(handle, List.of(key));
+          // Count again: another worker may have deferred messages just before the release, and
+          // relied on this worker's claim to process them.
+          return messages.count(handle, key) == 0;
+        });
   }
 
   private Optional<List<DeferredMessages.Row>> readPage(
@@ -188,9 +198,6 @@ public final class Deferrals {
       } else {
         page.add(row);
       }
-    }
-    if (page.isEmpty()) {
-      claims.release(handle, List.of(key));
     }
     return Optional.of(page);
   }

@@ -26,6 +26,8 @@ public record DeferredClaims(String consumerGroup, String owner) {
 
   private static final String EXPIRED = "renewed_at < current_timestamp - interval '10' second";
 
+  private static final String OWN_OR_EXPIRED = "   and (owner = :owner or " + EXPIRED + ")";
+
   private static final String INSERT =
       """
       insert into deferred_claim (consumer_group, topic, message_group, owner, renewed_at)
@@ -39,12 +41,9 @@ public record DeferredClaims(String consumerGroup, String owner) {
   private static final String RENEW =
       "update deferred_claim set owner = :owner, renewed_at = current_timestamp"
           + OF_GROUP
-          + "   and (owner = :owner or "
-          + EXPIRED
-          + ")";
+          + OWN_OR_EXPIRED;
 
-  private static final String RELEASE =
-      "delete from deferred_claim" + OF_GROUP + "   and owner = :owner";
+  private static final String RELEASE = "delete from deferred_claim" + OF_GROUP + OWN_OR_EXPIRED;
 
   /** Rows are locked in this order, which prevents deadlocks between workers. */
   private static final Comparator<GroupKey> LOCK_ORDER =
@@ -67,6 +66,7 @@ public record DeferredClaims(String consumerGroup, String owner) {
     execute(handle, RENEW, keys);
   }
 
+  /** Deletes the claims on these groups, except the valid claims of other workers. */
   public void release(Handle handle, Collection<GroupKey> keys) {
     execute(handle, RELEASE, keys);
   }
