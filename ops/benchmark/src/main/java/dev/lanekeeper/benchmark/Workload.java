@@ -14,26 +14,23 @@ final class Workload {
       names = "--warm-up",
       defaultValue = "20000",
       description =
-          "Messages that each consumer handles before it is measured: its JVM compiles for about as"
-              + " many. The first tenth wait for a millisecond each.")
+          "Messages that each consumer processes before it is measured, to warm up the JIT compiler."
+              + " The handler sleeps 1 ms for the first tenth.")
   int warmUp;
 
   @Option(
       names = "--messages",
       defaultValue = "6000",
-      description = "Messages of each backlog that is measured.")
+      description = "The size of each measured backlog.")
   int messages;
 
   @Option(
       names = "--waiting-messages",
       defaultValue = "1500",
-      description = "The same in scenarios where handlers wait.")
+      description = "The size of the backlog in scenarios where handlers sleep.")
   int waitingMessages;
 
-  @Option(
-      names = "--groups",
-      defaultValue = "1000",
-      description = "Message groups that they are spread over.")
+  @Option(names = "--groups", defaultValue = "1000", description = "The number of message groups.")
   int groups;
 
   @Option(
@@ -51,7 +48,7 @@ final class Workload {
   @Option(
       names = "--concurrency",
       defaultValue = "16",
-      description = "Messages in work at once, in all but the loop.")
+      description = "Messages processed at once, except in the textbook loop.")
   int concurrency;
 
   @Option(names = "--queues", defaultValue = "16", description = "Queues of the topic.")
@@ -72,13 +69,13 @@ final class Workload {
   @Option(
       names = "--heap",
       defaultValue = "512m",
-      description = "The largest heap of each consumer.")
+      description = "The maximum heap size of each consumer.")
   String heap = "";
 
   @Option(
       names = "--worker-options",
       split = " ",
-      description = "More options for Lanekeeper, in one word.")
+      description = "Additional options for Lanekeeper's workers, as one quoted argument.")
   List<String> workerOptions = List.of();
 
   /** Returns the size of the backlog in this scenario. */

@@ -190,7 +190,7 @@ class EffectCallsTest {
     assertThat(
             fixture.process(
                 sequenced("A", 1), new ProcessingState(false, () -> false, () -> Duration.ZERO)))
-        .isInstanceOf(Outcome.Nothing.class);
+        .isInstanceOf(Outcome.Unprocessed.class);
     assertThat(caller.calls).isEmpty();
   }
 

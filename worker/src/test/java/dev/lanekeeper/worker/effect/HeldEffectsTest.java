@@ -167,7 +167,7 @@ class HeldEffectsTest {
     fixture.process(sequenced("A", 1));
     caller.during = () -> operations.pause(key("A"), OPERATOR);
     assertThat(fixture.processing().heldMessages().drainNext(key("A"), new ProcessingState(true)))
-        .isInstanceOf(Outcome.Nothing.class);
+        .isInstanceOf(Outcome.Unprocessed.class);
     assertThat(effects.states()).containsExactly("done 1", "done 1");
     caller.during = () -> {};
     fixture.simulateCrash();

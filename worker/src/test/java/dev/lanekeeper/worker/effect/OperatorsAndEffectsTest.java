@@ -141,7 +141,7 @@ class OperatorsAndEffectsTest {
             fixture.process(
                 sequenced("A", 1),
                 new ProcessingState(false, () -> hasLease[0], () -> Duration.ZERO)))
-        .isInstanceOf(Outcome.Nothing.class);
+        .isInstanceOf(Outcome.Unprocessed.class);
     assertThat(caller.calls).hasSize(1);
   }
 

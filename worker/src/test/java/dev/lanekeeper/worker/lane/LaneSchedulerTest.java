@@ -205,7 +205,7 @@ class LaneSchedulerTest {
             lanes
                 .submit(new DeliveredMessage(sequenced("A", 1), () -> false))
                 .get(30, TimeUnit.SECONDS))
-        .isInstanceOf(Outcome.Nothing.class);
+        .isInstanceOf(Outcome.Unprocessed.class);
     assertThat(fixture.runs()).isZero();
   }
 
@@ -221,7 +221,7 @@ class LaneSchedulerTest {
                     new DeliveredMessage(unsequenced("A", "3"), () -> true)))
             .outcomes();
     for (int i : new int[] {0, 1, 3}) {
-      assertThat(outcomes.get(i).get(30, TimeUnit.SECONDS)).isInstanceOf(Outcome.Nothing.class);
+      assertThat(outcomes.get(i).get(30, TimeUnit.SECONDS)).isInstanceOf(Outcome.Unprocessed.class);
     }
     assertThat(outcomes.get(2).get(30, TimeUnit.SECONDS)).isInstanceOf(Outcome.Applied.class);
     assertThat(fixture.effects("A")).isEmpty();
@@ -253,7 +253,7 @@ class LaneSchedulerTest {
 
     assertThat(outcomes.get(0).get(30, TimeUnit.SECONDS)).isInstanceOf(Outcome.Applied.class);
     for (CompletableFuture<Outcome> waiting : outcomes.subList(1, 4)) {
-      assertThat(waiting.get(30, TimeUnit.SECONDS)).isInstanceOf(Outcome.Nothing.class);
+      assertThat(waiting.get(30, TimeUnit.SECONDS)).isInstanceOf(Outcome.Unprocessed.class);
     }
     resumed.get(30, TimeUnit.SECONDS);
     assertThat(fixture.effects("A")).containsExactly("0");
@@ -290,7 +290,7 @@ class LaneSchedulerTest {
     release.countDown();
 
     assertThat(running.get(30, TimeUnit.SECONDS)).isInstanceOf(Outcome.Applied.class);
-    assertThat(waiting.get(30, TimeUnit.SECONDS)).isInstanceOf(Outcome.Nothing.class);
+    assertThat(waiting.get(30, TimeUnit.SECONDS)).isInstanceOf(Outcome.Unprocessed.class);
     assertThat(fixture.effects("A")).containsExactly("1");
   }
 }

@@ -76,7 +76,7 @@ class LostLeaseTest {
                   return waiting;
                 });
 
-    assertThat(outcome.get(30, TimeUnit.SECONDS)).isInstanceOf(Outcome.Nothing.class);
+    assertThat(outcome.get(30, TimeUnit.SECONDS)).isInstanceOf(Outcome.Unprocessed.class);
     assertThat(fixture.runs()).isEqualTo(1);
     assertThat(fixture.effects("A")).containsExactly("1");
     assertThat(fixture.failures()).isEmpty();

@@ -147,7 +147,7 @@ class SharedLanesTest {
             .outcomes();
     release.countDown();
     assertThat(isApplied(outcomes.get(0))).isTrue();
-    assertThat(outcomes.get(1).get(30, TimeUnit.SECONDS)).isInstanceOf(Outcome.Nothing.class);
+    assertThat(outcomes.get(1).get(30, TimeUnit.SECONDS)).isInstanceOf(Outcome.Unprocessed.class);
     assertThat(isApplied(outcomes.get(2))).isTrue();
     assertThat(fixture.effects("B")).isEmpty();
   }

@@ -73,7 +73,7 @@ class TwoProcessesTest {
         });
 
     assertThat(first.processing().heldMessages().drainNext(key("A"), new ProcessingState(true)))
-        .isInstanceOf(Outcome.Nothing.class);
+        .isInstanceOf(Outcome.Unprocessed.class);
 
     assertThat(second.drain("A")).hasSize(1);
     assertThat(first.effects("A")).containsExactly("1", "2", "3", "4");

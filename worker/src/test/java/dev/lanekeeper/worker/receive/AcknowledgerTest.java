@@ -52,7 +52,7 @@ class AcknowledgerTest {
   @Test
   void extensionsAreCountedWhileTheLeaseIsHeld() {
     timer.advance(LEASE_DURATION.multipliedBy(10));
-    assertThat(delivery.isOurs()).isTrue();
+    assertThat(delivery.hasLease()).isTrue();
     assertThat(count("lanekeeper.lease.extensions", "accepted")).isGreaterThan(20);
     assertThat(count("lanekeeper.lease.extensions", "refused")).isZero();
   }

@@ -105,7 +105,7 @@ class RecoveryTest {
             lanes
                 .submit(new DeliveredMessage(sequenced("A", 1), () -> true))
                 .get(30, TimeUnit.SECONDS))
-        .isInstanceOf(Outcome.Nothing.class);
+        .isInstanceOf(Outcome.Unprocessed.class);
     assertThat(fixture.runs()).isZero();
   }
 
@@ -133,7 +133,7 @@ class RecoveryTest {
             lanes
                 .submit(new DeliveredMessage(sequenced("A", 1), () -> true))
                 .get(30, TimeUnit.SECONDS))
-        .isInstanceOf(Outcome.Nothing.class);
+        .isInstanceOf(Outcome.Unprocessed.class);
 
     databaseDown = false;
     paused.set(false);
@@ -235,7 +235,7 @@ class RecoveryTest {
     runFor(Duration.ofMinutes(3));
     assertThat(settling.isOpen()).isFalse();
     lanes.stop();
-    assertThat(full.get(30, TimeUnit.SECONDS)).isInstanceOf(Outcome.Nothing.class);
+    assertThat(full.get(30, TimeUnit.SECONDS)).isInstanceOf(Outcome.Unprocessed.class);
   }
 
   private void probe() {

@@ -357,7 +357,7 @@ public final class ProcessingFixture implements AutoCloseable {
       if (outcome instanceof Outcome.TryAgain again && calls > MAX_DRAIN_CALLS) {
         throw new IllegalStateException("no end after " + calls + " passes", again.cause());
       }
-      if (outcome instanceof Outcome.Nothing) {
+      if (outcome instanceof Outcome.Unprocessed) {
         return outcomes;
       }
       if (outcome instanceof Outcome.Settled) {
@@ -372,7 +372,7 @@ public final class ProcessingFixture implements AutoCloseable {
     List<Outcome> outcomes = new ArrayList<>();
     while (true) {
       Outcome outcome = processing.heldMessages().redriveNext(key(group), "test");
-      if (!(outcome instanceof Outcome.Nothing)) {
+      if (!(outcome instanceof Outcome.Unprocessed)) {
         outcomes.add(outcome);
       }
       boolean hasMore = outcome instanceof Outcome.Settled settled && settled.moreMayFollow();

@@ -24,7 +24,7 @@ public record Conditions(String at, int processors, long memoryGib, String java,
         ? machine
         : String.format(
             Locale.ROOT,
-            "%s; **others used %.0f %% of the machine: no result**",
+            "%s; **other programs used %.0f %% of the CPU: result invalid**",
             machine,
             others * 100);
   }

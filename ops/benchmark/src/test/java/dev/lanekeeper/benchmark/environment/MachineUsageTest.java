@@ -32,6 +32,6 @@ class MachineUsageTest {
     assertThat(new Conditions("now", 2, 23, "17", 0.09).text())
         .isEqualTo("2 cores, 23 GiB, JDK 17, now");
     assertThat(new Conditions("now", 2, 23, "17", 0.256).text())
-        .endsWith("now; **others used 26 % of the machine: no result**");
+        .endsWith("now; **other programs used 26 % of the CPU: result invalid**");
   }
 }

@@ -58,9 +58,9 @@ public final class Batch {
   }
 
   /**
-   * Returns the outcomes in the order of submission. {@link Outcome.Nothing} means that the worker
-   * is stopping or pausing, or that the lease (invisible time) of the message, or of an earlier one
-   * in its lane, has expired.
+   * Returns the outcomes in the order of submission. {@link Outcome.Unprocessed} means that the
+   * worker is stopping or pausing, or that the lease (invisible time) of the message, or of an
+   * earlier one in its lane, has expired.
    */
   public List<CompletableFuture<Outcome>> outcomes() {
     return messages.stream().map(MessageTask::outcome).toList();
@@ -70,7 +70,7 @@ public final class Batch {
   public int durableCount() {
     return (int)
         messages.stream()
-            .takeWhile(message -> message.outcome().getNow(new Outcome.Nothing()).isDurable())
+            .takeWhile(message -> message.outcome().getNow(new Outcome.Unprocessed()).isDurable())
             .count();
   }
 

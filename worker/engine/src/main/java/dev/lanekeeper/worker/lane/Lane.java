@@ -129,11 +129,11 @@ final class Lane {
     LaneTask task = head();
     headSince = now;
     full = false;
-    if (outcome instanceof Outcome.Behind) {
+    if (outcome instanceof Outcome.BehindDeferred) {
       mustLoad = true;
       return remove(MessageTask::isDeferred);
     }
-    if (task instanceof MessageTask message && outcome instanceof Outcome.Nothing) {
+    if (task instanceof MessageTask message && outcome instanceof Outcome.Unprocessed) {
       // If a delivered message returns to the broker, the later deliveries must return too, or
       // they would overtake it. Deferred messages are dropped from memory and loaded again.
       boolean isDeferred = message.isDeferred();
@@ -202,7 +202,7 @@ final class Lane {
           tasks.stream().skip(Math.max(1, runningTasks)).filter(stored::contains).toList());
     }
     for (MessageTask message : stored) {
-      if (message.outcome().getNow(new Outcome.Nothing()) instanceof Outcome.Settled) {
+      if (message.outcome().getNow(new Outcome.Unprocessed()) instanceof Outcome.Settled) {
         settledCopies.add(message.state().deferredCopy().orElseThrow());
       }
       message.state().markDeferred();
@@ -257,9 +257,9 @@ final class Lane {
   LaneView view(long now) {
     int failed = 0;
     if (head() instanceof MessageTask message) {
-      failed = message.state().used();
+      failed = message.state().failedAttempts();
     } else if (head() instanceof LaneTask.NextHeld held) {
-      failed = held.state().used();
+      failed = held.state().failedAttempts();
     }
     return new LaneView(
         key,

@@ -171,7 +171,7 @@ final class Lanes {
     for (LaneTask task : turn.tasks()) {
       for (MessageTask unsettled : lane.end(outcome, nanoTime.getAsLong())) {
         onUnsettled.accept(unsettled.state());
-        unsettled.complete(new Outcome.Nothing());
+        unsettled.complete(new Outcome.Unprocessed());
       }
       if (task instanceof MessageTask message && outcome.isDurable()) {
         message.complete(outcome);
@@ -261,7 +261,7 @@ final class Lanes {
   synchronized Map<MessageTask, Deferrals.Request> toDefer(List<MessageTask> batch) {
     List<MessageTask> unsettled =
         batch.stream()
-            .filter(message -> !message.outcome().getNow(new Outcome.Nothing()).isDurable())
+            .filter(message -> !message.outcome().getNow(new Outcome.Unprocessed()).isDurable())
             .toList();
     if (isHalted()
         || unsettled.stream()

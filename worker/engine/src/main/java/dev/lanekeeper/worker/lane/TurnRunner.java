@@ -72,7 +72,7 @@ final class TurnRunner {
   void runNext(WorkerPool.Slot slot) {
     long start = nanoTime.getAsLong();
     boolean mayShare = start - sharingResumesAt >= 0 && !throttle.isEnabled() && !lanes.isHalted();
-    List<Lanes.Turn> turns = lanes.take(mayShare ? processing.shared().messages() : 1);
+    List<Lanes.Turn> turns = lanes.take(mayShare ? processing.shared().maxMessages() : 1);
     if (turns.isEmpty()) {
       return; // Another thread has already taken the ready lane into a shared transaction.
     }
@@ -109,10 +109,10 @@ final class TurnRunner {
       Lanes.Turn turn, ProcessingState state, HandlerSlot slot, Supplier<Outcome> attempt) {
     if (!throttle.awaitStart(slot) || !state.hasLease()) {
       processing.processor().handBack(state);
-      lanes.end(turn, new Outcome.Nothing());
+      lanes.end(turn, new Outcome.Unprocessed());
       return;
     }
-    state.runIn(slot);
+    state.setSlot(slot);
     Outcome outcome = attempt.get();
     if (outcome instanceof Outcome.TryAgain retry) {
       state
@@ -133,7 +133,7 @@ final class TurnRunner {
             .map(MessageTask.class::cast)
             .map(message -> new SharedTransaction.Part(message.raw(), message.state()))
             .toList();
-    parts.forEach(part -> part.state().runIn(slot));
+    parts.forEach(part -> part.state().setSlot(slot));
     if (processing.shared().apply(parts)) {
       turns.forEach(turn -> lanes.end(turn, new Outcome.Applied(false)));
     } else {

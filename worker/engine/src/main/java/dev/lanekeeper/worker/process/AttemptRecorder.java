@@ -68,7 +68,7 @@ final class AttemptRecorder {
   Optional<Outcome> start(
       Handle handle, Candidate candidate, MessageGroup group, ProcessingState state) {
     AttemptCounter.RecordedAttempts known = candidate.attempts().read(handle);
-    boolean mayHaveCrashed = known.started() > state.used();
+    boolean mayHaveCrashed = known.started() > state.failedAttempts();
     if (known.attemptOwner().is(self) && mayHaveCrashed) {
       // Reuse the attempt that this process has already recorded: either the commit of that record
       // succeeded despite an error, or the attempt has not been released yet.
@@ -82,7 +82,7 @@ final class AttemptRecorder {
     if (mayHaveCrashed) {
       effects.requireUnclaimed(handle, candidate.incoming());
     }
-    int before = Math.max(known.started(), state.used());
+    int before = Math.max(known.started(), state.failedAttempts());
     if (!candidate.getsOneAttempt()) {
       if (failures.isExhaustedAfter(before)) {
         state.begin(before);

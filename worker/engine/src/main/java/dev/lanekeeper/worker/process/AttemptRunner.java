@@ -81,7 +81,7 @@ final class AttemptRunner {
       faults.passed(message.settledStep());
       failures.settled();
       listeners.notifyListeners(
-          listener -> listener.settled(message.incoming().raw(), state.current(), settled));
+          listener -> listener.settled(message.incoming().raw(), state.currentAttempt(), settled));
       if (settled instanceof Outcome.Duplicate duplicate) {
         duplicate
             .result()
@@ -101,7 +101,7 @@ final class AttemptRunner {
           .or(() -> record(message, state))
           .orElseGet(() -> attemptRecorded(message, state));
     } catch (BehindDeferredException behind) {
-      return new Outcome.Behind();
+      return new Outcome.BehindDeferred();
     } catch (RuntimeException unavailable) {
       return failures.retryAfterInternalFailure(message, state, unavailable);
     } finally {
@@ -134,11 +134,11 @@ final class AttemptRunner {
     } catch (BehindDeferredException behind) {
       attempts.release(state, behind);
       effects.recordResult(state.unrecordedEffect(), behind);
-      return new Outcome.Behind();
+      return new Outcome.BehindDeferred();
     } catch (LostLeaseException lost) {
       attempts.release(state, lost);
       attempts.handBack(state);
-      return new Outcome.Nothing();
+      return new Outcome.Unprocessed();
     } catch (Exception failure) {
       if (failure instanceof ClaimedEffectException) {
         state.forgetEffect();
@@ -165,7 +165,7 @@ final class AttemptRunner {
    * @throws Exception what the handler or the database threw
    */
   Outcome apply(Candidate message, ProcessingState state) throws Exception {
-    Optional<Outcome> settled = HandlerCode.guarded(() -> handler.callOutside(message, state));
+    Optional<Outcome> settled = HandlerCode.guarded(() -> handler.performEffect(message, state));
     if (settled.isPresent()) {
       return settled.get();
     }
@@ -186,11 +186,12 @@ final class AttemptRunner {
   private boolean fastPath(MessageTransaction transaction, Candidate message, ProcessingState state)
       throws Exception {
     if (!fastPath.tryRecord(
-        transaction.handle(), inboxBody.of(message.incoming()), state.current())) {
+        transaction.handle(), inboxBody.of(message.incoming()), state.currentAttempt())) {
       transaction.setRollbackOnly();
       return false;
     }
-    handler.handle(transaction, List.of(new Attempt(message.incoming(), state, state.current())));
+    handler.handle(
+        transaction, List.of(new Attempt(message.incoming(), state, state.currentAttempt())));
     return true;
   }
 
@@ -202,8 +203,9 @@ final class AttemptRunner {
     if (settled.isPresent()) {
       return settled.get();
     }
-    Outcome applied = message.apply(handle, group, state.current());
-    handler.handle(transaction, List.of(new Attempt(message.incoming(), state, state.current())));
+    Outcome applied = message.apply(handle, group, state.currentAttempt());
+    handler.handle(
+        transaction, List.of(new Attempt(message.incoming(), state, state.currentAttempt())));
     return applied;
   }
 
@@ -236,7 +238,7 @@ final class AttemptRunner {
                             ErrorText.of(failure)));
           });
     } catch (BehindDeferredException behind) {
-      return new Outcome.Behind();
+      return new Outcome.BehindDeferred();
     } catch (RuntimeException unavailable) {
       unavailable.addSuppressed(failure);
       return failures.retryAfterInternalFailure(message, state, unavailable);

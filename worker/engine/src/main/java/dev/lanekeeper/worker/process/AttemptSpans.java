@@ -38,7 +38,7 @@ final class AttemptSpans {
       MessageSpans.recordFailure(span, failure);
       throw failure;
     } finally {
-      span.setAttribute(ATTEMPT, (long) state.current()).end();
+      span.setAttribute(ATTEMPT, (long) state.currentAttempt()).end();
     }
   }
 

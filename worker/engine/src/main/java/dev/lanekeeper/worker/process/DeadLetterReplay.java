@@ -101,7 +101,7 @@ public final class DeadLetterReplay {
       boolean isDead = heldMessages.isDead(handle, key, row.position());
       return isDead && findInInbox(handle).filter(known -> known.fate() == Fate.APPLIED).isEmpty()
           ? Optional.empty()
-          : Optional.of(new Outcome.Nothing());
+          : Optional.of(new Outcome.Unprocessed());
     }
 
     private Optional<KnownMessage> findInInbox(Handle handle) {
@@ -123,7 +123,7 @@ public final class DeadLetterReplay {
     @Override
     public Outcome giveUp(
         Handle handle, MessageGroup group, Reason reason, int attempts, String error) {
-      return new Outcome.Nothing(); // The message stays a dead letter.
+      return new Outcome.Unprocessed(); // The message stays a dead letter.
     }
   }
 }

@@ -65,7 +65,7 @@ final class FailureHandler {
   Decision decide(Candidate message, ProcessingState state, Throwable thrown) {
     Throwable explained = explainConnectionLoss(message, state, thrown);
     Throwable failure =
-        state.hasReachedHandler() ? explained : UnusableTablesException.explain(explained);
+        state.hasHandlerStarted() ? explained : UnusableTablesException.explain(explained);
     FailureClassifier.Kind kind = kind(state, failure);
     listeners.notifyListeners(listener -> listener.failed(kind, failure));
     return switch (kind) {
@@ -79,8 +79,8 @@ final class FailureHandler {
       }
       case REJECTED -> new Decision(Action.GIVE_UP, Duration.ZERO, rejection(failure), failure);
       case FAILED -> {
-        int attempt = state.current();
-        state.use(attempt, ErrorText.of(failure));
+        int attempt = state.currentAttempt();
+        state.recordFailure(attempt, ErrorText.of(failure));
         boolean isLast = message.getsOneAttempt() || retryPolicy.isExhaustedAfter(attempt);
         yield new Decision(
             isLast ? Action.GIVE_UP : Action.RETRY,

@@ -70,8 +70,8 @@ final class HandlerInvoker {
    * @return the outcome if the message is not next in its group; otherwise empty
    * @throws Exception what the handler threw
    */
-  Optional<Outcome> callOutside(Candidate candidate, ProcessingState state) throws Exception {
-    Message message = candidate.incoming().message().withAttempt(state.current());
+  Optional<Outcome> performEffect(Candidate candidate, ProcessingState state) throws Exception {
+    Message message = candidate.incoming().message().withAttempt(state.currentAttempt());
     if (state.effect().isPresent() || !effects.hasEffect(message)) {
       return Optional.empty();
     }
@@ -90,14 +90,14 @@ final class HandlerInvoker {
             });
     ClaimAttempt claim = claimed.get();
     if (claim != null) {
-      state.reachHandler();
+      state.markHandlerStarted();
       HandlerSlot slot = state.slot();
       Duration callTime = effects.claimDuration(message);
       slot.releaseConnection();
       try {
         state.effectHappened(
             watchdog.watch(
-                new Attempt(candidate.incoming(), state, state.current()),
+                new Attempt(candidate.incoming(), state, state.currentAttempt()),
                 Optional.of(callTime),
                 failure -> {},
                 () ->
@@ -169,12 +169,12 @@ final class HandlerInvoker {
     IncomingMessage incoming = attempt.message();
     ProcessingState state = attempt.state();
     faults.passed(Step.INBOX_WRITTEN);
-    Message message = incoming.message().withAttempt(state.current());
+    Message message = incoming.message().withAttempt(state.currentAttempt());
     Optional<EffectResult> effect = state.effect();
     if (effect.isEmpty()) {
       state.requireLease();
     }
-    state.reachHandler();
+    state.markHandlerStarted();
     Callable<Optional<String>> code =
         () ->
             effect.isPresent()

@@ -102,9 +102,9 @@ public final class HeldMessageProcessor {
     } catch (RuntimeException unavailable) {
       return failures.retryAfterInternalFailure(state, unavailable);
     }
-    return next.filter(message -> state.isOf(message.incoming))
+    return next.filter(message -> state.bindOrMatches(message.incoming))
         .map(message -> runner.run(message, state))
-        .orElseGet(Outcome.Nothing::new);
+        .orElseGet(Outcome.Unprocessed::new);
   }
 
   /**
@@ -112,7 +112,7 @@ public final class HeldMessageProcessor {
    *
    * @param author the operator's name
    * @return {@link Outcome.Parked} with the new reason if the message failed again, another {@link
-   *     Outcome.Settled} if it was processed, {@link Outcome.Nothing} if the group is not or no
+   *     Outcome.Settled} if it was processed, {@link Outcome.Unprocessed} if the group is not or no
    *     longer parked, or {@link Outcome.TryAgain} after a failure such as a database outage
    */
   public Outcome redriveNext(GroupKey key, String author) {
@@ -165,7 +165,7 @@ public final class HeldMessageProcessor {
             GroupState state = group.heldCount() > 0 ? GroupState.WAITING : GroupState.OPEN;
             groups.change(handle, key, state, group.heldCount(), Optional.empty(), author);
           }
-          return new Outcome.Nothing();
+          return new Outcome.Unprocessed();
         });
   }
 
@@ -220,7 +220,7 @@ public final class HeldMessageProcessor {
               .settledBefore(handle, incoming, group)
               .map(known -> settleAgain(handle, group, known))
               .or(() -> transaction.skipHeld(handle, incoming, group, mayBeLate))
-          : Optional.of(new Outcome.Nothing());
+          : Optional.of(new Outcome.Unprocessed());
     }
 
     private Outcome settleAgain(Handle handle, MessageGroup group, KnownMessage known) {

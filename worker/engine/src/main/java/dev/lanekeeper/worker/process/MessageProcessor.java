@@ -50,8 +50,8 @@ public final class MessageProcessor {
   }
 
   /**
-   * Makes one attempt on a message. Returns {@link Outcome.Nothing} if its lease (invisible time)
-   * has expired.
+   * Makes one attempt on a message. Returns {@link Outcome.Unprocessed} if its lease (invisible
+   * time) has expired.
    */
   public Outcome process(RawMessage raw, ProcessingState state) {
     return runner.run(decode(raw, state), state);
@@ -98,7 +98,7 @@ public final class MessageProcessor {
       if (state.isDeferred()
           && !deferred.contains(handle, incoming.key(), state.deferredCopy().orElseThrow())) {
         // The deferred message's row is gone, so another worker has processed the message.
-        return Optional.of(new Outcome.Nothing());
+        return Optional.of(new Outcome.Unprocessed());
       }
       Optional<Outcome> settled = transaction.settleUnlessNext(handle, incoming, group);
       if (settled.isPresent()) {

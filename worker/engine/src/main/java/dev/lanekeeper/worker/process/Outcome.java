@@ -20,7 +20,7 @@ public sealed interface Outcome {
   record Deferred() implements Outcome {}
 
   /** Deferred messages of the group must be settled first. */
-  record Behind() implements Outcome {}
+  record BehindDeferred() implements Outcome {}
 
   /**
    * The message's fate is committed in the database: it may be acknowledged (worker/design.md, G3).
@@ -97,5 +97,5 @@ public sealed interface Outcome {
    * No message was settled and no retry is scheduled, for example because the worker is stopping,
    * or another worker has processed the message.
    */
-  record Nothing() implements Outcome {}
+  record Unprocessed() implements Outcome {}
 }

@@ -26,7 +26,7 @@ public final class ProcessingState {
   private boolean tooLarge;
   private volatile boolean partlyApplied;
   private int currentAttempt;
-  private boolean reachedHandler;
+  private boolean handlerStarted;
   private int failedAttempts;
   private int environmentFailures;
   private @Nullable RecordedAttempt recorded;
@@ -111,7 +111,7 @@ public final class ProcessingState {
   }
 
   /** Sets the thread and connection permit that the next attempt uses. */
-  public void runIn(HandlerSlot next) {
+  public void setSlot(HandlerSlot next) {
     slot = next;
   }
 
@@ -166,7 +166,7 @@ public final class ProcessingState {
    * Records that the message did not qualify for the fast path, the database shortcut for messages
    * that are new and next in their group. Later attempts skip that path.
    */
-  void refuse() {
+  void skipFastPath() {
     fastPathRefused = true;
   }
 
@@ -199,7 +199,7 @@ public final class ProcessingState {
    * Returns whether the message has the same dedup key as the one passed to the first call of this
    * method.
    */
-  boolean isOf(IncomingMessage message) {
+  boolean bindOrMatches(IncomingMessage message) {
     if (dedupKey == null) {
       dedupKey = message.message().dedupKey();
     }
@@ -216,13 +216,13 @@ public final class ProcessingState {
   }
 
   /** Returns the number of the current or last attempt; 0 before the first. */
-  int current() {
+  int currentAttempt() {
     return currentAttempt;
   }
 
   void begin(int attempt) {
     currentAttempt = attempt;
-    reachedHandler = false;
+    handlerStarted = false;
   }
 
   /** Discards an attempt whose shared transaction was rolled back. */
@@ -234,21 +234,21 @@ public final class ProcessingState {
    * Records that the handler has started. Earlier failures of the attempt cannot be caused by the
    * handler.
    */
-  void reachHandler() {
-    reachedHandler = true;
+  void markHandlerStarted() {
+    handlerStarted = true;
   }
 
-  boolean hasReachedHandler() {
-    return reachedHandler;
+  boolean hasHandlerStarted() {
+    return handlerStarted;
   }
 
   /** Returns the number of failed attempts that this process knows of. */
-  public int used() {
+  public int failedAttempts() {
     return failedAttempts;
   }
 
   /** Counts a failed attempt. All later attempts are recorded before they start. */
-  void use(int attempt, String error) {
+  void recordFailure(int attempt, String error) {
     lastError = error;
     failedAttempts = Math.max(failedAttempts, attempt);
     released();

@@ -79,7 +79,7 @@ public final class SharedTransaction {
   public record Part(RawMessage raw, ProcessingState state) {}
 
   /** Returns the maximum number of messages in one transaction. */
-  public int messages() {
+  public int maxMessages() {
     return maxMessages;
   }
 
@@ -99,7 +99,8 @@ public final class SharedTransaction {
         failures.settled();
         listeners.notifyListeners(
             listener ->
-                listener.settled(part.raw(), part.state().current(), new Outcome.Applied(false)));
+                listener.settled(
+                    part.raw(), part.state().currentAttempt(), new Outcome.Applied(false)));
       }
     }
     return applied;
@@ -192,7 +193,7 @@ public final class SharedTransaction {
     }
     for (Attempt attempt : attempts) {
       if (refused.contains(attempt.message())) {
-        attempt.state().refuse();
+        attempt.state().skipFastPath();
         attempt.state().excludeFromSharing();
       }
     }

@@ -69,7 +69,7 @@ final class Acknowledger {
         if (attempt > 1) {
           sleeper.sleep(Duration.ofMillis(BACKOFF.apply(attempt - 1)));
         }
-        pending = send(pending.stream().filter(Delivery::isOurs).toList(), responses);
+        pending = send(pending.stream().filter(Delivery::hasLease).toList(), responses);
         if (attempt >= MAX_ATTEMPTS) {
           pending =
               pending.stream()
@@ -117,7 +117,7 @@ final class Acknowledger {
   private void reportAcknowledgement(
       Delivery delivery, @Nullable CompletableFuture<Void> response, Span span) {
     Acknowledgement result;
-    if (response == null && !delivery.isOurs()) {
+    if (response == null && !delivery.hasLease()) {
       listeners.notifyListeners(ReceiveListener::leaseLost);
       result = Acknowledgement.LATE;
     } else {
@@ -136,7 +136,7 @@ final class Acknowledger {
 
   private CompletableFuture<?> handBack(Delivery delivery) {
     Span span = delivery.trace().startSettleSpan();
-    boolean hadLease = delivery.isOurs();
+    boolean hadLease = delivery.hasLease();
     delivery.lease().ifPresent(Lease::end);
     if (!hadLease) {
       DeliveryTrace.settled(span, Acknowledgement.LATE.label());

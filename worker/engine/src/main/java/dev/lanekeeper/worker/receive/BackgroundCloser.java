@@ -29,7 +29,7 @@ final class BackgroundCloser {
   }
 
   private static void runInBackground(Runnable task) {
-    Thread thread = new Thread(task, "client-closings");
+    Thread thread = new Thread(task, "client-closer");
     thread.setDaemon(true);
     thread.start();
   }

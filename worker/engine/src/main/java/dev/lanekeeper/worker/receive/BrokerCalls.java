@@ -22,17 +22,17 @@ final class BrokerCalls {
   private static final Duration MARGIN = Duration.ofSeconds(2);
 
   private final DeliveryCalls client;
-  private final Optional<BatchAcknowledge> batchAcknowledge;
+  private final Optional<BatchAcknowledger> batchAcknowledger;
   private final DeliveryFilter filter;
   private final Duration limit;
 
   BrokerCalls(
       DeliveryCalls client,
-      Optional<BatchAcknowledge> batchAcknowledge,
+      Optional<BatchAcknowledger> batchAcknowledger,
       DeliveryFilter filter,
       Duration requestTimeout) {
     this.client = client;
-    this.batchAcknowledge = batchAcknowledge;
+    this.batchAcknowledger = batchAcknowledger;
     this.filter = filter;
     this.limit = requestTimeout.plus(MARGIN);
   }
@@ -53,7 +53,7 @@ final class BrokerCalls {
     return new BrokerCalls(
         calls,
         consumer instanceof ClientImpl client
-            ? Optional.of(new BatchAcknowledge(client, consumer.getConsumerGroup()))
+            ? Optional.of(new BatchAcknowledger(client, consumer.getConsumerGroup()))
             : Optional.empty(),
         filter,
         requestTimeout);
@@ -71,8 +71,8 @@ final class BrokerCalls {
   List<CompletableFuture<Void>> acknowledge(List<MessageView> messages) {
     messages.forEach(filter::settled);
     try {
-      return batchAcknowledge.isPresent() && messages.size() > 1
-          ? batchAcknowledge.get().send(messages)
+      return batchAcknowledger.isPresent() && messages.size() > 1
+          ? batchAcknowledger.get().send(messages)
           : messages.stream().map(client::acknowledgeAsync).toList();
     } catch (RuntimeException refused) {
       return Collections.nCopies(messages.size(), CompletableFuture.failedFuture(refused));

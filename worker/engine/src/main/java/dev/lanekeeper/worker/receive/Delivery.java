@@ -18,10 +18,10 @@ record Delivery(MessageView view, RawMessage raw, Optional<Lease> lease, Deliver
 
   /** Returns the message in the form that lanes accept. */
   DeliveredMessage forLane() {
-    return new DeliveredMessage(raw, this::isOurs, trace);
+    return new DeliveredMessage(raw, this::hasLease, trace);
   }
 
-  boolean isOurs() {
+  boolean hasLease() {
     return lease.isEmpty() || lease.get().isValid();
   }
 

@@ -56,7 +56,7 @@ public final class PushReceiver implements Receiver {
       BrokerCalls calls =
           new BrokerCalls(
               consumer,
-              Optional.of(new BatchAcknowledge(consumer, settings.consumerGroup())),
+              Optional.of(new BatchAcknowledger(consumer, settings.consumerGroup())),
               parts.filter(),
               parts.client().getRequestTimeout());
       dispatcher = new Dispatcher(calls, view -> Optional.empty(), parts);

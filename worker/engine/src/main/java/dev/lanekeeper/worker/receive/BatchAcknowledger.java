@@ -20,11 +20,11 @@ import org.apache.rocketmq.client.java.message.MessageViewImpl;
  * client's API does not. Individual acknowledgement requests are the broker's largest per-message
  * cost. Thread-safe.
  */
-final class BatchAcknowledge {
+final class BatchAcknowledger {
   private final ClientImpl client;
   private final Resource consumerGroup;
 
-  BatchAcknowledge(ClientImpl client, String consumerGroup) {
+  BatchAcknowledger(ClientImpl client, String consumerGroup) {
     this.client = client;
     this.consumerGroup = resource(consumerGroup);
   }

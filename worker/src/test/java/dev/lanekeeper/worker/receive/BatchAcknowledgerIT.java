@@ -28,7 +28,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests how the broker handles one request that acknowledges several messages. */
 @ExtendWith(BrokerExtension.class)
-class BatchAcknowledgeIT {
+class BatchAcknowledgerIT {
   private static final String NAME = "batch-acknowledge";
 
   private final ClientServiceProvider client = ClientServiceProvider.loadService();
@@ -41,11 +41,13 @@ class BatchAcknowledgeIT {
         ClientConfiguration.newBuilder().setEndpoints(broker.endpoints()).enableSsl(false).build();
     send(configuration, "1", "2", "3", "4");
     try (SimpleConsumer consumer = consumer(configuration)) {
-      BatchAcknowledge batchAcknowledge =
-          new BatchAcknowledge((ClientImpl) consumer, consumer.getConsumerGroup());
+      BatchAcknowledger batchAcknowledger =
+          new BatchAcknowledger((ClientImpl) consumer, consumer.getConsumerGroup());
 
       List<MessageView> first = receive(consumer, 3);
-      batchAcknowledge.send(first).forEach(answer -> assertThat(answer).succeedsWithin(5, SECONDS));
+      batchAcknowledger
+          .send(first)
+          .forEach(answer -> assertThat(answer).succeedsWithin(5, SECONDS));
 
       // If an acknowledgement had been lost, the queue would block or redeliver that message.
       send(configuration, "5");
@@ -53,7 +55,7 @@ class BatchAcknowledgeIT {
       assertThat(second).flatExtracting(MessageView::getKeys).containsExactly("4", "5");
       String handle = ((MessageViewImpl) second.get(1)).getReceiptHandle();
       ((MessageViewImpl) second.get(1)).setReceiptHandle("");
-      List<CompletableFuture<Void>> answers = batchAcknowledge.send(second);
+      List<CompletableFuture<Void>> answers = batchAcknowledger.send(second);
       assertThat(answers.get(0)).succeedsWithin(5, SECONDS);
       assertThatThrownBy(() -> answers.get(1).get(5, SECONDS))
           .hasCauseInstanceOf(ClientException.class);
@@ -81,7 +83,7 @@ class BatchAcknowledgeIT {
       }
 
       assertThat(
-              new BatchAcknowledge(consumer, consumer.getConsumerGroup())
+              new BatchAcknowledger(consumer, consumer.getConsumerGroup())
                   .send(receive(consumer, 2)))
           .allSatisfy(result -> assertThat(result).succeedsWithin(20, SECONDS));
       assertThat(receive(consumer, 1).get(0).getMessageId()).hasToString("next");
