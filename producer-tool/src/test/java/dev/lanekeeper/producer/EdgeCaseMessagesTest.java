@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -23,9 +22,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 class EdgeCaseMessagesTest {
   @TempDir private Path folder = Path.of("");
 
-  @DisplayName("C4: a note of several lines is sent byte for byte, whatever ends its lines")
   @Test
-  void noteOfSeveralLinesIsSentByteForByte() throws IOException {
+  void multilineNoteIsSentByteForByteWithAnyLineEnding() throws IOException {
     String rows = Files.readString(LedgerFiles.ofCase("csv/multiline-field.csv"));
     String right =
         rows.substring(0, rows.indexOf("add,C-4,t2"))
@@ -36,9 +34,8 @@ class EdgeCaseMessagesTest {
         .containsExactly("line one\nline two\r\nline \"three\"", "a\rb\r\nc\n\r");
   }
 
-  @DisplayName("C18: events with one id and other records are two messages, the same record is one")
   @Test
-  void eventsAreDistinguishedByTheirRecords() throws IOException {
+  void eventsWithTheSameIdAreOneMessageOnlyIfTheirRecordsMatch() throws IOException {
     JsonNode events =
         CanonicalJson.read(Files.readAllBytes(LedgerFiles.ofCase("json/cloudevents.json")));
     ArrayNode right = JsonNodeFactory.instance.arrayNode();
@@ -97,7 +94,7 @@ class EdgeCaseMessagesTest {
   }
 
   @Test
-  void spacesAndPipesAreKeptAndNoteAndKeyAreFitForRocketMq() throws IOException {
+  void spacesAndPipesAreKeptAndNoteAndKeyAreValidInRocketMq() throws IOException {
     List<String> lines = Files.readAllLines(LedgerFiles.ofCase("ids/control-characters.csv"));
     Path file =
         LedgerFiles.write(

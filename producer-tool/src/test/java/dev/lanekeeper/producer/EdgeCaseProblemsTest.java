@@ -179,7 +179,7 @@ class EdgeCaseProblemsTest {
   }
 
   @Test
-  void bodyBeyondTheLimitIsRefusedByItsBytesAndTheNextRecordStands() throws IOException {
+  void bodyAboveTheByteLimitIsRefusedAndTheNextRecordIsAccepted() throws IOException {
     String record =
         "{\"op\":\"create\",\"order_id\":\"%s\",\"txn_id\":\"t1\",\"seq\":1,"
             + "\"amount\":\"1.00\",\"currency\":\"EUR\",\"note\":\"%s\"}\n";

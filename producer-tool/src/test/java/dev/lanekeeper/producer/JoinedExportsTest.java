@@ -42,7 +42,7 @@ class JoinedExportsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "--sequence-field=n", "--no-sequence"})
-  void headerAmongRecordsOfOtherDataIsSkippedInEveryMode(String sequence) {
+  void headerAmongGenericRecordsIsSkippedInEveryMode(String sequence) {
     String name =
         sequence.contains("field") ? "exports/joined-moves.csv" : "exports/joined-moves-no-seq.csv";
 
@@ -92,7 +92,7 @@ class JoinedExportsTest {
   }
 
   @Test
-  void newestRecordFirstIsFoundInOtherDataToo() {
+  void newestRecordFirstIsDetectedInGenericData() {
     String name = "exports/newest-first-bookings.csv";
 
     assertThat(validate(name, ACCOUNT).out()).contains("'booked' goes from 2026-03-03 back");
@@ -137,7 +137,7 @@ class JoinedExportsTest {
   }
 
   @Test
-  void totalBelowOtherDataIsNamed() {
+  void totalRowInGenericDataIsReported() {
     assertThat(
             validate(
                     "exports/statement-with-total.csv",
@@ -168,7 +168,7 @@ class JoinedExportsTest {
   }
 
   @Test
-  void receiptsThatNumbersContinueFromAreNotWrittenOver() throws IOException {
+  void receiptsUsedToContinueNumberingAreNotOverwritten() throws IOException {
     Path file = LedgerFiles.ofCase("exports/ledger-tuesday.csv");
     Path receipts = Files.createFile(folder.resolve("r.jsonl"));
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.benchmark.environment.JavaProcess;
 import java.nio.file.Path;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -22,8 +21,7 @@ class BenchmarkIT {
   @TempDir private Path folder = Path.of("");
 
   @Test
-  @DisplayName("subjects drain their backlogs, and their statements are counted")
-  void comparison() throws Exception {
+  void subjectsDrainTheirBacklogsAndTheirStatementsAreCounted() throws Exception {
     run(
         "--databases=postgresql",
         "--pauses=0",
@@ -48,8 +46,7 @@ class BenchmarkIT {
   }
 
   @Test
-  @DisplayName("messages are written into an inbox that has old rows, and these are removed")
-  void inbox() throws Exception {
+  void inboxIsMeasuredWithAndWithoutOldRows() throws Exception {
     assertThat(run("--inbox=0,100000", "--groups=100", "--concurrency=2"))
         .contains("\n| 0 |", "\n| 100,000 |");
   }

@@ -14,7 +14,6 @@ import java.util.TreeMap;
 import java.util.stream.DoubleStream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,8 +38,7 @@ class ResultFilesTest {
   }
 
   @Test
-  @DisplayName("a ratio is of the same rounds, the median with the least and the most")
-  void ratios() throws Exception {
+  void ratioIsTheMedianAndRangeOfPairedRounds() throws Exception {
     assertThat(Files.readString(folder.resolve("README.md")))
         .startsWith("before\n")
         .endsWith("<!-- results: end -->\nbehind\n")
@@ -52,8 +50,7 @@ class ResultFilesTest {
   }
 
   @Test
-  @DisplayName("a run replaces the scenarios that it measured, and keeps the others")
-  void scenariosStay() throws Exception {
+  void runReplacesOnlyTheScenariosThatItMeasured() throws Exception {
     new ResultFiles(folder).save(List.of(result(ONE, 2)));
 
     assertThat(Files.readString(folder.resolve("README.md")))
@@ -65,8 +62,7 @@ class ResultFilesTest {
   }
 
   @Test
-  @DisplayName("the chart is well-formed, and has a bar for each subject of the first scenario")
-  void chart() throws Exception {
+  void chartIsWellFormedAndHasABarPerSubjectOfTheFirstScenario() throws Exception {
     var bars =
         DocumentBuilderFactory.newInstance()
             .newDocumentBuilder()

@@ -47,7 +47,7 @@ class RunningBrokerIT {
   }
 
   @Test
-  void theReadyLineNamesModeAndProcess() {
+  void readyLineNamesModeAndProcess() {
     assertThat(ready.proxyMode()).isEqualTo("cluster");
     assertThat(ready.pid()).isNotEqualTo(ProcessHandle.current().pid());
     assertThat(ready.data()).isDirectory().isAbsolute();
@@ -75,7 +75,7 @@ class RunningBrokerIT {
   }
 
   @Test
-  void messagesSentBeforeTheFirstConsumerAreReceivedFromTheFirstOn() throws Exception {
+  void firstConsumerReceivesAllEarlierMessages() throws Exception {
     client.send("ledger", "order-1", "1", "2", "3");
 
     assertThat(client.receive("ledger-worker", "ledger", 3)).containsExactly("1", "2", "3");
@@ -98,7 +98,7 @@ class RunningBrokerIT {
   }
 
   @Test
-  void aTopicOfTypeNormalRefusesFifoMessages() {
+  void normalTopicRefusesFifoMessages() {
     assertThatThrownBy(() -> client.send("plain", "order-1", "1"))
         .isInstanceOf(IllegalArgumentException.class);
   }
@@ -126,7 +126,7 @@ class RunningBrokerIT {
   }
 
   @Test
-  void theQueuesOfALiveTopicCanBeChanged() throws Exception {
+  void queuesOfALiveTopicCanBeChanged() throws Exception {
     broker.ask("topic growing:1");
     client.send("growing", "order-1", "1");
 
@@ -137,7 +137,7 @@ class RunningBrokerIT {
   }
 
   @Test
-  void lagCountsWhatIsNotAcknowledged() throws Exception {
+  void lagCountsUnacknowledgedMessages() throws Exception {
     broker.ask("topic counted:2");
     broker.ask("group counting");
     client.send("counted", "order-1", "1", "2", "3");
@@ -153,7 +153,7 @@ class RunningBrokerIT {
   }
 
   @Test
-  void mqadminDoesWhatManualAndMessagesSay() throws Exception {
+  void mqadminCommandsInTheManualAndInMessagesWork() throws Exception {
     broker.ask("topic managed:1");
     broker.ask("group managing");
     client.send("managed", "order-1", "1");

@@ -65,7 +65,7 @@ class LedgerCheckTest {
   }
 
   @Test
-  void contradictionCutsItsOrderOffFromThere() throws IOException {
+  void contradictionTruncatesItsOrder() throws IOException {
     CheckResult check =
         LedgerFiles.check(
             csv(
@@ -116,7 +116,7 @@ class LedgerCheckTest {
   }
 
   @Test
-  void bodyThatRocketMqWouldNotTakeIsRefused() throws IOException {
+  void bodyThatRocketMqWouldRejectIsRefused() throws IOException {
     String note = "é".repeat(2 * 1024 * 1024);
     Path file = csv("l.csv", "create,A,t1,1,1,EUR,," + note + ",\n");
 
@@ -138,7 +138,7 @@ class LedgerCheckTest {
   }
 
   @Test
-  void longestBodyIsComparedWithWhatTheBrokerTakes() throws IOException {
+  void longestBodyIsComparedWithTheBrokersLimit() throws IOException {
     Path file =
         csv("l.csv", "create,A,t1,,1,EUR,,,\nadd,A,t2,,1,EUR,,nnnnnnnnnn,\nadd,A,t3,,1,EUR,,,\n");
     CheckResult check = LedgerFiles.check(file);

@@ -15,7 +15,6 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,7 +29,6 @@ class SkippedOrdersTest {
   /** A generated row with its original, valid values. */
   private record Row(String order, long sequence, boolean numbered, String text, boolean bad) {}
 
-  @DisplayName("An order is sent up to its first wrong record, whatever number that claims")
   @ParameterizedTest(name = "{0}: sent up to {1}")
   @CsvSource({
     "1 100! 3 4, 1",
@@ -48,7 +46,8 @@ class SkippedOrdersTest {
     "1 2 4 5!, 2",
     "1 2 3 100! 2 3, 3"
   })
-  void orderIsSentUpToItsFirstWrongRecord(String sequences, int upTo) throws IOException {
+  void orderIsSentUpToItsFirstInvalidRecordRegardlessOfItsSequence(String sequences, int upTo)
+      throws IOException {
     StringBuilder rows = new StringBuilder();
     for (String sequence : sequences.split(" ")) {
       boolean bad = sequence.endsWith("!");
@@ -61,7 +60,6 @@ class SkippedOrdersTest {
         .containsExactlyElementsOf(upTo(upTo));
   }
 
-  @DisplayName("What another reading finds wrong cuts at its place too")
   @Test
   void errorFoundLaterAlsoTruncatesTheOrderAtItsPosition() throws IOException {
     String rows =
@@ -73,9 +71,8 @@ class SkippedOrdersTest {
         .containsExactly(Map.entry("A", 3L));
   }
 
-  @DisplayName("Of made-up ledgers with wrong records anywhere, each order is sent as 1 to k")
   @Test
-  void eachOrderOfMadeUpLedgersIsSentWithoutAGap() throws IOException {
+  void eachOrderOfRandomInvalidLedgersIsSentFromOneWithoutAGap() throws IOException {
     long cut = 0;
     for (int seed = 1; seed <= LEDGERS; seed++) {
       Random random = new Random(seed);

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** The settings of {@code replay}, as {@code config} shows and checks them. */
@@ -44,9 +43,8 @@ class ConfigCommandTest {
     assertThat(run.err().lines().filter(line -> line.startsWith("error: "))).hasSize(3);
   }
 
-  @DisplayName("Names that RocketMQ does not take are refused before anything is connected to")
   @Test
-  void namesThatRocketMqDoesNotTakeAreRefused() {
+  void invalidRocketMqNamesAreRefusedBeforeConnecting() {
     for (String name : List.of("t".repeat(200), "a b%", "")) {
       assertRefused("--topic has to be 1 to 127", "config", "check", "--topic=" + name);
       assertRefused("--topic has to be 1 to 127", "replay", "--topic=" + name, "no.csv");

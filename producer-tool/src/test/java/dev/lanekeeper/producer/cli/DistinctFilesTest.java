@@ -37,7 +37,7 @@ class DistinctFilesTest {
   }
 
   @Test
-  void receiptsAndCheckpointAreTwoFiles() throws IOException {
+  void receiptsAndCheckpointMustBeDifferentFiles() throws IOException {
     Path file = LedgerFiles.write(folder, "l.csv", CONTENT);
     Path both = folder.resolve("l.csv.ledger.checkpoint");
 
@@ -52,7 +52,7 @@ class DistinctFilesTest {
   }
 
   @Test
-  void fileBesideTheCheckpointIsNoneOfTheOthers() throws IOException {
+  void temporaryCheckpointFileCannotBeTheLedgerOrTheReceipts() throws IOException {
     Path ledger = LedgerFiles.write(folder, "l.new", CONTENT);
     Path checkpoint = folder.resolve("l");
 
@@ -70,7 +70,7 @@ class DistinctFilesTest {
   }
 
   @Test
-  void nothingIsWrittenIntoAFolderThatTheNextRunWouldReadThere() throws IOException {
+  void outputThatTheNextRunWouldReadAsInputIsNotWritten() throws IOException {
     LedgerFiles.write(folder, "l.csv", CONTENT);
 
     for (Path inside :

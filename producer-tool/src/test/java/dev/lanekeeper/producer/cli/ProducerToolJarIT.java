@@ -22,7 +22,7 @@ class ProducerToolJarIT {
   @TempDir private Path folder = Path.of("");
 
   @Test
-  void versionIsThatOfTheJar() throws Exception {
+  void versionMatchesTheJar() throws Exception {
     assertThat(new JarProcess(folder).run("--version").out())
         .matches("producer-tool \\d+\\.\\d+\\.\\d+.*\n");
   }
@@ -46,7 +46,7 @@ class ProducerToolJarIT {
   }
 
   @Test
-  void unwritableLogFolderDoesNotStopIt() throws Exception {
+  void unwritableLogFolderDoesNotStopTheProgram() throws Exception {
     Path file = Files.createFile(folder.resolve("file"));
 
     JarProcess.Result run =

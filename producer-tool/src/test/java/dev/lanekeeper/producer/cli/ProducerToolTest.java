@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,7 +30,6 @@ class ProducerToolTest {
         .isEqualTo("5 records of 1 order, no problem\n");
   }
 
-  @DisplayName("A file without records is bad input, not a success that sends nothing")
   @ParameterizedTest
   @ValueSource(strings = {"empty/no-bytes.csv", "empty/header-only.csv", "empty/blank.jsonl"})
   void fileWithoutRecordsIsBadInput(String name) {
@@ -43,9 +41,8 @@ class ProducerToolTest {
     assertThat(replay.err()).isEqualTo("error: " + file + ": no records\n");
   }
 
-  @DisplayName("The encoding is an option, too")
   @Test
-  void encodingIsAnOption() {
+  void encodingCanBeSetByAnOption() {
     Path file = LedgerFiles.ofCase("saved/cp1252.csv");
 
     assertThat(run("validate", "--encoding", "windows-1252", file).exitCode()).isZero();
@@ -70,7 +67,7 @@ class ProducerToolTest {
   }
 
   @Test
-  void fileThatNeedsOnlyAnOptionIsNotToBeCorrected() throws IOException {
+  void errorSuggestsAddingAnOptionIfOneWouldFixTheFile() throws IOException {
     Path file =
         LedgerFiles.write(folder, "l.csv", LedgerFiles.HEADER + "add,A,t1,1,\"1,5\",EUR,,,\n");
 

@@ -10,7 +10,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -83,7 +82,7 @@ class ReplayCommandTest {
   }
 
   @Test
-  void orderIsLeftOutFromItsFirstWrongRecordOn() throws IOException {
+  void orderIsSkippedFromItsFirstInvalidRecord() throws IOException {
     Path file =
         LedgerFiles.write(
             folder,
@@ -147,9 +146,8 @@ class ReplayCommandTest {
         .endsWith("is the proxy running? check --endpoints, --tls\n");
   }
 
-  @DisplayName("Programs get a summary of bad input and of a proxy that is not there too")
   @Test
-  void programsGetASummaryWhenNothingIsSentToo() throws IOException {
+  void summaryIsPrintedForBadInputAndAnUnreachableProxy() throws IOException {
     Path wrong =
         LedgerFiles.write(folder, "l.csv", LedgerFiles.HEADER + "add,A,t1,0,1,EUR,,,\n".repeat(23));
     List<String> options =

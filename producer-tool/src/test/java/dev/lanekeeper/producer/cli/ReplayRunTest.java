@@ -19,7 +19,6 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -126,9 +125,8 @@ class ReplayRunTest {
     assertThat(goOn().summary()).contains("\"complete\":true", "\"sent_before\":9");
   }
 
-  @DisplayName("Orders that are left out are named, and what was sent in spite of them is a part")
   @Test
-  void ordersThatAreLeftOutAreNamed() throws IOException {
+  void skippedOrdersAreNamedAndTheRunIsPartial() throws IOException {
     ledger =
         LedgerFiles.write(
             folder,
@@ -151,9 +149,8 @@ class ReplayRunTest {
     assertThat(checkpoint).doesNotExist();
   }
 
-  @DisplayName("Where every order is left out nothing is sent, and that is bad input")
   @Test
-  void skippingAllRecordsIsBadInput() throws IOException {
+  void skippingAllOrdersSendsNothingAndIsBadInput() throws IOException {
     ledger = LedgerFiles.write(folder, "s.csv", LedgerFiles.HEADER + "add,A,t1,1,,EUR,,,\n");
 
     ReplayEnd end = run(rest(), Optional.empty(), new RecordingSender());
@@ -180,7 +177,7 @@ class ReplayRunTest {
 
   /** Size and modification time stay the same, so only the checksums reveal the change. */
   @Test
-  void nothingIsSentThatWasWrittenOverWhileTheFileIsSent() throws IOException {
+  void recordsOverwrittenDuringTheRunAreNotSent() throws IOException {
     String record = "add,A,t1,,1,EUR,,padding to have some blocks,\n";
     ledger = LedgerFiles.write(folder, "l.csv", LedgerFiles.HEADER + record.repeat(10_000));
     FileTime modified = Files.getLastModifiedTime(ledger);

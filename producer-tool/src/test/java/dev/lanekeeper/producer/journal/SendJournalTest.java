@@ -14,7 +14,6 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,7 +32,7 @@ class SendJournalTest {
   }
 
   @Test
-  void nextRunKnowsWhatWasConfirmedInWhateverOrder() {
+  void nextRunKnowsRecordsConfirmedInAnyOrder() {
     try (SendJournal journal = fixture.open()) {
       fixture.confirm(journal, 0);
       fixture.confirm(journal, 3);
@@ -67,9 +66,8 @@ class SendJournalTest {
         .containsExactly("A 1", "B 1", "A 2");
   }
 
-  @DisplayName("A run that goes on does not write receipts of the rest alone")
   @Test
-  void receiptsOfTheRestAloneAreRefused() throws IOException {
+  void resumedRunRefusesReceiptsThatLackEarlierRecords() throws IOException {
     try (SendJournal journal = fixture.open("topic", Optional.empty())) {
       fixture.confirm(journal, 0);
       fixture.confirm(journal, 1);

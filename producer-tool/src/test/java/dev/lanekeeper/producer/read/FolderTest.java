@@ -40,7 +40,7 @@ class FolderTest {
   }
 
   @Test
-  void fileThatIsNoLedgerIsSkippedAndMentioned() throws IOException {
+  void nonLedgerFileIsSkippedAndMentioned() throws IOException {
     write("ledger.csv");
     Path other = Files.writeString(folder.resolve("customers.csv"), "name,city\nA,B\n");
 

@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -94,7 +93,6 @@ class InputTest {
     }
   }
 
-  @DisplayName("Standard input may be gzip")
   @Test
   void standardInputMayBeGzip() throws IOException {
     InputStream input = new ByteArrayInputStream(gzip(CSV));
@@ -106,9 +104,8 @@ class InputTest {
     assertThat(check.records()).isEqualTo(1);
   }
 
-  @DisplayName("UTF-16 is read when it is declared, with either byte order and its mark or none")
   @Test
-  void utf16IsReadWhenItIsDeclared() throws IOException {
+  void declaredUtf16IsReadInEitherByteOrderWithOrWithoutAMark() throws IOException {
     write("a.csv", CSV.getBytes(StandardCharsets.UTF_16)); // Big-endian with a mark.
     write("b.csv", ("\uFEFF" + CSV.replace("Ä-1", "B")).getBytes(StandardCharsets.UTF_16LE));
     write("c.csv", CSV.replace("Ä-1", "C").getBytes(StandardCharsets.UTF_16BE));

@@ -45,7 +45,7 @@ class RecordReaderTest {
   }
 
   @Test
-  void otherDataIsOneProblemThatNamesTheFlags() throws IOException {
+  void genericDataIsOneProblemThatNamesTheFlags() throws IOException {
     String flags =
         "'replay' sends other data too, with --group-field, --id-field and --type or --type-field";
 
@@ -59,7 +59,7 @@ class RecordReaderTest {
   }
 
   @Test
-  void ledgerWithOneObjectOfOtherDataIsReadOn() throws IOException {
+  void readingContinuesAfterANonLedgerObject() throws IOException {
     assertThat(
             read(
                 "l.jsonl",
@@ -123,7 +123,7 @@ class RecordReaderTest {
   }
 
   @Test
-  void jsonThatIsNoObjectOfPlainValuesIsReported() throws IOException {
+  void jsonThatIsNotAFlatObjectIsReported() throws IOException {
     assertThat(
             problems(
                 "l.ndjson",
@@ -154,7 +154,7 @@ class RecordReaderTest {
   }
 
   @Test
-  void formatIsInTheName() throws IOException {
+  void unknownExtensionMissingFileAndDirectoryAreRefused() throws IOException {
     Path file = Files.createFile(folder.resolve("ledger.txt"));
 
     assertThatThrownBy(() -> new LedgerFile(file).open())

@@ -30,7 +30,7 @@ class RecordSchemaTest {
         "{'op':'add','order_id':'A','txn_id':'t','amount':1,'currency':'JPY',"
             + "'occurred_at':'2024-02-05T09:30:00+01:00'}"
       })
-  void bothAccept(String record) throws IOException {
+  void programAndSchemaAcceptValidRecords(String record) throws IOException {
     assertThat(refusedByProgram(record)).isFalse();
     assertThat(refusedBySchema(record)).isFalse();
   }
@@ -52,7 +52,7 @@ class RecordSchemaTest {
         "{'op':'create','order_id':'A','txn_id':'t','amount':'1','currency':'EUR',"
             + "'occurred_at':'2024-02-05 09:30'}"
       })
-  void bothRefuse(String record) throws IOException {
+  void programAndSchemaRefuseInvalidRecords(String record) throws IOException {
     assertThat(refusedByProgram(record)).isTrue();
     assertThat(refusedBySchema(record)).isTrue();
   }
@@ -65,7 +65,7 @@ class RecordSchemaTest {
         "{'op':'create','order_id':'A','txn_id':'t','amount':'1','currency':'EUR','last':'yes'}",
         "{'op':'create','order_id':'A','txn_id':'t','amount':'1','currency':'EUR','lines':[1]}"
       })
-  void schemaIsThatOfCleanRecords(String record) throws IOException {
+  void schemaDescribesOnlyCleanRecords(String record) throws IOException {
     assertThat(refusedByProgram(record)).isFalse();
     assertThat(refusedBySchema(record)).isTrue();
   }

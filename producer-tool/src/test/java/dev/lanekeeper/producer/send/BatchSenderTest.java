@@ -34,7 +34,7 @@ class BatchSenderTest {
   }
 
   @Test
-  void recordThatFitsIntoNoLedgerMessageMeansThatNothingIsSent() throws Exception {
+  void recordTooLargeForALedgerMessagePreventsAllSending() throws Exception {
     CheckResult check = check(THREE + "add,A,t3,,1,EUR,,%s,\n".formatted("n".repeat(500)));
 
     assertThatThrownBy(() -> send(check, 400))

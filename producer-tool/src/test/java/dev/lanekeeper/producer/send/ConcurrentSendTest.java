@@ -54,7 +54,7 @@ class ConcurrentSendTest {
   }
 
   @Test
-  void recordThatIsGivenUpHoldsBackItsOrderAndEndsTheRest() throws IOException {
+  void failedRecordHoldsBackItsOrderAndStopsTheRun() throws IOException {
     LateSender sender = new LateSender(new Random(1), 0);
     sender.broken = "O-3";
 

@@ -8,7 +8,6 @@ import dev.lanekeeper.producer.send.IncompleteOrders.IncompleteOrder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,7 +16,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 class IncompleteOrdersTest {
   @TempDir private Path folder = Path.of("");
 
-  @DisplayName("The last confirmed sequence is that up to which all are confirmed")
   @ParameterizedTest(name = "{1} of {0} confirmed: up to {2}")
   @CsvSource({
     "1 2 3, 2, 2",
@@ -30,7 +28,7 @@ class IncompleteOrdersTest {
     "5 4 6, 1, 0",
     "5 4 6, 2, 5"
   })
-  void lastConfirmedIsTheEndOfTheConfirmedPrefix(String sequences, int confirmed, long last)
+  void lastConfirmedSequenceIsTheEndOfTheConfirmedPrefix(String sequences, int confirmed, long last)
       throws IOException {
     StringBuilder rows = new StringBuilder(LedgerFiles.HEADER);
     for (String sequence : sequences.split(" ")) {

@@ -73,7 +73,7 @@ class LedgerSenderTest {
   }
 
   @Test
-  void recordsThatAnEarlierRunHasSeenConfirmedAreNotSent() throws IOException {
+  void recordsConfirmedInAnEarlierRunAreNotSent() throws IOException {
     SendResult result =
         send(
             new Confirmations() {
@@ -94,7 +94,7 @@ class LedgerSenderTest {
   }
 
   @Test
-  void confirmationThatCannotBeKeptEndsTheRun() {
+  void confirmationThatCannotBeStoredEndsTheRun() {
     Confirmations full =
         (message, stored) -> {
           throw new IllegalStateException("disk full");

@@ -16,7 +16,7 @@ class LedgerConsumerTest {
   private final QueuedConsumer broker = new QueuedConsumer();
 
   @Test
-  void leaseOfALedgerMessageInHandIsExtendedUntilItIsAcknowledged() throws Exception {
+  void leaseOfALedgerMessageIsExtendedUntilItIsAcknowledged() throws Exception {
     broker.add("handle", "");
     // The clock stands still, so that a slow machine does not make the lease end.
     try (LedgerConsumer consumer = new LedgerConsumer(broker, INVISIBLE_TIME, LIMIT, () -> 0)) {

@@ -85,7 +85,7 @@ class LedgerSplitterTest {
   }
 
   @Test
-  void ledgerMessageIsReadAsFilesAre() throws Exception {
+  void ledgerMessageIsParsedLikeAFile() throws Exception {
     assertThat(
             fixture.split(
                 batch(
@@ -95,7 +95,7 @@ class LedgerSplitterTest {
   }
 
   @Test
-  void refusalAfterAnOutageKnowsOfWhatWasConfirmedBeforeIt() throws Exception {
+  void refusalAfterAnOutageReportsEarlierConfirmations() throws Exception {
     sender.confirms(1);
     sender.fails(5);
     sender.fails(1, new PayloadTooLargeException(41301, "r", "big"));
@@ -123,7 +123,7 @@ class LedgerSplitterTest {
   }
 
   @Test
-  void operationThatTheBrokerRefusesEndsIt() throws Exception {
+  void operationThatTheBrokerRefusesEndsTheSplit() throws Exception {
     sender.fails(1, new PayloadTooLargeException(41301, "r", "big"));
 
     assertThat(fixture.split(json(THREE)))

@@ -32,7 +32,7 @@ class RefusedLedgerMessageTest {
   }
 
   @Test
-  void wrongRecordAnywhereMeansThatNothingIsSent() throws Exception {
+  void invalidRecordAnywherePreventsAllSending() throws Exception {
     String wrong = ADD.replace("\"3.50\"", "\"3,50\"");
     byte[] body = ("[" + CREATE + "," + OTHER + "," + wrong + "]").getBytes(UTF_8);
 
@@ -75,7 +75,7 @@ class RefusedLedgerMessageTest {
   }
 
   @Test
-  void operationThatIsLongerThanTheBrokerTakesMeansThatNothingIsSent() throws Exception {
+  void operationAboveTheBrokersLimitPreventsAllSending() throws Exception {
     fixture.takesBodiesOf(200);
 
     assertThat(fixture.split(json(THREE))).isInstanceOf(SplitOutcome.Confirmed.class);

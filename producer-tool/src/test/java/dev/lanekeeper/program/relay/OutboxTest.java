@@ -79,7 +79,7 @@ class OutboxTest {
   }
 
   @Test
-  void marksOfARelayThatWasTakenForDeadNeitherGoBackNorSkip() {
+  void marksOfARelayPresumedDeadNeitherGoBackNorSkip() {
     fixture.write("A", 5);
     List<OutboxRow> sentByTheZombie = fixture.unsent().subList(0, 3);
 

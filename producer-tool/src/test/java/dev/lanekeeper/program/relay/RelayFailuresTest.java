@@ -83,7 +83,7 @@ class RelayFailuresTest {
   }
 
   @Test
-  void relaysThatLoseTheirLeaseAtEachPageComeToAnEnd() throws Exception {
+  void relayThatLosesItsLeaseAtEachPageStillSendsAllRows() throws Exception {
     fixture.write("A", 6);
     sender.beforeEach(
         () ->
@@ -127,7 +127,7 @@ class RelayFailuresTest {
   }
 
   @Test
-  void outboxThatCannotBeReadIsNotTakenForAnEmptyOne() throws Exception {
+  void unreadableOutboxIsNotTreatedAsEmpty() throws Exception {
     fixture.write("A", 2);
     outbox.execute("alter table outbox rename to away");
     Relay relay = fixture.relay("r", 10);

@@ -56,7 +56,7 @@ class RelayLeaseTest {
   }
 
   @Test
-  void leaseThatSomebodyHasLockedIsNotLostYet() {
+  void leaseLockedByAnotherTransactionIsNotLostYet() {
     take(first);
     try (Handle frozen = outbox.elsewhere().open()) {
       frozen.begin();

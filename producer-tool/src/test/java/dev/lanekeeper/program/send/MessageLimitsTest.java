@@ -29,7 +29,7 @@ class MessageLimitsTest {
   }
 
   @Test
-  void keyWithASpaceWouldBeTwo() {
+  void keyThatIsBlankOrHasASpaceOrControlCharacterIsRefused() {
     assertThat(problem("g", "t", "a b", "s", 1)).startsWith("key: blank, or with a space");
     assertThat(problem("g", "t", "", "s", 1)).startsWith("key: blank");
     assertThat(problem("g", "t", "a\u0001b", "s", 1)).startsWith("key: control character");

@@ -14,7 +14,7 @@ class SendPolicyTest {
   }
 
   @Test
-  void otherFailuresEndSoon() {
+  void otherFailuresAreRetriedBrieflyOrNotAtAll() {
     assertThat(totalDelay(42900)).isLessThan(Duration.ofSeconds(5));
     assertThat(totalDelay(40100)).isZero();
   }

@@ -73,7 +73,7 @@ class SendTracerTest {
   }
 
   @Test
-  void contextOfTheMessageItselfStays() throws IOException {
+  void existingTraceContextIsKept() throws IOException {
     send(message().withProperties(Map.of("traceparent", OWN)));
     assertThat(sent.get(0).properties()).containsEntry("traceparent", OWN);
     assertThat(only().getTraceId()).isEqualTo(OWN.substring(3, 35));
@@ -89,7 +89,7 @@ class SendTracerTest {
   }
 
   @Test
-  void messageWithoutRoomForItIsSentAsItIs() throws IOException {
+  void messageWithoutRoomForTheContextIsSentUnchanged() throws IOException {
     EventMessage message = message();
     int room = 128 - message.properties().size();
     EventMessage full =
@@ -103,7 +103,7 @@ class SendTracerTest {
   }
 
   @Test
-  void failureIsInTheSpan() throws IOException {
+  void failureIsRecordedInTheSpan() throws IOException {
     traced.trace(
         message(), refused -> CompletableFuture.failedFuture(new IllegalStateException("away")));
     assertThat(only().getStatus().getStatusCode()).isEqualTo(StatusCode.ERROR);

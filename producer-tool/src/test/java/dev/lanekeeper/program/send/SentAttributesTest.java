@@ -51,7 +51,7 @@ class SentAttributesTest {
   }
 
   @Test
-  void attributesHaveThePrefixAndExtensionsAreThereWithAndWithoutIt() {
+  void attributesArePrefixedAndExtensionsAreSentWithAndWithoutThePrefix() {
     assertThat(sent.join().getProperties())
         .containsExactlyInAnyOrderEntriesOf(
             Map.ofEntries(

@@ -23,7 +23,7 @@ class FingerprintTest {
           {"a":"é"}            | {"a":"\\u00e9"}
           {"a":1e999999999}    | {"a":10e999999998}
           """)
-  void spellingDoesNotMatter(String one, String other) {
+  void equivalentJsonHasTheSameFingerprint(String one, String other) {
     assertThat(json(one)).isEqualTo(json(other));
   }
 
@@ -41,7 +41,7 @@ class FingerprintTest {
           {"a":0.1}                | {"a":0.1000000000000000055511151231257827}
           {"a":"x"}                | {"a":"x "}
           """)
-  void contentDoes(String one, String other) {
+  void differentContentHasADifferentFingerprint(String one, String other) {
     assertThat(json(one)).isNotEqualTo(json(other));
   }
 

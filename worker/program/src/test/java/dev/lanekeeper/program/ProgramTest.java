@@ -68,7 +68,7 @@ class ProgramTest {
   }
 
   @Test
-  void commandIsAskedForWhenNoneIsGiven() {
+  void missingCommandIsReported() {
     RunOfProgram run = run();
 
     assertThat(run.exitCode()).isEqualTo(64);
@@ -85,7 +85,7 @@ class ProgramTest {
   }
 
   @Test
-  void argumentThatBeginsWithAnAtSignIsNoFileOfArguments() {
+  void argumentWithALeadingAtSignIsNotAnArgumentFile() {
     assertThat(run("show", "--tag", "@nothing").out()).contains("[@nothing]");
   }
 

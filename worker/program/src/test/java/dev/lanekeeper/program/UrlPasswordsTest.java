@@ -36,7 +36,7 @@ class UrlPasswordsTest {
         "postgresql://u:Geheim1@127.0.0.1/db",
         "host=127.0.0.1 password=Geheim1"
       })
-  void isNotPrintedWhenTheDatabaseCannotBeOpened(String url) {
+  void passwordIsNotPrintedWhenTheDatabaseCannotBeOpened(String url) {
     RunOfProgram run = RunOfProgram.of(new Open(), Map.of(), "--verbose", "--db", url);
 
     assertThat(run.exitCode()).as(run.err()).isIn(69, 74, 78);
@@ -48,7 +48,7 @@ class UrlPasswordsTest {
   }
 
   @Test
-  void isNotPrintedWhereItIsNoOption() {
+  void passwordInAnUnknownArgumentIsNotPrinted() {
     RunOfProgram run =
         RunOfProgram.of(new Open(), Map.of(), "jdbc:postgresql://u:Geheim1@h/db?password=Geheim1");
 

@@ -30,7 +30,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.OptionalLong;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -106,8 +105,7 @@ class BacklogIT {
   }
 
   @Test
-  @DisplayName("a group that is created after its messages were sent starts at the first of them")
-  void newGroupStartsAtTheFirstMessage(TestBroker anyBroker) throws Exception {
+  void groupCreatedAfterItsMessagesStartsAtTheFirstOne(TestBroker anyBroker) throws Exception {
     assumeThat(anyBroker).isInstanceOf(LocalTestBroker.class); // Its NameServer can be reached.
     LocalTestBroker broker = (LocalTestBroker) anyBroker;
     String name = "start-offset";

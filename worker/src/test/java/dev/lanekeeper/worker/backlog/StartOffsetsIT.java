@@ -12,7 +12,6 @@ import org.apache.rocketmq.client.apis.ClientConfiguration;
 import org.apache.rocketmq.client.apis.ClientServiceProvider;
 import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 import org.apache.rocketmq.client.apis.consumer.SimpleConsumer;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
@@ -28,8 +27,7 @@ class StartOffsetsIT {
   private static final String TOPIC = "sent-before";
 
   @Test
-  @DisplayName("a new group skips older messages unless its start offsets are stored")
-  void newGroupStartsAtTheFirstMessage() throws Exception {
+  void newGroupSkipsOlderMessagesUnlessItsStartOffsetsAreStored() throws Exception {
     try (LocalTestBroker broker = LocalTestBroker.start()) {
       broker.startNewGroupsNearTheEnd();
       broker.createTopic(TOPIC, 1);

@@ -56,7 +56,7 @@ class IncidentsTest {
 
   @Incident("a-group-is-parked")
   @Test
-  void groupIsParked() throws IOException {
+  void runbookRedrivesAParkedGroup() throws IOException {
     park("A");
     fixture.process(sequenced("A", 2));
     assertThat(groups("parked")).isPositive();
@@ -76,7 +76,7 @@ class IncidentsTest {
 
   @Incident("many-groups-are-parked-at-once")
   @Test
-  void manyGroupsAreParkedForOneReason() throws IOException {
+  void runbookRedrivesAllGroupsParkedForOneReason() throws IOException {
     List<String> names = List.of("A", "B", "C", "D", "E");
     names.forEach(this::park);
     Runbook runbook = Runbook.of("many-groups-are-parked-at-once");
@@ -96,7 +96,7 @@ class IncidentsTest {
 
   @Incident("a-group-is-paused-for-long")
   @Test
-  void groupIsPaused() throws IOException {
+  void runbookResumesAPausedGroup() throws IOException {
     fixture.process(sequenced("A", 1));
     run("groups", "pause", "A", "--reason", "wrong prices", "--author", "ada");
     fixture.process(sequenced("A", 2));
@@ -110,7 +110,7 @@ class IncidentsTest {
 
   @Incident("a-message-waits-for-its-predecessor")
   @Test
-  void messageIsMissing() throws IOException {
+  void runbookSkipsAMissingMessage() throws IOException {
     fixture.process(sequenced("A", 2));
     fixture.backdateGroups();
     fixture.processing().gapTimeout().parkOverdue();
@@ -123,7 +123,7 @@ class IncidentsTest {
 
   @Incident("a-group-is-full")
   @Test
-  void groupIsFull() throws IOException {
+  void runbookUnblocksAFullGroup() throws IOException {
     park("A");
     for (int sequence = 2; sequence <= ProcessingFixture.MAX_HELD; sequence++) {
       fixture.process(sequenced("A", sequence));
@@ -138,7 +138,7 @@ class IncidentsTest {
 
   @Incident("new-dead-letters")
   @Test
-  void messageBecameADeadLetter() throws IOException {
+  void runbookReplaysADeadLetter() throws IOException {
     park("A");
     run("groups", "skip-head", "A", "--reason", "test");
     fixture.handlerSucceeds();
@@ -151,7 +151,7 @@ class IncidentsTest {
 
   @Incident("a-conflict")
   @Test
-  void twoMessagesClaimOneSequence() throws IOException {
+  void runbookResolvesASequenceConflict() throws IOException {
     park("A");
     fixture.process(sequenced("A", 1, "{\"corrected\":true}"));
     fixture.handlerSucceeds();
@@ -165,7 +165,7 @@ class IncidentsTest {
 
   @Incident("messages-were-reordered")
   @Test
-  void messagesWereOvertakenInAnotherQueue() throws IOException {
+  void runbookSkipsOrRedrivesReorderedMessages() throws IOException {
     fixture.uses(OnReordered.PARK);
     fixture.process(Messages.sentTo("b/0", 3, Messages.unsequenced("A", "3")));
     fixture.process(Messages.sentTo("a/0", 1, Messages.unsequenced("A", "1")));

@@ -35,7 +35,7 @@ class FaultPointsTest {
   }
 
   @Test
-  void killsTheProcessWhenItReachesTheStepForTheNthTime() throws InterruptedException {
+  void processIsKilledWhenItReachesTheStepForTheNthTime() throws InterruptedException {
     JavaProcess.Result result = runLoop("-Dlanekeeper.fault=committed:2");
     assertThat(result.exitCode()).as(result.stderr()).isEqualTo(SIGKILL);
     assertThat(result.stdout()).contains("passing 1").doesNotContain("passing 2");
@@ -43,7 +43,7 @@ class FaultPointsTest {
   }
 
   @Test
-  void isInertWithoutTheProperty() throws InterruptedException {
+  void faultPointsAreInertWithoutTheProperty() throws InterruptedException {
     JavaProcess.Result result = runLoop("-Dunrelated=true");
     assertThat(result.exitCode()).as(result.stderr()).isZero();
     assertThat(result.stdout()).contains("passing 3");
@@ -52,7 +52,7 @@ class FaultPointsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "comitted", "committed:0", "committed:x", "committed:", ":1"})
-  void refusesAnInvalidSetting(String setting) {
+  void invalidSettingIsRefused(String setting) {
     assertThatThrownBy(() -> FaultPoints.of(setting))
         .isInstanceOf(ProgramException.class)
         .hasMessageContaining("group-locked");

@@ -17,7 +17,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -51,8 +50,8 @@ class BrokerRestartIT {
 
   @TempDir Path folder = Path.of("");
 
+  /** The kill under load loses the broker's order locks. */
   @Test
-  @DisplayName("workers survive a broker kill that loses the order locks, and a kill while idle")
   void workersSurviveBrokerKillsUnderLoadAndWhileIdle() throws InterruptedException, IOException {
     TestLedger slow =
         new TestLedger()
@@ -118,8 +117,8 @@ class BrokerRestartIT {
     }
   }
 
+  /** The proxy already knows the topic, but cannot reach its broker yet. */
   @Test
-  @DisplayName("a worker waits while the proxy knows the topic but cannot reach its broker yet")
   void workerWaitsForARestartingBroker() throws InterruptedException {
     try (LocalTestBroker broker = LocalTestBroker.start()) {
       Programs programs = programs(broker, "early", 1);

@@ -25,7 +25,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -125,9 +124,8 @@ class CrashMatrixIT {
     assertThat(crash.exitCode()).as("%s: %s", fault, crash.stderr()).isEqualTo(SIGKILL);
   }
 
+  /** Run with {@code -Dcrash.matrix=all}, or with a part such as {@code simple-h2}. */
   @Test
-  @DisplayName(
-      "every step, in both modes, on both engines: -Dcrash.matrix=all, or a part: simple-h2")
   @EnabledIfSystemProperty(
       named = "crash.matrix",
       matches = ".+",

@@ -18,7 +18,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -39,9 +38,7 @@ class DashboardIT {
       named = "lanekeeper.broker",
       matches = "local",
       disabledReason = "the backlog is asked of the local broker's NameServer")
-  @DisplayName(
-      "every expression of every panel has data when a Prometheus scrapes a working worker")
-  void everyPanelHasData(TestBroker shared) throws Exception {
+  void everyPanelQueryHasDataWhenPrometheusScrapesAWorker(TestBroker shared) throws Exception {
     Tool program = Tool.onThePath("prometheus", "prometheus");
     LocalTestBroker broker = (LocalTestBroker) shared;
     broker.createTopic("dashboard", 2);

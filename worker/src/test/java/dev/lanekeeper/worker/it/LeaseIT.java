@@ -10,7 +10,6 @@ import dev.lanekeeper.worker.testing.Programs;
 import dev.lanekeeper.worker.testing.TestBroker;
 import dev.lanekeeper.worker.testing.TestLedger;
 import java.nio.file.Path;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,7 +22,6 @@ class LeaseIT {
   @TempDir Path folder = Path.of("");
 
   @Test
-  @DisplayName("a handler that takes longer than the invisible time runs once, and is not repeated")
   void handlerLongerThanTheInvisibleTimeRunsOnce(TestBroker broker) throws InterruptedException {
     broker.createTopic("lease", 1);
     broker.createGroup("lease", true);

@@ -19,7 +19,6 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
@@ -33,8 +32,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
     disabledReason = "it needs no broker, so it runs only once")
 class MySqlIT {
   @Test
-  @DisplayName("the guarantees hold on MySQL, with MariaDB's driver and with its own")
-  void guaranteesHoldOnMySql() throws Exception {
+  void guaranteesHoldOnMySqlWithTheMariaDbAndMySqlDrivers() throws Exception {
     try (MySqlServer server = MySqlServer.start()) {
       for (String driver : List.of("mysql", "mariadb")) {
         guaranteesHold(server.url(driver, "through_" + driver) + "&createDatabaseIfNotExist=true");

@@ -20,7 +20,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -44,7 +43,6 @@ class OutageIT {
   @Incident("an-outage-is-open")
   @Execution(ExecutionMode.CONCURRENT)
   @Test
-  @DisplayName("the database refuses connections for some time, while messages wait")
   void refusedDatabaseConnectionsLoseNothing(TestBroker broker) throws InterruptedException {
     assertSurvivesDatabaseOutage(
         "outage-refuse", "simple", Fault.REFUSING, Duration.ofSeconds(4), broker);
@@ -52,16 +50,14 @@ class OutageIT {
 
   @Execution(ExecutionMode.CONCURRENT)
   @Test
-  @DisplayName("the database stalls without a reset: nothing is parked, all is applied in order")
   @Tag("long")
-  void stalledDatabaseParksNothing(TestBroker broker) throws InterruptedException {
+  void stalledDatabaseParksNothingAndKeepsTheOrder(TestBroker broker) throws InterruptedException {
     assertSurvivesDatabaseOutage(
         "outage-stall", "simple", Fault.STALLED, Duration.ofSeconds(4), broker);
   }
 
   @Execution(ExecutionMode.CONCURRENT)
   @Test
-  @DisplayName("the database refuses connections in push mode: -Doutage.push=true")
   @EnabledIfSystemProperty(named = "outage.push", matches = "true")
   void refusedDatabaseConnectionsLoseNothingInPushMode(TestBroker broker)
       throws InterruptedException {
@@ -70,7 +66,6 @@ class OutageIT {
   }
 
   @Test
-  @DisplayName("the database is unreachable for minutes: -Doutage.minutes=5")
   @EnabledIfSystemProperty(named = "outage.minutes", matches = "\\d+")
   void longDatabaseOutageLosesNothing(TestBroker broker) throws InterruptedException {
     Duration length = Duration.ofMinutes(Long.getLong("outage.minutes", 5));
@@ -141,7 +136,6 @@ class OutageIT {
 
   @Execution(ExecutionMode.CONCURRENT)
   @Test
-  @DisplayName("the broker refuses connections while a handler runs: it is not run again")
   void brokerOutageDoesNotRepeatTheHandler(TestBroker broker)
       throws InterruptedException, IOException {
     String name = "outage-broker";
@@ -197,10 +191,9 @@ class OutageIT {
   @Incident("nothing-is-received")
   @Execution(ExecutionMode.CONCURRENT)
   @Test
-  @DisplayName(
-      "answers are lost without a reset: in both modes the client connects again, and receives")
   @Tag("long")
-  void clientReconnectsWhenResponsesAreLost(TestBroker broker) throws InterruptedException {
+  void clientReconnectsInBothModesWhenResponsesAreSilentlyLost(TestBroker broker)
+      throws InterruptedException {
     String topic = "outage-silent";
     broker.createTopic(topic, 2);
     TestLedger ledger = TestLedger.interleaved(20, OPERATIONS, 7);

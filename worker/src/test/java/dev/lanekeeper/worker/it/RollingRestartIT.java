@@ -16,7 +16,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -44,15 +43,17 @@ class RollingRestartIT {
 
   @TempDir Path folder = Path.of("");
 
+  /**
+   * No message waits for a stopped worker's lease. Set {@code -Drolling.seconds=2} for a strict
+   * limit.
+   */
   @Incident("versions-differ")
   @Test
-  @DisplayName("no message waits for a stopped worker's lease; strict limit: -Drolling.seconds=2")
   void rollingRestartDelaysNoMessage(TestBroker broker) throws Exception {
     assertRollingRestart("rolling", "simple", MAX_EXTRA_DELAY, broker);
   }
 
   @Test
-  @DisplayName("push mode: none waits for longer than a long poll: -Drolling.push=true")
   @EnabledIfSystemProperty(
       named = "rolling.push",
       matches = "true",

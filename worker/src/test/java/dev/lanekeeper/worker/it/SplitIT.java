@@ -17,7 +17,6 @@ import java.time.Duration;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
 import org.apache.rocketmq.client.apis.ClientServiceProvider;
 import org.apache.rocketmq.client.apis.producer.Producer;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -34,9 +33,9 @@ class SplitIT {
 
   @Execution(ExecutionMode.CONCURRENT)
   @Test
-  @DisplayName("split is stopped and killed half way; every operation is applied once and in order")
   @Tag("long")
-  void killedSplitResumesOnceAndInOrder(TestBroker broker) throws Exception {
+  void operationsAreAppliedOnceAndInOrderAfterSplitIsStoppedAndKilled(TestBroker broker)
+      throws Exception {
     Programs programs = programs(broker, "split");
     LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
     database.migrate();

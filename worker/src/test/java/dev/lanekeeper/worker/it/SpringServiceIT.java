@@ -57,7 +57,7 @@ class SpringServiceIT {
 
   @ParameterizedTest
   @MethodSource("combinations")
-  void rowsOfAllWritersAreThereOnceAndInOrder(Combination combination, TestBroker broker)
+  void rowsOfAllWritersAreAppliedOnceAndInOrder(Combination combination, TestBroker broker)
       throws Exception {
     String url = TestDatabases.newUrl(combination.product());
     try (SpringService service =

@@ -22,7 +22,6 @@ import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -119,8 +118,7 @@ class StopIT {
 
   @Execution(ExecutionMode.CONCURRENT)
   @Test
-  @DisplayName("a handler rolls back at --drain-timeout (exit 75) or a second SIGTERM (exit 143)")
-  void longHandlerRollsBack(TestBroker broker) throws Exception {
+  void longHandlerRollsBackAtTheDrainTimeoutOrASecondSigterm(TestBroker broker) throws Exception {
     Programs programs = programs(broker, "stop-long", 1);
     LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
     TestLedger ledger = new TestLedger().add("create", "A", "t1", 1, 100, "pause:15000");
@@ -180,12 +178,11 @@ class StopIT {
 
   @Execution(ExecutionMode.CONCURRENT)
   @Test
-  @DisplayName("push mode: a handler rolls back at --drain-timeout (exit 75): -Dstop.push=true")
   @EnabledIfSystemProperty(
       named = "stop.push",
       matches = "true",
       disabledReason = "the least --drain-timeout of push mode is 26 s: set -Dstop.push=true")
-  void longHandlerRollsBackInPushMode(TestBroker broker) throws Exception {
+  void longHandlerRollsBackAtTheDrainTimeoutInPushMode(TestBroker broker) throws Exception {
     Programs programs = programs(broker, "stop-push-long", 1);
     LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);
     TestLedger ledger = new TestLedger().add("create", "A", "t1", 1, 100, "pause-once:50000");

@@ -16,7 +16,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -56,8 +55,8 @@ class StoppedCallerIT {
 
   @Test
   @Execution(ExecutionMode.CONCURRENT)
-  @DisplayName("after a claim expires, the second call is reported and the first result discarded")
-  void ownerThatLostItsClaimWritesNothing(TestBroker broker) throws Exception {
+  void expiredClaimReportsTheSecondCallAndDiscardsTheFirstResult(TestBroker broker)
+      throws Exception {
     try (Scenario scenario = new Scenario(folder, broker, "claim-lost", Duration.ofSeconds(1));
         JavaProcess other = scenario.suspendFirstAndStartOther();
         HealthWatch watch = HealthWatch.of(other)) {

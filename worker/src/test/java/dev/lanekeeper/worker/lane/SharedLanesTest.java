@@ -24,7 +24,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** Lanes whose messages share transactions (ops/adr/0010): one thread, four messages at most. */
@@ -112,9 +111,8 @@ class SharedLanesTest {
     assertThat(fixture.shared()).as("the others share again").containsExactly(false, true);
   }
 
+  /** A redelivered message may have caused a crash. */
   @Test
-  @DisplayName(
-      "a redelivered message runs in its own transaction, since it may have caused a crash")
   void redeliveredMessagesRunInTheirOwnTransactions() {
     List<CompletableFuture<Outcome>> outcomes =
         submit(
@@ -124,8 +122,8 @@ class SharedLanesTest {
     assertThat(fixture.shared()).isEmpty();
   }
 
+  /** Any message may have caused the crash. */
   @Test
-  @DisplayName("after a crash nothing is shared, since any message may have caused it")
   void nothingIsSharedAfterACrash() {
     List<CompletableFuture<Outcome>> outcomes =
         submit(lanes(true), List.of(sequenced("A", 1), sequenced("B", 1)));

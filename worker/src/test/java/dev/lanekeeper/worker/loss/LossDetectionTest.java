@@ -180,7 +180,7 @@ class LossDetectionTest {
   }
 
   @Test
-  void killIsNoLossWhateverTheFateOfTheLastMessages() {
+  void killIsNotALossRegardlessOfTheLastOutcomes() {
     Worker killed = new Worker();
     killed.receive(0);
     assertThat(killed.fixture.process(message("0", 1))).isInstanceOf(Outcome.Duplicate.class);

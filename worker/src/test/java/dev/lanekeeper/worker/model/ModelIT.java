@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
@@ -54,7 +53,6 @@ class ModelIT {
   }
 
   @Test
-  @DisplayName("random histories match the model: -Dmodel.minutes=N")
   @EnabledIfSystemProperty(
       named = "model.minutes",
       matches = "\\d+",

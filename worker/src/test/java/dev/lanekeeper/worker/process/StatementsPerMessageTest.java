@@ -16,7 +16,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jdbi.v3.core.statement.SqlLogger;
 import org.jdbi.v3.core.statement.StatementContext;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 
@@ -48,8 +47,7 @@ class StatementsPerMessageTest {
   }
 
   @Test
-  @DisplayName("the happy path takes one round trip to a server, and one more for a new group")
-  void happyPath() {
+  void messageTakesOneRoundTripAndANewGroupOneMore() {
     int usual = TestDatabase.of(product).statementsPerMessage();
     assertThat(statementsOf(sequenced("A", 1))).isBetween(usual, usual + 1);
     assertThat(statementsOf(sequenced("A", 2))).isEqualTo(usual);

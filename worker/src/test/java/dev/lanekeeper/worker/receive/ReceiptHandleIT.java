@@ -20,7 +20,6 @@ import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 import org.apache.rocketmq.client.apis.consumer.SimpleConsumer;
 import org.apache.rocketmq.client.apis.message.MessageView;
 import org.apache.rocketmq.client.apis.producer.Producer;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -36,8 +35,8 @@ class ReceiptHandleIT {
   private final ClientServiceProvider client = ClientServiceProvider.loadService();
   private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
 
+  /** The client clears the handle, but the lease keeps it, so the message is acknowledged. */
   @Test
-  @DisplayName("the client wipes the handle; the lease keeps it, and the message is acknowledged")
   void receiptHandleSurvivesAFailedExtension(TestBroker broker) throws Exception {
     broker.createTopic(NAME, 1);
     broker.createGroup(NAME, true);

@@ -55,7 +55,7 @@ class ReleasedDatabasesTest {
 
   @ParameterizedTest
   @EnumSource(names = {"H2", "POSTGRESQL"})
-  void receiptsOfItsMessagesAreFound(DatabaseProduct product) throws Exception {
+  void receiptsAreFoundAfterTheMigration(DatabaseProduct product) throws Exception {
     url = ReleasedDatabase.SCHEMA_8.copy(product, folder);
     run(0, "migrate");
 

@@ -56,7 +56,7 @@ class FinalMaintenanceTest {
   }
 
   @Test
-  void maintenanceThatRunsEndsByItself() throws Exception {
+  void runningMaintenanceIsAllowedToFinish() throws Exception {
     startMaintenance();
     Thread stop = new Thread(() -> runLast(LONG));
     stop.start();
@@ -76,7 +76,7 @@ class FinalMaintenanceTest {
   }
 
   @Test
-  void attemptOwedFromAnOutageIsTakenOffWhenTheWorkerStops() throws Exception {
+  void attemptRecordedDuringAnOutageIsRemovedWhenTheWorkerStops() throws Exception {
     oweAnAttempt();
     execute(BRING_BACK);
     assertThat(fixture.query("select started from attempt")).containsExactly("1");
@@ -86,7 +86,7 @@ class FinalMaintenanceTest {
   }
 
   @Test
-  void attemptStaysOnRecordWhileTheDatabaseIsAway() throws Exception {
+  void attemptStaysRecordedWhileTheDatabaseIsUnavailable() throws Exception {
     oweAnAttempt();
     last.run(LONG);
     assertThat(fixture.processing().pendingWrites().size()).isEqualTo(1);
@@ -95,7 +95,7 @@ class FinalMaintenanceTest {
   }
 
   @Test
-  void databaseThatDoesNotAnswerIsNotWaitedForBeyondTheLimit() throws Exception {
+  void waitForAnUnresponsiveDatabaseIsBounded() throws Exception {
     oweAnAttempt();
     execute(BRING_BACK);
     fixture

@@ -81,7 +81,7 @@ class HeartbeatTest {
   }
 
   @Test
-  void rowFollowsTheWorkerAndGoesWithIt() {
+  void rowTracksTheWorkersStateUntilItStops() {
     heartbeat.run();
     assertThat(rows()).containsExactly("receiving 0 0");
     heartbeat.run();
@@ -108,7 +108,7 @@ class HeartbeatTest {
   }
 
   @Test
-  void crashIsSuspectedUntilTheMessagesOfTheLostWorkerHaveComeAgain() {
+  void crashIsSuspectedUntilTheLostWorkersMessagesAreRedelivered() {
     heartbeat.run();
     assertThat(heartbeat.mayHaveCrashed()).as("nobody was there before").isFalse();
     addAnother("alive", "receiving", "1");
@@ -128,7 +128,7 @@ class HeartbeatTest {
   }
 
   @Test
-  void upgradeFromAVersionWithoutHeartbeatsIsTakenForACrash() {
+  void upgradeFromAVersionWithoutHeartbeatsIsTreatedAsACrash() {
     execute(
         "insert into message_group (consumer_group, topic, name, state, last_sequence, held_count,"
             + " changed_by, changed_at) values ('shop', 'orders', 'A', 'open', 1, 0, 'a',"

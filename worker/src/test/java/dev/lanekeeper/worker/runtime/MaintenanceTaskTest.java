@@ -31,7 +31,7 @@ class MaintenanceTaskTest {
   }
 
   @Test
-  void blipsWithGoodRoundsInBetweenAreNoOutage() {
+  void intermittentFailuresAreNotAnOutage() {
     for (int i = 0; i < 5; i++) {
       databaseAway = true;
       runFor(4);
@@ -42,7 +42,7 @@ class MaintenanceTaskTest {
   }
 
   @Test
-  void databaseThatStaysAwayIsAnOutageInWhichNothingIsDone() {
+  void lastingDatabaseFailureIsAnOutageThatSuspendsMaintenance() {
     databaseStaysAway();
   }
 
@@ -57,7 +57,7 @@ class MaintenanceTaskTest {
 
   /** Also while no message comes whose failure would show it. */
   @Test
-  void tableThatIsMissingIsAnOutage() {
+  void missingTableIsAnOutage() {
     state = "42P01";
     databaseStaysAway();
   }

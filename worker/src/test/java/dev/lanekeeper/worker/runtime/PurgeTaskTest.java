@@ -46,7 +46,7 @@ class PurgeTaskTest {
   }
 
   @Test
-  void whatIsRemovedIsCounted() {
+  void purgedRowsAreCounted() {
     fixture.process(sequenced("A", 1));
     fixture.process(sequenced("A", 2));
     fixture.process(last("B", 1));
@@ -61,7 +61,7 @@ class PurgeTaskTest {
   }
 
   @Test
-  void nothingIsRemovedDuringAnOutageAndItIsMadeUpForAfterIt() {
+  void purgeIsPostponedUntilAnOutageEnds() {
     fixture.process(sequenced("A", 1));
     execute("update inbox set settled_at = timestamp '2020-01-01 00:00:00'");
     outage.failed(new IllegalStateException("away"));

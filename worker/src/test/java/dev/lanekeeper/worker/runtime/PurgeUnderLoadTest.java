@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
@@ -40,13 +39,13 @@ class PurgeUnderLoadTest {
 
   private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
 
+  /** Run with, for example, {@code -Dretention.rows=1000000}. */
   @Test
-  @DisplayName("the purge of a large inbox neither locks nor bloats: -Dretention.rows=1000000")
   @EnabledIfSystemProperty(
       named = "retention.rows",
       matches = "\\d+",
       disabledReason = "a measurement of minutes")
-  void purgeNeitherLocksNorBloats() throws Exception {
+  void purgeOfALargeInboxNeitherLocksNorBloats() throws Exception {
     int rows = Integer.getInteger("retention.rows");
     try (RestartablePostgres server = RestartablePostgres.start();
         ProcessingFixture fixture =

@@ -84,7 +84,7 @@ class SmallPoolTest {
 
   @Incident("threads-wait-for-a-connection")
   @Test
-  void settlesAllWhileMaintenanceGoesOnAndNobodyWaitsTooLongForAConnection() throws Exception {
+  void allMessagesSettleDuringMaintenanceWithoutAConnectionTimeout() throws Exception {
     CountDownLatch never = new CountDownLatch(1);
     fixture.handlerDoes(
         (message, handle) -> {
@@ -112,7 +112,7 @@ class SmallPoolTest {
   }
 
   @Test
-  void poolIsSaidToBeExhaustedAsTheClassifierExpects() throws Exception {
+  void exhaustedPoolIsNotClassifiedAsAnOutage() throws Exception {
     var pool = fixture.database().dataSource();
     List<Connection> all = new ArrayList<>();
     Exception failure = null;

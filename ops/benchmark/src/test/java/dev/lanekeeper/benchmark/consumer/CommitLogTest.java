@@ -6,14 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class CommitLogTest {
   @Test
-  @DisplayName("the benchmark reads what a consumer logs")
-  void shared(@TempDir Path folder) throws IOException {
+  void benchmarkReadsTheCommitsThatAConsumerLogs(@TempDir Path folder) throws IOException {
     CommitLog benchmark = CommitLog.create(folder.resolve("commits"), 2);
     CommitLog consumer = CommitLog.open(folder.resolve("commits"));
     Map<String, String> message = Map.of(CommitLog.SENT, CommitLog.nowMicros() - 1000 + "");

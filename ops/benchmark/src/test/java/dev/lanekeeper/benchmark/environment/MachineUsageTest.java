@@ -3,13 +3,11 @@ package dev.lanekeeper.benchmark.environment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 class MachineUsageTest {
   @Test
-  @DisplayName("what children use counts for their parent, while they live and afterwards")
-  void children() throws Exception {
+  void usageOfLiveAndExitedChildrenCountsForTheirParent() throws Exception {
     ProcessHandle self = ProcessHandle.current();
     double before = MachineUsage.cpuSeconds(self);
     Process busy = new ProcessBuilder("sh", "-c", "while :; do :; done").start();
@@ -25,8 +23,7 @@ class MachineUsageTest {
   }
 
   @Test
-  @DisplayName("a table warns when other programs used a tenth of the machine or more")
-  void others() throws Exception {
+  void tableWarnsIfOtherProgramsUsedAtLeastATenthOfTheMachine() throws Exception {
     assertThat(MachineUsage.begin(List.of(ProcessHandle.current())).conditions().others())
         .isBetween(0.0, 1.0);
     assertThat(new Conditions("now", 2, 23, "17", 0.09).text())

@@ -6,15 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 class OperationsTest {
   private static final int DRAWN = 20_000;
 
   @Test
-  @DisplayName("by Zipf the first order has about twice as many operations as the second")
-  void zipf() {
+  void zipfGivesTheFirstOrderAboutTwiceTheOperationsOfTheSecond() {
     Map<String, Long> counts = counts(Distribution.ZIPF);
     double first = counts.getOrDefault("order-0", 0L);
 
@@ -23,16 +21,14 @@ class OperationsTest {
   }
 
   @Test
-  @DisplayName("uniformly every order has about as many operations as any other")
-  void uniform() {
+  void uniformDistributionSpreadsOperationsEvenlyOverOrders() {
     assertThat(counts(Distribution.UNIFORM).values())
         .hasSize(100)
         .allSatisfy(count -> assertThat(count).isBetween(140L, 260L));
   }
 
   @Test
-  @DisplayName("however they are spread, the operations of an order stay in sequence")
-  void sequence() {
+  void operationsOfAnOrderStayInSequenceInEveryDistribution() {
     Operations operations = new Operations(1);
 
     assertThat(operations.random(Distribution.UNIFORM).get().sequence()).isEqualTo(1);

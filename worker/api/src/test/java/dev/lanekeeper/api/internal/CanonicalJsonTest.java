@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Function;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.json.JsonWriteFeature;
@@ -29,7 +28,6 @@ class CanonicalJsonTest {
   private final Random random = new Random(1);
 
   @Test
-  @DisplayName("every character is written as Jackson writes it")
   void everyCharacterIsWrittenAsJacksonWritesIt() {
     ArrayNode characters = NODES.arrayNode();
     for (int i = Character.MIN_VALUE; i <= Character.MAX_VALUE; i++) {
@@ -40,15 +38,13 @@ class CanonicalJsonTest {
   }
 
   @Test
-  @DisplayName("any value is written as by a generator of Jackson's that is given it sorted")
-  void anyValueIsWrittenAsByJackson() {
+  void anyValueMatchesJacksonsOutputWithSortedMembers() {
     for (int i = 0; i < 20_000; i++) {
       assertSpelling(value(3));
     }
   }
 
   @Test
-  @DisplayName("members in order already are written as those that are not")
   void orderOfMembersDoesNotMatter() {
     assertThat(CanonicalJson.write(CanonicalJson.read("{\"a\":1,\"b\":2}".getBytes(UTF_8))))
         .isEqualTo(CanonicalJson.write(CanonicalJson.read("{\"b\":2,\"a\":1}".getBytes(UTF_8))))

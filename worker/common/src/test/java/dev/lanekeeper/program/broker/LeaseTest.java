@@ -37,7 +37,7 @@ class LeaseTest {
   }
 
   @Test
-  void extensionIsDueBeforeHalfOfItIsGone() {
+  void extensionIsDueBeforeHalfOfTheLeaseHasElapsed() {
     assertThat(timer.getQueue())
         .singleElement()
         .satisfies(
@@ -74,7 +74,7 @@ class LeaseTest {
   }
 
   @Test
-  void endsWhenNoExtensionIsAcceptedAndIsNotExtendedThen() {
+  void leaseExpiresWithoutAnAcceptedExtensionAndIsNotExtendedAfterwards() {
     pass(LENGTH.minusMillis(1));
     lease.extend();
     refuse();
@@ -123,7 +123,7 @@ class LeaseTest {
   }
 
   @Test
-  void answerThatComesLateDoesNotShortenTheLease() {
+  void lateResponseDoesNotShortenTheLease() {
     lease.extend();
     pass(LENGTH.dividedBy(3));
     lease.extend();

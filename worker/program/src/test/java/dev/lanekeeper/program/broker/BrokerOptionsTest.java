@@ -51,7 +51,7 @@ class BrokerOptionsTest {
   }
 
   @Test
-  void halfTheCredentialsAreRefused() {
+  void incompleteCredentialsAreRefused() {
     assertThatThrownBy(() -> parse().clientConfiguration(Map.of("LANEKEEPER_SECRET_KEY", "s3cret")))
         .isInstanceOf(ProgramException.class)
         .hasMessageContaining("only one of LANEKEEPER_ACCESS_KEY")

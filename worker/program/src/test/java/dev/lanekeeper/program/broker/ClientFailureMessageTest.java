@@ -40,7 +40,7 @@ class ClientFailureMessageTest {
   }
 
   @Test
-  void topicWithoutAQueueIsAFailoverAndNoMatterOfCredentials() {
+  void topicWithoutAQueueIsAFailoverAndNotACredentialsError() {
     ProgramException failure =
         start(8081, Optional.empty())
             .explain(new ForbiddenException(40300, "r", "no writable queue"));

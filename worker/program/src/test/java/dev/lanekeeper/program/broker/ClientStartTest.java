@@ -61,7 +61,7 @@ class ClientStartTest {
   }
 
   @Test
-  void oneSlowAnswerDecidesNothing() throws Exception {
+  void startThatTimesOutIsRetried() throws Exception {
     AtomicInteger starts = new AtomicInteger();
     try (ServerSocket slow = listen()) {
       String client =

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** Wrong and missing credentials, which the proxy answers with the same code, are told apart. */
 class RefusedCredentialsTest {
   @Test
-  void wrongOnesAreNotShown() {
+  void wrongCredentialsAreNotShown() {
     ProgramException failure = explain(true, "user s3cret");
 
     assertThat(failure)
@@ -23,7 +23,7 @@ class RefusedCredentialsTest {
   }
 
   @Test
-  void missingOnesAreAskedFor() {
+  void missingCredentialsAreRequested() {
     assertThat(explain(false, "username cannot be null."))
         .hasMessage(
             "127.0.0.1:8081 requires credentials, and none are set; set LANEKEEPER_ACCESS_KEY and"

@@ -26,13 +26,13 @@ class MachineTimeZoneTest {
   }
 
   @Test
-  void olderNameOfTheSameZoneIsTaken() throws SQLException {
+  void olderNameOfTheSameZoneIsUsed() throws SQLException {
     connectToServerThatKnows(Set.of("Europe/Kiev", "UTC"));
     assertThat(TimeZone.getDefault().getID()).isEqualTo("Europe/Kiev");
   }
 
   @Test
-  void utcIsTakenWhereTheServerKnowsNoNameOfTheZone() throws SQLException {
+  void utcIsUsedIfTheServerKnowsNoNameOfTheZone() throws SQLException {
     connectToServerThatKnows(Set.of("UTC"));
     assertThat(TimeZone.getDefault().getID()).isEqualTo("UTC");
   }

@@ -50,7 +50,7 @@ class HelpTextTest {
   }
 
   @Test
-  void defaultIsApartFromTheMeaning() {
+  void defaultValueIsSeparatedFromTheDescription() {
     assertThat(OptionText.of(command.getCommandSpec().findOption("--from")).defaultValue())
         .isEqualTo("jdbc:h2:file:./data");
     assertThat(OptionText.of(command.getCommandSpec().findOption("--from")).meaning())

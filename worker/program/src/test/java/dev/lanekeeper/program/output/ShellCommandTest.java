@@ -43,7 +43,7 @@ class ShellCommandTest {
         "{a,b}",
         " "
       })
-  void idComesThroughAsItIs(String id) throws Exception {
+  void idIsPassedUnchanged(String id) throws Exception {
     String line = ShellCommand.of("printf '%s\\0'").option("--reason", id).operand(id).toString();
 
     Target target = CommandLine.populateCommand(new Target(), words(line));

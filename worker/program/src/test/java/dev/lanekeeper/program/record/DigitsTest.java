@@ -3,15 +3,14 @@ package dev.lanekeeper.program.record;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 class DigitsTest {
   private static final Pattern WHOLE = Pattern.compile("0|[1-9]\\d*");
   private static final Pattern DECIMAL = Pattern.compile("-?(0|[1-9]\\d*)(\\.\\d+)?");
 
+  /** Covers texts of up to six characters. */
   @Test
-  @DisplayName("numbers are told from all other texts of up to six characters as patterns do it")
   void digitChecksAgreeWithRegularExpressions() {
     assertLikePatterns("", 6);
   }

@@ -34,7 +34,7 @@ class LedgerRecordParserTest {
   }
 
   @Test
-  void everyFieldHasItsPlace() {
+  void everyFieldIsParsedIntoTheRecord() {
     set(Field.SEQ, "2");
     set(Field.OCCURRED_AT, "2024-02-05T09:30:00+01:00");
     set(Field.NOTE, " two\nlines ");
@@ -54,7 +54,7 @@ class LedgerRecordParserTest {
   }
 
   @Test
-  void onlyADeleteGoesWithoutTransactionAndAmount() {
+  void onlyADeleteMayOmitTransactionAndAmount() {
     values.remove(Field.TXN_ID);
     values.remove(Field.AMOUNT);
     values.remove(Field.CURRENCY);
@@ -130,7 +130,7 @@ class LedgerRecordParserTest {
 
   @ParameterizedTest
   @CsvSource({"JPY, 1235.00", "KWD, 1.234", "EUR, 1.5", "XAU, 0.123456789"})
-  void decimalsThatTheCurrencyHasPass(String currency, String amount) {
+  void decimalsWithinTheCurrencysScaleAreAccepted(String currency, String amount) {
     set(Field.CURRENCY, currency);
     set(Field.AMOUNT, amount);
 
@@ -164,7 +164,7 @@ class LedgerRecordParserTest {
   }
 
   @Test
-  void noteHoldsWhatTheDatabaseCanKeep() {
+  void noteIsLimitedToTextThatTheDatabaseCanStore() {
     set(Field.NOTE, "a\0b");
 
     assertThat(problems())
@@ -181,7 +181,7 @@ class LedgerRecordParserTest {
   }
 
   @Test
-  void operationAndLastAreOfKnownWords() {
+  void operationAndLastAcceptOnlyKnownWords() {
     set(Field.OP, "updat");
     set(Field.LAST, "maybe");
 

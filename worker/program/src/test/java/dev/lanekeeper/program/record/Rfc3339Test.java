@@ -14,7 +14,6 @@ import java.util.Locale;
 import java.util.Random;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** Compares the custom time parser and formatter with those of the JDK. */
@@ -30,8 +29,7 @@ class Rfc3339Test {
   private final Random random = new Random(1);
 
   @Test
-  @DisplayName("times are read, and others refused, as by a strict formatter")
-  void timesAreReadAsByAStrictFormatter() {
+  void parsingAcceptsAndRefusesTheSameTimesAsAStrictFormatter() {
     int[] read = {0};
     for (int i = 0; i < TIMES; i++) {
       String text = random.nextInt(4) > 0 ? spelling() : damaged(spelling());
@@ -43,8 +41,7 @@ class Rfc3339Test {
   }
 
   @Test
-  @DisplayName("times are written as by the formatter")
-  void timesAreWrittenAsByTheFormatter() {
+  void formattingMatchesTheFormatter() {
     for (int i = 0; i < TIMES; i++) {
       OffsetDateTime time =
           OffsetDateTime.of(

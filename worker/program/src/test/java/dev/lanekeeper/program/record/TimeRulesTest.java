@@ -65,7 +65,7 @@ class TimeRulesTest {
           05/07/2026 09:00Z   | 2026-07-05T09:00:00Z
           2026-07-05 09:00:00 | 2026-07-05T09:00:00+02:00
           """)
-  void optionsDecideWhatIsMeant(String text, String time) throws FieldException {
+  void optionsResolveAmbiguousTimes(String text, String time) throws FieldException {
     assertThat(EventTime.format(BERLIN.parse(text))).isEqualTo(time);
   }
 

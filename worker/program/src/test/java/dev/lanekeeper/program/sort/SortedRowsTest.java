@@ -16,7 +16,7 @@ class SortedRowsTest {
   /** Covers no rows, fewer than fit in memory, exactly that many, and many more. */
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 699, 700, 701, 1400, 9999})
-  void rowsComeSortedAndNoneIsLost(int number) {
+  void rowsAreSortedAndNoneIsLost(int number) {
     Random random = new Random(number);
     List<long[]> expected = new ArrayList<>();
     try (SortedRows rows = new SortedRows(3, 700)) {
@@ -33,7 +33,7 @@ class SortedRowsTest {
   }
 
   @Test
-  void equalRowsAreAllThere() {
+  void equalRowsAreAllKept() {
     try (SortedRows rows = new SortedRows(1, 2)) {
       for (int i = 0; i < 7; i++) {
         rows.add(i % 2);

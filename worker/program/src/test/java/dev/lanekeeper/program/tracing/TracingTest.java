@@ -24,7 +24,7 @@ class TracingTest {
       new TracedMessage("orders", "A", Optional.empty(), Optional.empty(), 2, Map.of());
 
   @Test
-  void isOffUnlessAVariableAsksForIt() {
+  void tracingIsOffUnlessAVariableEnablesIt() {
     assertOff(Map.of());
     assertOff(Map.of("OTEL_SERVICE_NAME", "orders", "OTEL_TRACES_SAMPLER", "always_on"));
     assertOff(Map.of("OTEL_TRACES_EXPORTER", "none", "OTEL_EXPORTER_OTLP_ENDPOINT", "http://c"));
@@ -115,7 +115,7 @@ class TracingTest {
   }
 
   @Test
-  void exportersOfMetricsAndLogsAreNotAskedFor() {
+  void metricAndLogExportersAreNotRequested() {
     Map<String, String> environment =
         Map.of(
             "OTEL_EXPORTER_OTLP_ENDPOINT", "http://127.0.0.1:1",

@@ -36,7 +36,7 @@ class PointsHandlerTest {
   }
 
   @Test
-  void purchasesAddUpAndRefundsTakeAway() {
+  void purchasesAddPointsAndRefundsSubtractThem() {
     consumer.deliver(message(PointsHandler.COMPLETED, "12.90"));
     consumer.deliver(message(PointsHandler.COMPLETED, "30"));
     assertThat(points()).isEqualTo(42);
@@ -68,7 +68,7 @@ class PointsHandlerTest {
   }
 
   @Test
-  void bodyThatIsNoPurchaseIsRejected() {
+  void bodyThatIsNotAPurchaseIsRejected() {
     assertRejected(message(PointsHandler.COMPLETED, "1,5"), "no purchase");
   }
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Random ledgers in random combinations of forms are the same as their clean files. */
-class RandomFormsTest {
+class RandomFormatVariantsTest {
   private static final int LEDGERS = 400;
   private static final List<String> NAMES =
       List.of("op", "order_id", "txn_id", "seq", "amount", "currency", "occurred_at", "note");
@@ -108,7 +108,10 @@ class RandomFormsTest {
   private static String text(List<List<String>> rows, String separator) {
     return rows.stream()
         .map(
-            row -> row.stream().map(RandomFormsTest::quoted).collect(Collectors.joining(separator)))
+            row ->
+                row.stream()
+                    .map(RandomFormatVariantsTest::quoted)
+                    .collect(Collectors.joining(separator)))
         .collect(Collectors.joining("\n", "", "\n"));
   }
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Follows the handler manual to add the worker to a service that has its own database. */
 @ExtendWith(BrokerExtension.class)
-class OwnHandlersIT {
+class CustomHandlersIT {
   private static final String COMPLETED = "shop.purchase.completed.v1";
   private static final String REFUNDED = "shop.purchase.refunded.v1";
 

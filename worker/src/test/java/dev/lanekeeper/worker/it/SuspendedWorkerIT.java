@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Suspends a worker until its lease and its transaction expire, and then resumes it. */
 @ExtendWith(BrokerExtension.class)
-class ZombieIT {
+class SuspendedWorkerIT {
   private static final int ORDERS = 12;
   private static final int OPERATIONS = 6;
   private static final int LAST = OPERATIONS + 1;

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,7 +27,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** The packaged programs, end to end, in both modes and on all databases. */
 @ExtendWith(BrokerExtension.class)
-class MainJobIT {
+class LedgerEndToEndIT {
   @TempDir Path folder = Path.of("");
 
   @ParameterizedTest
@@ -120,7 +119,6 @@ class MainJobIT {
 
   @ParameterizedTest
   @Execution(ExecutionMode.CONCURRENT)
-  @DisplayName("a handler that fails twice succeeds; one that always fails runs max-attempts times")
   @CsvSource({"simple, H2", "push, POSTGRESQL"})
   void failingHandlerIsRetriedUpToMaxAttempts(
       String mode, DatabaseProduct product, TestBroker broker) throws InterruptedException {

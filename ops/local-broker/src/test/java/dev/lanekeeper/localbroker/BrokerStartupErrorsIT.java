@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A user error is reported by the exit status and by one line that includes the fix. */
 @Tag("long")
-class RefusalIT {
+class BrokerStartupErrorsIT {
   @TempDir Path folder;
 
   @Test
@@ -30,7 +30,7 @@ class RefusalIT {
   }
 
   @Test
-  void aPortThatIsTakenIsRefused() throws Exception {
+  void occupiedPortIsRefused() throws Exception {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       String port = Integer.toString(taken.getLocalPort());
       assertThat(portComplaint("--port", port)).contains("port " + port, "is in use", "--port");
@@ -40,7 +40,7 @@ class RefusalIT {
   }
 
   @Test
-  void aFolderThatCannotBeWrittenIsRefused() throws Exception {
+  void unwritableFolderIsRefused() throws Exception {
     Path file = Files.writeString(folder.resolve("file"), "");
 
     try (BrokerProcess broker =

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Unambiguous spellings are read, and ambiguous ones are refused. */
-class OtherSpellingsTest {
+class InputNormalizationTest {
   private static final String HEADER = "op,order_id,txn_id,seq,amount,currency\n";
 
   @TempDir private Path folder = Path.of("");
@@ -132,7 +132,7 @@ class OtherSpellingsTest {
   }
 
   @Test
-  void strictTakesOnlyCleanFiles() throws IOException {
+  void strictAcceptsOnlyCleanFiles() throws IOException {
     try (Stream<Path> files = Files.list(LedgerFiles.ofCase("saved"))) {
       for (Path file : files.toList()) {
         String name = String.valueOf(file.getFileName());
@@ -145,7 +145,7 @@ class OtherSpellingsTest {
   }
 
   @Test
-  void otherCommandsMentionItToo() {
+  void balancesAndReplayReportTheDetectedSeparator() {
     Path file = LedgerFiles.ofCase("saved/semicolons.csv");
     String note = file + ": line 1: read with a semicolon as separator";
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how a broker stops, and what survives a restart in the same folder. */
 @Tag("long")
-class LifeAndDeathIT {
+class BrokerShutdownIT {
   private static final Duration PERSISTED = Duration.ofSeconds(30);
 
   @TempDir Path data;
@@ -48,7 +48,7 @@ class LifeAndDeathIT {
   }
 
   @Test
-  void withParentTheEndOfStandardInputStopsTheBroker() throws Exception {
+  void endOfStandardInputStopsABrokerStartedWithParent() throws Exception {
     try (BrokerProcess broker = launch("--port", "0", "--with-parent")) {
       broker.ready();
       broker.closeInput();
@@ -58,7 +58,7 @@ class LifeAndDeathIT {
   }
 
   @Test
-  void withoutParentTheEndOfStandardInputIsIgnored() throws Exception {
+  void endOfStandardInputIsIgnoredByDefault() throws Exception {
     try (BrokerProcess broker =
         launch("--port", "0", "--proxy-mode", "local", "--topic", "ledger", "--group", "worker")) {
       ReadyLine ready = broker.ready();

@@ -36,7 +36,7 @@ import tools.jackson.databind.JsonNode;
  */
 @EnabledIfSystemProperty(named = "lanekeeper.broker", matches = "local")
 @Execution(ExecutionMode.CONCURRENT)
-class ReplayEndingsIT {
+class ReplayExitCodesIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final int MAX_BODY_BYTES = 8 * 1024;
   private static LocalTestBroker broker;

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** Tests that startup errors are reported in one line, with a documented exit code. */
 @ExtendWith(BrokerExtension.class)
 @Execution(ExecutionMode.CONCURRENT)
-class PlainErrorsIT {
+class StartupErrorsIT {
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
   @TempDir Path folder = Path.of("");

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class SpecTest {
+class TopicAndGroupSpecTest {
   @Test
   void topicIsFifoWithEightQueuesByDefault() {
     assertThat(TopicSpec.parse("ledger")).isEqualTo(new TopicSpec("ledger", 8, TopicType.FIFO));

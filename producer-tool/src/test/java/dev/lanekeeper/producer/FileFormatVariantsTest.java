@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** One small ledger as people, Windows and spreadsheets save it. */
-class SavedFormsTest {
+class FileFormatVariantsTest {
 
   @ParameterizedTest
   @CsvSource(
@@ -85,7 +85,7 @@ class SavedFormsTest {
   }
 
   private static List<String> sent(Path file) {
-    return LedgerFiles.messages(file).stream().map(SavedFormsTest::text).toList();
+    return LedgerFiles.messages(file).stream().map(FileFormatVariantsTest::text).toList();
   }
 
   private static String text(EventMessage message) {

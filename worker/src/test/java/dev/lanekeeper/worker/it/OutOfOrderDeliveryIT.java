@@ -26,7 +26,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Tests that messages are applied in order for each cause of out-of-order delivery. */
 @ExtendWith(BrokerExtension.class)
-class DisorderIT {
+class OutOfOrderDeliveryIT {
   private static final int ORDERS = 20;
   private static final int OPERATIONS = 12;
 

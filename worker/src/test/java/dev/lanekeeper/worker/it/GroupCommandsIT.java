@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 @ExtendWith(BrokerExtension.class)
 @Tag("long")
-class OperateGroupsIT {
+class GroupCommandsIT {
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
   private static final int OPERATIONS = 40;
@@ -128,9 +127,9 @@ class OperateGroupsIT {
 
   @Execution(ExecutionMode.CONCURRENT)
   @ParameterizedTest
-  @DisplayName("accept-head applies the corrected content of a parked head once and in order")
   @CsvSource({"H2", "POSTGRESQL"})
-  void correctedLedgerIsAccepted(DatabaseProduct product, TestBroker broker) throws Exception {
+  void acceptHeadAppliesTheCorrectedContentOnceAndInOrder(
+      DatabaseProduct product, TestBroker broker) throws Exception {
     String name = "accept-" + product;
     broker.createTopic(name, 2);
     broker.createGroup(name, true);
