@@ -16,12 +16,15 @@ import java.util.List;
 
 /**
  * Measures throughput with different numbers of queues and workers on one PostgreSQL server. The
- * workers of all combinations stay running and are measured in turn.
+ * workers of all combinations stay running. Each round measures every combination once.
  */
 record ScalingSeries(BenchmarkEnvironment environment, Workload workload) {
   private static final Duration PAUSE = Duration.ofMillis(5);
 
-  /** One combination of mode, queues and workers, with its throughput in each round. */
+  /**
+   * One combination of consumer mode (simple or push), queue count and worker count, with its
+   * throughput in each round.
+   */
   private record Configuration(
       Subject subject, int queues, int workers, WorkerSet set, List<Double> perSecond) {}
 

@@ -20,8 +20,8 @@ public final class Sequencer {
   }
 
   /**
-   * Creates a sequencer that continues after the last sequence numbers of earlier runs. Every file
-   * carries the same numbers, so they are taken from the first file.
+   * Creates a sequencer that continues after the last sequence numbers of earlier runs. These
+   * numbers are part of the reading rules of each input file, and are the same for all files.
    */
   static Sequencer of(List<CheckedFile> files) {
     return new Sequencer(

@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.util.OptionalLong;
 
 /**
- * Sorts summaries of records by a key, so that related records can be compared. Each summary takes
- * 72 bytes, and large sets spill to a temporary file. Not thread-safe.
+ * Sorts summaries of records by a key, so that related records can be compared. Each summary is a
+ * row of 72 bytes, and large sets spill to a temporary file. Not thread-safe.
  */
 final class SortedRecords implements AutoCloseable {
   private static final int WIDTH = 9;

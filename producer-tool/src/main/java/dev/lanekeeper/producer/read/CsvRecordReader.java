@@ -32,7 +32,7 @@ final class CsvRecordReader implements RecordReader {
   private boolean ended;
   private long records;
 
-  /** The state that exists once the header has been read. */
+  /** A file's dialect and header, and the objects that read the rows after the header. */
   private record Table(
       CsvDialect dialect, CsvRow header, CsvRowReader rows, FooterDetector footer) {}
 
@@ -161,9 +161,9 @@ final class CsvRecordReader implements RecordReader {
     if (row.size() > table.header().size()) {
       return problem + "quote a field that holds a " + separator;
     }
-    // A row with too few fields may be a footer. Suggest adding the missing separators only for
-    // ledger files, in which a padded footer is still invalid. In other files, it could be sent as
-    // a record.
+    // A row with too few fields may be a footer. Suggest padding it with separators only for ledger
+    // files, where a padded footer still fails validation. In other files, a padded footer could be
+    // sent as a record.
     return problem
         + (genericData
             ? "delete the line if it is a total or a remark, or export the file with all fields"

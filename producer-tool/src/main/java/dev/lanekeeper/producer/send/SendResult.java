@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The result of sending. Immutable.
+ * The result of sending records to the broker. Immutable.
  *
  * @param sent the number of records confirmed in this run
  * @param confirmedBefore the number of records confirmed in earlier runs

@@ -18,8 +18,8 @@ import org.jdbi.v3.core.Handle;
  * </ol>
  *
  * <p>If the process dies in between, it is unknown whether the effect happened. The option {@code
- * --on-unknown-effect} then decides: call again with the same key, ask {@link #reconcile}, or park
- * the message group.
+ * --on-unknown-effect} then decides: call again with the same idempotency key, ask {@link
+ * #reconcile}, or park the message group.
  */
 public interface EffectHandler extends MessageHandler {
 
@@ -29,10 +29,10 @@ public interface EffectHandler extends MessageHandler {
    * <p>The type of the exception tells the worker whether the effect happened. Throw {@link
    * RejectedMessageException} or {@link TryAgainException} only if you are sure that it did not.
    *
-   * @param key the same on every attempt. Send it along, so that the called service can recognize
-   *     repeats
-   * @return a result for {@link #settle}, or empty; the limits of {@link MessageHandler#handle}
-   *     apply
+   * @param key the idempotency key, which is the same on every attempt. Send it along, so that the
+   *     called service can recognize repeats
+   * @return a result for {@link #settle}, or empty; it has the same limits as the result of {@link
+   *     MessageHandler#handle}
    * @throws RejectedMessageException if there was no effect, and the message can never succeed
    * @throws TryAgainException if there was no effect, and a later attempt may succeed. If its cause
    *     is an {@link UnknownOutcomeException}, the outcome is unknown

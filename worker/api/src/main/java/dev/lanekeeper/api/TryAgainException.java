@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Thrown when this attempt failed, and you know when the next one makes sense. An example is an
  * HTTP response with {@code Retry-After}. The attempt counts toward {@code --max-attempts}, unless
- * it is an {@link EnvironmentException}.
+ * the exception is an {@link EnvironmentException}.
  *
  * <p>The message and its group wait without using a thread or a transaction. Other groups continue.
  * The worker waits at least 10 ms, and at most {@code --try-again-max}.

@@ -21,8 +21,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The output of {@code verify}: a summary with the first discrepancies, and an optional file with
- * all of them. Not thread-safe.
+ * The output of {@code verify}, which compares the sent messages with the database: a summary with
+ * the first discrepancies, and an optional file with all of them. Not thread-safe.
  */
 final class VerifyReport implements AutoCloseable {
   /** The maximum number of discrepancies in the summary. */

@@ -34,7 +34,8 @@ final class CorrectedLedger {
   private final Problems problems;
 
   /**
-   * The number of records read for each order. It is the sequence number of a record that has none.
+   * The number of records read so far for each order. A record without a sequence number gets its
+   * position among the records of its order.
    */
   private final Map<String, Long> counts = new HashMap<>();
 

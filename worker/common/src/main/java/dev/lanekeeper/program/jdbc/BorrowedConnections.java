@@ -22,7 +22,7 @@ final class BorrowedConnections implements ConnectionFactory {
   private final BooleanSupplier isShared;
 
   /**
-   * Creates the factory.
+   * Creates a connection factory.
    *
    * @param isShared whether other clients use the same database sessions. If false, the sessions
    *     must already have Lanekeeper's settings, and connections are handed out unchanged

@@ -63,7 +63,8 @@ public final class JdbcOutbox implements Outbox {
   /**
    * Creates an outbox for the syntax and the schema of a database.
    *
-   * @param wakeRelay receives the topic of a committed message
+   * @param wakeRelay notifies the relay, which sends outbox rows to RocketMQ, that a message was
+   *     committed for the given topic
    */
   public JdbcOutbox(SqlDatabase database, Consumer<String> wakeRelay) {
     this.beginGroup = database.translate(BEGIN_GROUP);

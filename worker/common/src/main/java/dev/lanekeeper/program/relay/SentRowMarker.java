@@ -10,7 +10,7 @@ import org.jdbi.v3.core.statement.PreparedBatch;
 /**
  * Marks outbox rows as sent after the broker has confirmed them. A relay marks the rows that it
  * sent even if another relay has taken over the topic in the meantime. Otherwise two competing
- * relays could resend the same rows forever. A group's last sent sequence never decreases
+ * relays could resend the same rows forever. A group's last sent sequence number never decreases
  * (ops/adr/0006). Thread-safe.
  */
 final class SentRowMarker {
@@ -55,7 +55,7 @@ final class SentRowMarker {
   /**
    * Marks rows in one transaction. Rows that are already marked stay unchanged.
    *
-   * @param confirmed rows that continue their group's last sent sequence without a gap
+   * @param confirmed rows that follow their group's last sent sequence number without a gap
    */
   void mark(Handle handle, List<OutboxRow> confirmed) {
     if (confirmed.isEmpty()) {

@@ -112,7 +112,7 @@ public final class Batch {
     try {
       future.get(Math.max(limit.toNanos(), MIN_WAIT.toNanos()), TimeUnit.NANOSECONDS);
     } catch (ExecutionException | TimeoutException expected) {
-      // Only a timeout is possible here, and the caller checks the future again.
+      // The wait can only fail with a timeout, and the caller then checks for completion again.
     }
   }
 }

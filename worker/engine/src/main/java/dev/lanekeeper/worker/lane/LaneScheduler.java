@@ -25,13 +25,13 @@ public final class LaneScheduler {
 
   /**
    * How many groups with deferred messages one call of {@link #continueDeferred} may take over per
-   * idle handler.
+   * idle handler thread.
    */
   private static final int TAKEOVERS_PER_HANDLER = 16;
 
   /**
-   * The estimated maximum size of the deferred messages that one query reads. It equals the
-   * broker's default maximum message size, because a query may read one such message.
+   * An estimate of the most bytes that one query for deferred messages loads. It equals the
+   * broker's default maximum message size, because a query may have to load a message that large.
    */
   private static final long MAX_PAGE_BYTES = 4 << 20;
 

@@ -122,8 +122,8 @@ final class Audit {
   }
 
   /**
-   * Returns whether the expectations are outdated, because a loss has since been repaired by an
-   * offset reset or accepted by an operator.
+   * Returns whether the {@link ExpectedCommits} are outdated, because a loss has since been
+   * repaired by an offset reset or accepted by an operator.
    */
   boolean isOutdated() {
     return state.resolvedAt().isAfter(expected.resolvedAt());
@@ -131,8 +131,8 @@ final class Audit {
 
   /**
    * Returns the loss that a worker has already recorded, or else a new loss if an expected commit
-   * is missing from the database. Returns empty if there is neither. Outdated expectations are not
-   * checked.
+   * is missing from the database. Returns empty if there is neither. The expected commits are not
+   * checked if they are {@linkplain #isOutdated outdated}.
    */
   Optional<CommitLoss> findLoss() {
     Optional<CommitLoss> recorded =

@@ -24,7 +24,7 @@ public record KeyRules(
    */
   public static final String CLOUD_EVENTS = "cloudevents";
 
-  /** The rules of a new consumer group without options. */
+  /** The default rules for a new consumer group. */
   public static final KeyRules DEFAULT =
       new KeyRules(
           new GroupKeyRule.ByQueue(),

@@ -30,7 +30,7 @@ public final class MessageBody {
     this.bytes = bytes;
   }
 
-  /** Returns the body for a value that is already parsed. */
+  /** Serializes a JSON tree as a body, and caches the tree so that it need not be parsed again. */
   static MessageBody of(JsonNode value) {
     MessageBody body = new MessageBody(JsonMapper.shared().writeValueAsBytes(value));
     body.tree = new SoftReference<>(value);

@@ -105,8 +105,9 @@ final class PartialCommits {
     }
     MessageGroup group = groups.lock(handle, message.key());
     if (group.state() != GroupState.PAUSED) {
-      // Treat the group as open, so that it is parked as PARTLY_APPLIED. The handler's commit may
-      // have ended the group, and during a redrive it is still parked for an older reason.
+      // Treat the group as open, so that it is parked with the reason PARTLY_APPLIED. The handler's
+      // commit may have ended the group, and during a redrive it is still parked for an older
+      // reason.
       group =
           new MessageGroup(
               GroupState.OPEN,

@@ -1,7 +1,7 @@
 package dev.lanekeeper.worker.retention;
 
 /**
- * The numbers of rows that one batch deleted. Immutable.
+ * The numbers of expired rows that were deleted in one batch. Immutable.
  *
  * @param inboxRows inbox rows of applied, stale and ignored messages
  * @param groups ended message groups

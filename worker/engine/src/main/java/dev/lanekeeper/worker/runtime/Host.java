@@ -10,7 +10,7 @@ import dev.lanekeeper.worker.settings.ConsumerSettings;
 public interface Host {
   /**
    * Returns a database object for one consumer. Consumers must not share one, because each installs
-   * its own check for lost commits in it.
+   * its own check in it for commits that were lost in a restore or failover.
    */
   SqlDatabase database(ConsumerSettings settings);
 
@@ -21,9 +21,10 @@ public interface Host {
   String databaseFlags();
 
   /**
-   * Returns whether the process exists only for one consumer. If so, the engine does not wrap the
-   * handler, names settings by their command-line options, omits the consumer group from metrics
-   * and thread names, and does not wait for its threads to end when it stops.
+   * Returns whether the process exists only for one consumer. If so, the engine runs the handler
+   * without interceptors or the application's context class loader, and names settings by their
+   * command-line options. It also omits the consumer group from metrics and thread names, and does
+   * not wait for its threads to end when it stops.
    */
   boolean isDedicated();
 

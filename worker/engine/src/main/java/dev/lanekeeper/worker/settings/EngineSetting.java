@@ -77,7 +77,7 @@ public enum EngineSetting {
   RELAY_IN_FLIGHT(SettingValues::integer, "16"),
   OUTBOX_RETENTION(Durations::parse, "7d");
 
-  @SuppressWarnings("ImmutableEnumChecker") // The parsers are stateless.
+  @SuppressWarnings("ImmutableEnumChecker") // Parser functions are stateless.
   private final Function<String, ?> parser;
 
   private final @Nullable String defaultValue;

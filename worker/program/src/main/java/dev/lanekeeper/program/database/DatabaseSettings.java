@@ -102,8 +102,8 @@ public record DatabaseSettings(
   }
 
   /**
-   * Describes the database without secrets: its password, or the access token in the URL of an
-   * embedded database that a worker serves.
+   * Describes the database without revealing its password. Omits the URL of an embedded database
+   * that a worker serves, because that URL contains an access token.
    */
   @Override
   public String toString() {

@@ -10,7 +10,10 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** The options of a command that may have to run the handler itself; a picocli mixin. */
+/**
+ * The options of a command, such as a redrive, that either lets a running worker process messages
+ * or runs the handler itself; a picocli mixin.
+ */
 public final class LocalHandlerOptions {
   @Spec private CommandSpec mixin = CommandSpec.create();
   @Mixin private HandlerOptions handling = new HandlerOptions();

@@ -14,9 +14,9 @@ import org.jdbi.v3.core.Handle;
 
 /**
  * Executes an operator's request, such as a redrive, that this process has claimed with a lease in
- * the database. Starts at the first unfinished item (a group, dead letter or external call). All
- * progress is stored, so another process can continue after any step. One thread runs the
- * execution; any thread may stop it.
+ * the database. Starts at the first unfinished item (a group, dead letter or external call). Each
+ * step processes at most one message. All progress is stored, so another process can continue after
+ * any step. One thread runs the execution; any thread may stop it.
  */
 final class RequestExecution {
   /**
