@@ -68,8 +68,8 @@ record HttpSeries(BenchmarkEnvironment environment, Workload workload) {
                 workload.groups)) {
       int warmUp = deployment.workers() * workload.warmUp;
 
-      // Each HTTP call takes more than a second, so the workers cannot drain a backlog of this
-      // size before the measurement ends.
+      // The backlog must outlast the measurement. Each HTTP call takes more than a second, so one
+      // message per second for each concurrent call is enough.
       int backlog =
           warmUp
               + deployment.workers() * CONCURRENCY * (RAMP_UP_SECONDS + workload.steadySeconds + 2);

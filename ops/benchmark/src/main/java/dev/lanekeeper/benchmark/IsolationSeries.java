@@ -19,8 +19,8 @@ import org.jdbi.v3.core.Jdbi;
 /**
  * Measures the latency of healthy message groups while other groups are slow or fail. One
  * deployment (a kind of consumer with its database) runs at a time: it is warmed up once, and then
- * goes through all scenarios. The run fails unless the handler's table shows that Lanekeeper
- * applied each event once and in order.
+ * goes through all scenarios. The handler records each event in a table, and the run fails unless
+ * that table shows that Lanekeeper applied each event once and in order.
  */
 record IsolationSeries(
     BenchmarkEnvironment environment, Workload workload, List<Disturbance> scenarios) {
@@ -115,8 +115,8 @@ record IsolationSeries(
     }
 
     /**
-     * Returns the 99th percentile in milliseconds, or empty if the hand-written listener has
-     * stopped.
+     * Returns the 99th percentile of the healthy groups' latency in milliseconds. Returns empty if
+     * the consumer is the hand-written RocketMQ listener and failing events have stalled it.
      */
     OptionalDouble measure(Disturbance scenario)
         throws IOException, ClientException, InterruptedException {
@@ -169,8 +169,9 @@ record IsolationSeries(
     }
 
     /**
-     * Reports a violation by failing the run. The hand-written listener is exempt, because it has
-     * no inbox and may apply duplicates.
+     * Fails the run because an event was not applied once and in order. For the hand-written
+     * listener, only logs the violation, because that listener has no inbox and may apply
+     * duplicates.
      */
     private void reportViolation(String violation) {
       if (deployment.subject().isLanekeeper()) {

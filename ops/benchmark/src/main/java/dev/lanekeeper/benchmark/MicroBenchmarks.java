@@ -68,8 +68,8 @@ public class MicroBenchmarks {
       new InMemoryWorker(database, (message, handle) -> Optional.empty(), 16);
 
   /**
-   * Messages whose lease (invisible time) has expired. Lanes return them without running the
-   * handler, so they measure only the cost of scheduling.
+   * Messages whose lease (invisible time) has expired. Lanes do not run the handler for such
+   * messages, so a benchmark that uses them measures only the cost of scheduling.
    */
   private final List<DeliveredMessage> expiredMessages =
       IntStream.range(0, MESSAGES)

@@ -51,7 +51,8 @@ final class RatioChart {
         LEFT,
         y,
         ratio * BASELINE_WIDTH,
-        LEFT + Math.max(ratio, 1) * BASELINE_WIDTH + 8, // Keeps the label off the dashed line.
+        // Put the ratio's text to the right of both the bar and the dashed line.
+        LEFT + Math.max(ratio, 1) * BASELINE_WIDTH + 8,
         y + 15,
         ratio);
   }

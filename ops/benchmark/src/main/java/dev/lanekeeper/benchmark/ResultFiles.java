@@ -29,7 +29,7 @@ record ResultFiles(Path folder) {
           .disable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
           .build();
 
-  /** The order of the databases in the results. The chart shows only the first result. */
+  /** Results are sorted by database in this order. The chart shows only the first result. */
   private static final List<DatabaseProduct> ORDER =
       List.of(DatabaseProduct.POSTGRESQL, DatabaseProduct.MARIADB, DatabaseProduct.H2);
 

@@ -29,8 +29,8 @@ final class BrokerSettings {
     config.setAutoCreateTopicEnable(false);
     config.setAutoCreateSubscriptionGroup(false);
     config.setRegisterNameServerPeriod((int) TimeUnit.SECONDS.toMillis(10));
-    // The broker's timeout for dead clients applies in the proxy's LOCAL mode, in which the broker
-    // tracks the connected clients.
+    // The time without a heartbeat after which a client is considered dead. The broker needs this
+    // setting because it tracks the connected clients if RocketMQ's proxy runs in LOCAL mode.
     config.setChannelExpiredTimeout(deadClientTimeout.duration().toMillis());
     config.setFlushConsumerOffsetInterval((int) TimeUnit.SECONDS.toMillis(1));
     // RocketMQ's flush thread for transaction metrics busy-waits until this interval has elapsed

@@ -62,7 +62,7 @@ final class CrossRecordCheck implements AutoCloseable {
     }
 
     OrderCheck order(SortedRecords.Row row) {
-      // Build the lookup table lazily, because most checks never look up an order by its number.
+      // Build the array of orders on first use, because most checks never need it.
       if (byNumber.length == 0) {
         byNumber = new OrderCheck[orders.size()];
         orders.forEach(order -> byNumber[order.number()] = order);

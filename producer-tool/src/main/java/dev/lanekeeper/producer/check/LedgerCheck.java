@@ -139,7 +139,10 @@ public final class LedgerCheck {
     }
   }
 
-  /** Reports a problem that belongs to no order, so skipping orders cannot avoid it. */
+  /**
+   * Reports a problem that belongs to no order. Such a problem prevents sending even if the user
+   * has chosen to skip invalid orders.
+   */
   private void reportUnattributed(String problem) {
     hasUnattributedProblem = true;
     report(problem);
@@ -201,8 +204,8 @@ public final class LedgerCheck {
     Optional<String> problem = order.checkNext(record, sequence);
     if (problem.isPresent()) {
       report(position + ": " + problem.get());
-      // If only some records of a group have a sequence number, their ordering is unknown, so all
-      // of them are skipped.
+      // If only some records of a group have a sequence number, the group's ordering is unknown, so
+      // mark the whole group as invalid.
       markInvalid(group, file, position, order.hasDifferentNumbering(record) ? 0 : sequence);
       return;
     }

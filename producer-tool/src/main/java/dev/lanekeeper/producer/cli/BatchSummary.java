@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
  * The summary of the command {@code batch}, which sends ledger records in batches. Immutable.
  *
  * @param ledgerMessages the number of batches that the broker has confirmed
- * @param notes the notes from checking the files
+ * @param notes warnings and other remarks about the input files
  */
 record BatchSummary(long records, long orders, long ledgerMessages, List<String> notes) {
   static BatchSummary of(CheckResult check, long ledgerMessages) {

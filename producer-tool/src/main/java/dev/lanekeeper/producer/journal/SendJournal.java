@@ -17,8 +17,8 @@ import java.util.function.LongSupplier;
 /**
  * Records each message that the broker confirms in two files: the receipts file, for later
  * verification, and the checkpoint, from which an interrupted run resumes. The receipt is written
- * first, so every record that a resumed run skips has one. Both files are written before the
- * group's next message is sent, and synced to disk every second. Not thread-safe.
+ * first, so every record that a resumed run skips has one. Both files are written before the next
+ * message of the same group is sent, and synced to disk every second. Not thread-safe.
  */
 public final class SendJournal implements Confirmations, AutoCloseable {
   private static final long SYNC_INTERVAL_NANOS = 1_000_000_000L;

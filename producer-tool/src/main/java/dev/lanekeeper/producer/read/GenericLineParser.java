@@ -43,8 +43,8 @@ final class GenericLineParser implements JsonLinesRecordReader.LineParser {
     try {
       return CanonicalJson.read(body);
     } catch (JacksonException malformed) {
-      // Parse again with the streaming parser, whose exception has a more helpful message for most
-      // errors.
+      // The JSON is malformed. Parse it again with JsonObjectParser, which throws a more helpful
+      // exception for most errors.
       JsonObjectParser.parse(json, JsonLimits.GENERIC_PARSERS);
       throw new MalformedObjectException(JsonLimits.describe(malformed));
     } catch (NumberFormatException overflow) {

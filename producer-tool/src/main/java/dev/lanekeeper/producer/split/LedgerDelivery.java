@@ -55,7 +55,7 @@ public final class LedgerDelivery {
         view.getMessageId().toString(),
         view.getMessageGroup().orElse(""),
         Optional.ofNullable(view.getProperties().get(MessageAttributes.CONTENT_TYPE)),
-        // RocketMQ's SimpleConsumer delivers a corrupted body without reporting an error.
+        // Check for a corrupted body, which RocketMQ's SimpleConsumer delivers without an error.
         view instanceof MessageViewImpl impl && impl.isCorrupted(),
         body);
   }

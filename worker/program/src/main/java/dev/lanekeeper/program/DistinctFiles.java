@@ -59,7 +59,7 @@ public final class DistinctFiles {
         return Files.isSameFile(one, other);
       }
     } catch (IOException unknown) {
-      // Fall back to comparing the paths.
+      // The files cannot be accessed, so compare their paths instead.
     }
     return realPath(one).equals(realPath(other));
   }

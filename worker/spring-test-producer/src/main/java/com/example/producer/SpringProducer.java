@@ -17,9 +17,9 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 
 /**
- * A Spring Boot application that sends ordered messages without message groups. Its arguments are
- * pairs of a topic and a source. The source is {@code orders}, for generated order events, or a
- * file with recorded messages.
+ * A Spring Boot application that orders its messages by sending them to fixed queues, without
+ * setting message groups. Its arguments are pairs of a topic and a source. The source is {@code
+ * orders}, for generated order events, or a file with recorded messages.
  */
 @SpringBootApplication(proxyBeanMethods = false)
 public class SpringProducer {

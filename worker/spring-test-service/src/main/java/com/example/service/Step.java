@@ -1,8 +1,8 @@
 package com.example.service;
 
 /**
- * A test event of one customer. Its number is used only by the tests; the consumer's settings do
- * not refer to it.
+ * A test event of one customer. Only the tests read {@code number}; the consumer does not use it as
+ * a sequence number.
  */
 public record Step(String eventId, String customer, int number, boolean last) {
   static Step of(int customer, int number, boolean last) {

@@ -103,8 +103,8 @@ final class QueryCache<T> {
     } finally {
       synchronized (this) {
         long end = nanoTime.getAsLong();
-        // The first query is slowed by class loading and connecting, so its duration does not delay
-        // the next refresh.
+        // The pause before the next refresh is proportional to the query's duration. Skip the pause
+        // after the first query, which is slowed by class loading and connecting.
         nextRefreshAt = isFirst ? end : end + IDLE_TO_QUERY_RATIO * (end - start);
         running = null;
       }

@@ -21,8 +21,9 @@ final class Comparison {
   /**
    * Returns the discrepancies; none if the message was applied once, in order and unchanged.
    *
-   * @param records the database rows for the receipt's dedup key; at least one. There are several
-   *     if the key has several held messages or dead letters, and they are otherwise equal
+   * @param records the database rows for the receipt's dedup key; at least one. If the key has
+   *     several held messages or dead letters, there is one element for each, and all elements have
+   *     the same inbox row and group row
    */
   static List<Finding> of(Receipt receipt, List<MessageRecord> records) {
     MessageRecord first = records.get(0);

@@ -68,7 +68,8 @@ public final class CommitLog {
     }
     memory.put(entry, Long.parseLong(requireNonNull(properties.get(SENT), SENT)));
     memory.put(entry + 1, nowMicros());
-    VarHandle.releaseFence(); // Publish the entry before the new number of commits.
+    // A reader that sees the new number of commits must also see the two times written above.
+    VarHandle.releaseFence();
     memory.put(0, size() + 1L);
   }
 

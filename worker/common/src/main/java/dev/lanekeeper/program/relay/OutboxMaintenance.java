@@ -68,7 +68,10 @@ final class OutboxMaintenance {
     }
   }
 
-  /** Refreshes the groups that are blocked by an unsendable row, and the sequence gaps. */
+  /**
+   * Rechecks which message groups are still blocked by a row that cannot be sent, and counts the
+   * groups that wait for a missing sequence number.
+   */
   private void countWaiting() throws UnreachableException {
     database.execute(
         handle -> {
@@ -79,7 +82,7 @@ final class OutboxMaintenance {
     nextCount = nanoTime.getAsLong() + COUNT_INTERVAL.toNanos();
   }
 
-  /** Returns the sequence gaps from the latest count. */
+  /** Returns the latest count of the groups that wait for a missing sequence number. */
   SequenceGaps.GapCount waiting() {
     return gaps.latestCount();
   }

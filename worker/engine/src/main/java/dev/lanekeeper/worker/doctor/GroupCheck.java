@@ -19,7 +19,7 @@ import java.util.function.BooleanSupplier;
  * (apache/rocketmq#8154).
  */
 final class GroupCheck implements Check {
-  /** The settings of a group that a broker creates automatically. */
+  /** The settings that a consumer group has if a broker created it automatically. */
   private static final GroupSettings AUTO_CREATED = new GroupSettings(false, 16);
 
   private final BrokerResponses responses;

@@ -185,8 +185,8 @@ final class TurnRunner {
     wakeAfter(key, delay);
   }
 
-  // The scheduled task only marks the lane as ready and throws no exception, so its future need
-  // not be checked.
+  // The future from timer.schedule need not be checked, because its task only marks the lane as
+  // ready and throws no exception.
   @SuppressWarnings("FutureReturnValueIgnored")
   private void wakeAfter(GroupKey key, Duration delay) {
     if (!timer.isShutdown()) {

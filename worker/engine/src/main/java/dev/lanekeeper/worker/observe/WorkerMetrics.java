@@ -106,7 +106,8 @@ public final class WorkerMetrics implements ProcessListener, ReceiveListener {
     this.received = Metric.RECEIVED.counter(registry);
     this.receiveFailures = Metric.RECEIVE_FAILURES.counter(registry);
     this.leasesLost = Metric.LEASES_LOST.counter(registry);
-    Metric.CLIENT_REBUILT.counter(registry); // Always zero; kept for existing dashboards.
+    // This counter stays at zero. It is registered only because existing dashboards use it.
+    Metric.CLIENT_REBUILT.counter(registry);
     this.extended = Metric.LEASE_EXTENSIONS.counter(registry, "accepted");
     this.refusedExtensions = Metric.LEASE_EXTENSIONS.counter(registry, "refused");
     this.handedBack = Metric.HANDED_BACK.counter(registry);

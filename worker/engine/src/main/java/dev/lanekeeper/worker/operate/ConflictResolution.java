@@ -192,8 +192,8 @@ public final class ConflictResolution {
   }
 
   /**
-   * Moves the accepted message to the position of the message that it replaces, and vice versa.
-   * Held messages without a sequence number are processed in the order of their positions.
+   * Swaps the positions of the accepted message and the message that it replaces. Held messages
+   * without a sequence number are processed in the order of their positions.
    */
   private static void swapPositions(
       Handle handle, GroupKey key, HeldEntry accepted, HeldEntry replaced) {

@@ -61,8 +61,8 @@ public final class WorkerSettings {
       """;
 
   /**
-   * Selects the handler names. Earlier versions recorded them only in the {@code worker} table,
-   * separated by commas.
+   * Selects the names of a consumer group's handlers. Earlier worker versions recorded them only in
+   * the {@code worker} table, separated by commas.
    */
   private static final String HANDLERS =
       """

@@ -215,9 +215,9 @@ public final class UnorderedReplay implements Runnable {
   }
 
   /**
-   * Pauses the consumer group because the order of a queue cannot be restored. Stored messages that
-   * have caused a pause do not cause another, because the workers must be able to run after an
-   * operator resumes the consumer group.
+   * Pauses the consumer group because the order of a queue cannot be restored. The same stored
+   * messages cause only one pause. Otherwise the consumer group would be paused again as soon as an
+   * operator resumed it.
    */
   private void pause(Entry head, long nextOffset) {
     String reason =

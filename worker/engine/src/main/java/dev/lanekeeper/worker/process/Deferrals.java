@@ -104,8 +104,9 @@ public final class Deferrals {
         return false;
       }
     } catch (RuntimeException failure) {
-      // Treat the messages as not deferred. This is safe even if the commit succeeded: the stored
-      // copies are then processed first, and the delivered messages are recognized as duplicates.
+      // Storing failed, so treat the messages as not deferred. This is safe even if the commit did
+      // succeed: the stored copies are then processed first, and the delivered messages are
+      // recognized as duplicates.
       requests.forEach(request -> request.state().setDeferredCopy(null));
       return !classifier.isOutage(failure) && refuse(first, ErrorText.brief(failure));
     }

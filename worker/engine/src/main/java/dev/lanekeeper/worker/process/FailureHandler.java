@@ -126,8 +126,8 @@ final class FailureHandler {
 
   private Duration delay(Throwable failure, int failures) {
     if (classifier.isCausedBy(EnvironmentFailure.TABLE_CHANGED, failure)) {
-      // Do not back off: after a table was altered, each pooled connection can fail once on an
-      // outdated prepared statement.
+      // Do not increase the retry delay. Repeated failures are expected after a table was altered,
+      // because each pooled connection can fail once on an outdated prepared statement.
       return retryPolicy.delayAfter(1);
     }
     return classifier

@@ -110,7 +110,7 @@ public final class ProcessingState {
     return deferred;
   }
 
-  /** Sets the thread and connection permit that the next attempt uses. */
+  /** Sets the next attempt's resources: its thread and its permit to use a database connection. */
   public void setSlot(HandlerSlot next) {
     slot = next;
   }
@@ -231,8 +231,8 @@ public final class ProcessingState {
   }
 
   /**
-   * Records that the handler has started. Earlier failures of the attempt cannot be caused by the
-   * handler.
+   * Records that the handler has started. If the attempt fails before this call, the handler is not
+   * the cause.
    */
   void markHandlerStarted() {
     handlerStarted = true;

@@ -80,7 +80,7 @@ final class RunningHandler {
   }
 
   /** Fails the attempt, unless the handler has returned. */
-  @SuppressWarnings("Interruption") // The lock ensures that the thread is still in this call.
+  @SuppressWarnings("Interruption") // Synchronized, so the handler call is still running.
   synchronized void timeOut(String reason) {
     if (returned) {
       return;

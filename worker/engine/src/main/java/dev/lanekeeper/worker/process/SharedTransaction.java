@@ -114,8 +114,8 @@ public final class SharedTransaction {
         return true;
       }
     } catch (Exception failure) {
-      // Retrying is safe even if the commit succeeded, because the inbox then detects the
-      // duplicates.
+      // The messages will be processed again. This is safe even if the commit succeeded despite the
+      // exception, because the inbox then detects the duplicates.
       logFailure(failure, parts.size());
     }
     parts.forEach(part -> part.state().undo());
@@ -139,9 +139,9 @@ public final class SharedTransaction {
     for (Part part : parts) {
       int rank = counts.merge(part.raw().messageGroup(), 1, Integer::sum);
       // A message cannot be applied while the table of deferred messages has an earlier row of its
-      // group. The rows of this transaction's messages are deleted only at its end. So check all
-      // messages of a group with the position of the first, whose row would otherwise block the
-      // others.
+      // group. The rows of this transaction's own messages remain until it ends, so the first
+      // message of a group would block the others. To avoid that, give all messages of a group the
+      // first one's position in that table.
       long position =
           positions.computeIfAbsent(
               part.raw().messageGroup(), group -> part.state().deferredPosition());
@@ -172,8 +172,8 @@ public final class SharedTransaction {
               .atDeferredPosition(deferredPosition);
       return Optional.of(new Attempt(rules.inboxBody().of(incoming), part.state(), 1));
     } catch (Exception failure) {
-      // Exclude the message from the shared transaction. Its separate attempt fails in the same
-      // way, and reports the failure.
+      // Exclude the message from the shared transaction. The same exception occurs again when the
+      // message is processed alone, and is reported then.
       return Optional.empty();
     }
   }

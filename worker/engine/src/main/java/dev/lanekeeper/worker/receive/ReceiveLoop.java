@@ -9,7 +9,10 @@ import org.apache.rocketmq.client.apis.ClientException;
 import org.apache.rocketmq.client.apis.consumer.SimpleConsumer;
 import org.apache.rocketmq.client.apis.message.MessageView;
 
-/** Receives batches one after the other, and passes them to the dispatcher. Not thread-safe. */
+/**
+ * Receives batches of messages one after the other, and passes them to the {@link Dispatcher},
+ * which submits the messages to their lanes. Not thread-safe.
+ */
 final class ReceiveLoop implements Runnable {
 
   private static final IntervalFunction BACKOFF =

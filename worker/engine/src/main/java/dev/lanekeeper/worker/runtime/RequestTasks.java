@@ -73,8 +73,8 @@ final class RequestTasks {
 
   /**
    * Runs a task unless the worker is paused or stopping. The task is counted as running before that
-   * check, so that a heartbeat cannot report a paused worker as idle while the task is about to
-   * open a transaction.
+   * check, so that a paused worker cannot report itself as idle while the task is about to open a
+   * transaction.
    */
   private void runUnlessPaused(Runnable task) {
     runningTasks.incrementAndGet();

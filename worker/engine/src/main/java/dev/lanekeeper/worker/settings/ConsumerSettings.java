@@ -265,8 +265,9 @@ public record ConsumerSettings(Map<EngineSetting, String> values) {
 
   /** Checks each key and sequence rule, and then their combination. */
   public static void checkKeyRules(ConsumerRules rules) {
-    // Check each rule alone, with defaults for the others. The sequence rule "rising" is used
-    // because it is compatible with every valid key, and so causes no errors of its own.
+    // Check each rule alone, with defaults for the others. The exception is the setting
+    // sequence-rule, which is "rising" here: that value is compatible with every valid key, and so
+    // causes no errors of its own.
     ConsumerRules lenient = ConsumerRules.DEFAULT.with(Rule.SEQUENCE_RULE, "rising");
     Problems problems = new Problems();
     for (Rule rule : Rule.values()) {

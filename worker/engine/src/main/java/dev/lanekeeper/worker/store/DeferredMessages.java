@@ -31,9 +31,9 @@ public final class DeferredMessages {
       """;
 
   /**
-   * The condition that no deferred message of the group precedes {@code :deferred_position}. It
-   * uses {@code min}, which MariaDB evaluates before it locks any row. With {@code not exists} over
-   * many rows, MariaDB may lock the group's row first.
+   * An SQL condition that is true if no deferred message of the group has a position below {@code
+   * :deferred_position}. It uses {@code min}, which MariaDB evaluates before it locks any row. With
+   * {@code not exists} over many rows, MariaDB may lock the group's row first.
    */
   static final String NONE_AHEAD =
       """
@@ -94,10 +94,13 @@ public final class DeferredMessages {
        order by min(received_at)
       """;
 
-  /** A stored message with its identity. */
+  /** A stored message, with the position and message id that identify its row. */
   public record Row(DeferredCopy copy, DeferredMessage message) {}
 
-  /** Appends messages to their groups, and returns their identities in the same order. */
+  /**
+   * Appends messages to their groups, and returns the identifiers of the new rows in the same
+   * order.
+   */
   public List<DeferredCopy> add(
       Handle handle, String consumerGroup, List<DeferredMessage> messages) {
     SettledOffsets.recordAll(

@@ -104,8 +104,8 @@ public final class Inbox {
   }
 
   /**
-   * Finds the row of a message, even if its event id lists the message's RocketMQ keys in a
-   * different order.
+   * Finds the row of a message. If the event id consists of several RocketMQ keys, a row whose id
+   * has the same keys in a different order matches too.
    */
   public Optional<KnownMessage> find(Handle handle, IncomingMessage incoming) {
     Message message = incoming.message();

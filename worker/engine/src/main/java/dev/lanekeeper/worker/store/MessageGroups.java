@@ -205,7 +205,10 @@ public final class MessageGroups {
         .execute();
   }
 
-  /** Returns the open and waiting groups whose next message is held. */
+  /**
+   * Returns the groups in the state {@code open} or {@code waiting} that have a held message whose
+   * turn has come.
+   */
   public List<GroupKey> groupsToDrain(Handle handle, String consumerGroup) {
     return groups(handle.createQuery(GROUPS_TO_DRAIN), consumerGroup);
   }

@@ -58,8 +58,8 @@ public final class ProvidedTransaction implements InvocationHandler, Transaction
           ? Optional.of(connection.unwrap(ProvidedTransaction.class))
           : Optional.empty();
     } catch (SQLException closed) {
-      // These calls fail if the connection is closed. The caller's next statement on the connection
-      // then fails too, so the error is not lost.
+      // isWrapperFor and unwrap fail if the connection is closed. The caller's next statement on
+      // the connection then fails too, so the error is not lost.
       return Optional.empty();
     }
   }
@@ -186,8 +186,8 @@ public final class ProvidedTransaction implements InvocationHandler, Transaction
       verification.run();
       verified = true;
     } catch (RuntimeException failure) {
-      // Remember the failure. The provider now rolls back, and an exception from that rollback
-      // could hide it.
+      // Remember why the before-commit check failed. The provider now rolls back, and an exception
+      // from that rollback could hide the cause.
       verificationFailure = failure;
       throw failure;
     }

@@ -11,7 +11,7 @@ public final class EndpointsConverter implements ITypeConverter<Endpoints> {
     return convert(text, Endpoints::parse);
   }
 
-  /** A converter for NameServer addresses, which may contain more than one host name. */
+  /** Reads a list of NameServer addresses. The list may contain several host names. */
   public static final class Hosts implements ITypeConverter<Endpoints> {
     @Override
     public Endpoints convert(String text) {

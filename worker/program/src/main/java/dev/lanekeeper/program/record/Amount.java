@@ -11,9 +11,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Parses amounts. The ledger's column holds at most 29 digits before the decimal point and 9 after
- * it. Amounts are never guessed or rounded, so scientific notation is accepted only if it includes
- * every decimal place of the currency.
+ * Parses amounts of money. The ledger's database column for amounts holds at most 29 digits before
+ * the decimal point and 9 after it. Amounts are never guessed or rounded, so scientific notation is
+ * accepted only if it includes every decimal place of the currency.
  */
 final class Amount {
   private static final int MAX_INTEGER_DIGITS = 29;

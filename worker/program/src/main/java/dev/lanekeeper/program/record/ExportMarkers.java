@@ -83,8 +83,9 @@ public final class ExportMarkers {
   }
 
   /**
-   * Returns the advice that ends a warning: set the given option to {@code remove}, or to {@code
-   * keep} if such records were sent before, because removing text changes their messages.
+   * Returns the advice to append to a warning about a marker: set the given option to {@code
+   * remove}, or to {@code keep} if records with the marker were already sent. Removing the marker
+   * would change the messages of those records.
    */
   static String advice(String option) {
     return "; add " + option + " remove, or " + option + " keep if such records were sent before";

@@ -132,7 +132,7 @@ final class LedgerFieldReader {
 
   /** Parses an unusual but unambiguous notation. */
   interface FallbackRule<T> {
-    /** Returns the value, or null if this rule does not recognize the notation either. */
+    /** Returns the parsed value, or null if the text is not in this rule's notation. */
     @Nullable T parse(String text) throws FieldException;
   }
 

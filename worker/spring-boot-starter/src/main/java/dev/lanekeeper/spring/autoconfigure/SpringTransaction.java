@@ -105,8 +105,8 @@ final class SpringTransaction
       manager.commit(status);
     } catch (RuntimeException | LinkageError | AssertionError failure) {
       if (!committed) {
-        // Throw the original failure. If the rollback fails too, Spring reports only the rollback's
-        // failure.
+        // Prefer the exception that a beforeCommit callback threw, if any. If the subsequent
+        // rollback fails too, Spring reports only the rollback's failure.
         ReflectionUtils.rethrowException(Objects.requireNonNullElse(firstFailure, failure));
       }
       log.warn("an after-commit action failed; its transaction is committed", failure);

@@ -57,8 +57,9 @@ final class RedriveAction implements ItemAction {
     if (!context.row().isStarted() && hasChanged(item)) {
       return finish(key, SelectedGroups.CHANGED_SINCE_SELECTION);
     }
-    // A message is partly applied if its handler committed by itself. Each further attempt needs an
-    // operator's approval, so stop if the group has changed since this redrive was requested.
+    // If a handler committed by itself, its message is partly applied, and each further attempt
+    // needs an operator's approval. A redrive request approves only the state that the group had
+    // when the request was made, so stop if that state has changed.
     if (isPartlyApplied(key) && hasChanged(item)) {
       return finish(key, headError(key, Reason.PARTLY_APPLIED));
     }

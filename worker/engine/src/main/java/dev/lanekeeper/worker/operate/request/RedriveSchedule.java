@@ -59,8 +59,8 @@ final class RedriveSchedule {
           + ")\n";
 
   /**
-   * Selects the least recently tried groups first. A group whose handler cannot reach a service
-   * thus moves to the end, so that it cannot block the others.
+   * Selects the due groups, least recently tried first. Groups that stay due because their handler
+   * cannot reach a service therefore cannot starve the others.
    */
   private static final String OLDEST_DUE =
       DUE + " order by coalesce(held.redriven_at, known.changed_at) fetch first 100 rows only";

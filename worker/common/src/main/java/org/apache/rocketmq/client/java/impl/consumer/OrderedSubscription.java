@@ -4,14 +4,14 @@ import apache.rocketmq.v2.Settings;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Adds the request for ordered delivery to a consumer's settings. A proxy falls back on the
+ * Adds a request for ordered delivery to a consumer's settings. A RocketMQ proxy falls back on the
  * consumer's settings while it cannot read the consumer group's configuration from a broker.
- * Without this request, it would use unordered delivery and 17 attempts ({@code
- * GrpcClientSettingsManager}).
+ * Without this request, the proxy would deliver messages unordered, and at most 17 times (see
+ * RocketMQ's {@code GrpcClientSettingsManager}).
  *
- * <p>Lanekeeper's consumers extend the client's consumers, because the client's builders cannot
- * request ordered delivery. They are in the client's package because their superclasses are not
- * public.
+ * <p>Lanekeeper's consumers extend those of the RocketMQ client, because the client's builders
+ * cannot request ordered delivery. They are in the client's package because their superclasses are
+ * not public.
  */
 @NullMarked
 final class OrderedSubscription {
