@@ -74,7 +74,7 @@ final class WorkerSet implements AutoCloseable {
   }
 
   /**
-   * Starts processes with the ledger handler.
+   * Starts processes that run the built-in ledger handler.
    *
    * @param messages the maximum number of messages that will be sent
    */

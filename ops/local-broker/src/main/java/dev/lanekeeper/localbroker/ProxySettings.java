@@ -37,8 +37,8 @@ final class ProxySettings {
     settings.put("namesrvAddr", ports.namesrvAddress());
     settings.put("localServeAddr", Ports.LOOPBACK);
     settings.put("grpcServerPort", ports.grpc());
-    // The proxy's timeout for dead clients applies in CLUSTER mode, in which the proxy tracks the
-    // connected clients itself.
+    // The time after which the proxy considers a silent client dead. It applies in CLUSTER mode, in
+    // which the proxy tracks the connected clients itself.
     settings.put("channelExpiredTimeout", options.deadClientTimeout().duration().toMillis());
     settings.put("maxMessageSize", options.maxMessageSize());
     settings.put("enableBatchAck", options.batchAck());

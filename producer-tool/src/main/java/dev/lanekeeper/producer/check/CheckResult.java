@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param problems the first problems, each with its file and line
  * @param problemCount the total number of problems
  * @param invalidOrders the orders with problems; empty if some problem belongs to no known order
- * @param notes the lines for the summary: unread files, values in a nonstandard notation and
+ * @param notes the remarks to show to the user: unread files, values in a nonstandard notation and
  *     warnings
  * @param hasExportSpellings whether the files use a notation of database exports, such as {@code
  *     NULL} for a missing value, that early versions of this tool rejected; see {@link

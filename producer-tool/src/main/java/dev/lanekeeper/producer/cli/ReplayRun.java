@@ -122,7 +122,8 @@ record ReplayRun(
   }
 
   private ProgramException aborted(SendResult result, ProgramException cause, String message) {
-    // The error about a changed file already explains when to run the command again.
+    // A temporary error, such as a changed input file, already explains when to run the command
+    // again.
     String advice = cause.exitCode() == ExitCode.TEMPORARY ? "" : "; then " + rerunAdvice();
     return result.confirmed() == 0
         ? cause

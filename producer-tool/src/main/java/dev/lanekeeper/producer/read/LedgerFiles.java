@@ -17,9 +17,9 @@ public final class LedgerFiles {
   private LedgerFiles() {}
 
   /**
-   * Resolves paths to files. A folder expands to its entries that look like data, sorted by name.
-   * For {@code -}, standard input is first copied to a temporary file, because every file is read
-   * twice.
+   * Resolves paths to files. A folder expands to its entries that may contain data (see {@link
+   * FolderEntries#looksLikeData}), sorted by name. For {@code -}, standard input is first copied to
+   * a temporary file, because every file is read twice.
    *
    * @throws ProgramException if a folder contains no data, or reading fails
    */

@@ -5,7 +5,10 @@ import dev.lanekeeper.program.record.Position;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Thrown if reading cannot continue because of a decoding error, a syntax error or a limit. */
+/**
+ * Thrown if an input file cannot be read further because of a decoding error, a syntax error or an
+ * exceeded size limit.
+ */
 final class MalformedTextException extends IOException {
   private static final long serialVersionUID = 1L;
 

@@ -4,9 +4,9 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown when it is unknown whether a call had its effect, for example after a timeout. The attempt
- * counts toward {@code --max-attempts}. The option {@code --on-unknown-effect} decides what happens
- * next.
+ * Thrown when it is unknown whether a call to another service took effect, for example after a
+ * timeout. The attempt counts toward {@code --max-attempts}. The option {@code --on-unknown-effect}
+ * decides what happens next.
  */
 public class UnknownOutcomeException extends TryAgainException {
   private static final long serialVersionUID = 1L;

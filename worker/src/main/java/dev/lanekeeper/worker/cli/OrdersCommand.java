@@ -17,7 +17,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Prints the orders and balances of the ledger handler. */
+/** Prints the orders and balances that the built-in ledger handler has stored. */
 @Command(
     name = "orders",
     description = {

@@ -32,7 +32,9 @@ public final class HandlerOptions {
 
   @Mixin private HttpOptions http = new HttpOptions();
 
-  /** Returns the given built-in providers, plus the HTTP handler's provider. */
+  /**
+   * Returns the providers of all built-in handlers: the given ones and that of the HTTP handler.
+   */
   public List<HandlerProvider> builtIn(List<HandlerProvider> others) {
     List<HandlerProvider> all = new ArrayList<>(others);
     all.add(http.provider());

@@ -111,7 +111,7 @@ final class Router implements AutoCloseable {
 
   /**
    * Shows a page. If the URL names no consumer group, and the database does not know the default
-   * one, redirects to the same page of the consumer group with the most severe status.
+   * one, redirects to the same page of the consumer group that has the most severe problems.
    */
   private void showPage(Context request, String route) throws Exception {
     if (namedConsumerGroup(request).isPresent()

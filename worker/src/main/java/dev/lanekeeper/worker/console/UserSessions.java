@@ -10,7 +10,10 @@ import org.eclipse.jetty.ee10.servlet.SessionHandler;
 import org.eclipse.jetty.http.HttpCookie;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the signed-in operator and the last form result in the HTTP session. Thread-safe. */
+/**
+ * Keeps the signed-in operator and the result of the last submitted form in the HTTP session.
+ * Thread-safe.
+ */
 final class UserSessions {
   private static final Duration SESSION_TIMEOUT = Duration.ofHours(12);
   private static final String OPERATOR = "operator";

@@ -63,8 +63,8 @@ public final class Sender implements AutoCloseable {
       sent.whenComplete(
           (receipt, failure) -> {
             if (failure == null) {
-              // Forget only successful sends, so that the join after the loop throws if a send
-              // failed.
+              // A failed send stays in lastOfGroup, so that waiting for the remaining sends throws
+              // its exception.
               lastOfGroup.remove(event.messageGroup(), sent);
             }
             permits.release();

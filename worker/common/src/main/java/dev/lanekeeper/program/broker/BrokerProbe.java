@@ -148,8 +148,8 @@ public final class BrokerProbe {
         } catch (Exception failure) {
           // The RocketMQ client declares "throws Exception", so no narrower type can be caught.
           if (retries == null) {
-            // Start the retry period only now. The first attempt also loads the client's classes,
-            // which is slow on a throttled CPU.
+            // The time limit for retries starts after the first attempt, because that attempt also
+            // loads the client's classes, which is slow on a throttled CPU.
             retries = new ConnectRetries(Endpoints.parse(address), RETRY_TIMEOUT, false);
           }
           if (!retries.awaitNextTry(failure)) {
@@ -205,7 +205,7 @@ public final class BrokerProbe {
     }
   }
 
-  /** Waits for the proxy's settings. */
+  /** Receives the consumer group's settings from a proxy. */
   private static final class SettingsObserver implements StreamObserver<TelemetryCommand> {
     private final CompletableFuture<Settings> settings = new CompletableFuture<>();
 

@@ -40,7 +40,7 @@ record ConfiguredBroker(Endpoints endpoints, ClientConfiguration clientConfigura
             .setRequestTimeout(configuration.getRequestTimeout())
             .enableVirtualThreads(configuration.isVirtualThreadsEnabled())
             .setClientProperties(configuration.getClientProperties())
-            // If the client retries its startup, the error of the retry hides the original cause
+            // Disable the RocketMQ client's startup retries, whose errors hide the original cause
             // (rocketmq-clients#1133).
             .setMaxStartupAttempts(1);
     configuration.getCredentialsProvider().ifPresent(copy::setCredentialProvider);

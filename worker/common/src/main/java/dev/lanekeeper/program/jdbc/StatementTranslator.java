@@ -10,7 +10,7 @@ import org.jdbi.v3.core.statement.TemplateEngine;
 
 /**
  * Adapts Lanekeeper's statements to the schema and the syntax of a database. Jdbi caches each
- * result. {@link ApplicationSql} turns the translation off for handlers. Immutable.
+ * translated statement. {@link ApplicationSql} turns the translation off for handlers. Immutable.
  */
 final class StatementTranslator implements TemplateEngine.Parsing {
   static final TemplateEngine.Parsing JDBI_DEFAULT = new DefinedAttributeTemplateEngine();

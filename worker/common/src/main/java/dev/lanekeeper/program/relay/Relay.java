@@ -92,7 +92,7 @@ public final class Relay {
     run(stop::await);
   }
 
-  /** The pause of an active relay that has nothing to send. A stop request must end it. */
+  /** Waits while the active relay has nothing to send. A stop request must end the wait. */
   interface IdlePause {
     void await(long time, TimeUnit unit) throws InterruptedException;
   }
@@ -197,7 +197,8 @@ public final class Relay {
       }
     }
     if (blocked.count() > blockedBefore) {
-      // Not idle yet: other groups may have unsent rows after the row that was just blocked.
+      // An unsendable row has just blocked its group. The relay is not idle yet, because other
+      // groups may have unsent rows after that row.
       idleTimer.restart();
     }
   }

@@ -42,9 +42,10 @@ public record ConsumerRules(Map<Rule, String> values) {
   }
 
   /**
-   * Returns the rules that the next worker keeps unless it is configured otherwise: whether
-   * RocketMQ keys are sorted, and {@code --group-key message} if it is in use. An upgrade therefore
-   * does not change how an existing consumer group identifies and groups messages.
+   * Returns the rules that a starting worker inherits from this set unless it is configured
+   * otherwise: whether RocketMQ keys are sorted, and {@code --group-key message} if it is in use.
+   * An upgrade therefore does not change how an existing consumer group identifies and groups
+   * messages.
    */
   public ConsumerRules inherited() {
     ConsumerRules inherited = DEFAULT.with(Rule.KEY_ORDER, get(Rule.KEY_ORDER));

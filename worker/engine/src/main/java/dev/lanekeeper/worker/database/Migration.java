@@ -38,7 +38,10 @@ record Migration(SchemaVersion version, String description, String file, String 
     return (int) checksum.getValue();
   }
 
-  /** Returns the statements without line comments, and with values for the placeholders. */
+  /**
+   * Returns the statements without line comments, and with each placeholder, such as {@code
+   * ${name}}, replaced by its value.
+   */
   List<String> statements(Map<String, String> placeholders) {
     String text = sql;
     for (Map.Entry<String, String> placeholder : placeholders.entrySet()) {

@@ -50,7 +50,8 @@ final class MigrationFiles {
     return switch (product) {
       case H2 -> List.of("common/", "h2/");
       case POSTGRESQL -> List.of("common/", "postgresql/");
-      case MARIADB -> List.of("mariadb/"); // MariaDB lacks the column types that common/ uses.
+      // The migrations in common/ use column types that MariaDB lacks.
+      case MARIADB -> List.of("mariadb/");
     };
   }
 

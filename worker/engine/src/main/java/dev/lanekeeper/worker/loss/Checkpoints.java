@@ -33,8 +33,8 @@ public record Checkpoints(String consumerGroup, String topic) {
    * refresh a timestamp every few seconds: {@code gaps_at} for a tag filter or inbox rows without
    * offsets, {@code heartbeat_at} for an older worker, and {@code unordered_at} for unordered
    * deliveries. Gaps are assumed if one of these timestamps is at least {@code scanned_at}, the
-   * time of the last inbox scan, minus 30 seconds. A worker that stopped cleanly before that scan
-   * is ignored.
+   * time when the checkpoints were last compared with the inbox, minus 30 seconds. A worker that
+   * stopped cleanly before that comparison is ignored.
    */
   private static final String SELECT_TOPIC =
       """
@@ -190,10 +190,10 @@ public record Checkpoints(String consumerGroup, String topic) {
   }
 
   /**
-   * Marks the topic's loss of commits as resolved, and deletes its record. Call this after the
-   * broker's offsets were reset. Workers see the new resolution time and discard their {@link
-   * ExpectedCommits}, which still include the lost commits. If the reset did not go back to a
-   * queue's checkpoint, the workers report a new loss.
+   * Marks the topic's loss of commits as resolved, and deletes its row in {@code commit_loss}. Call
+   * this after the broker's offsets were reset. Workers see the new resolution time and discard
+   * their {@link ExpectedCommits}, which still include the lost commits. If the reset did not go
+   * back to a queue's checkpoint, the workers report a new loss.
    */
   public void resolveLoss(Handle handle) {
     create(handle, Optional.of(Retention.DEFAULT_INBOX));

@@ -95,7 +95,7 @@ public final class Decoder {
     if (stored.isEmpty()) {
       return readOr(() -> type(event), stored);
     }
-    // The database may have only the beginning of a long type.
+    // A long message type is stored truncated, so prefer the event's full type if it matches.
     return stored.equals(StoredKeys.storableType(event.type())) ? event.type() : stored;
   }
 

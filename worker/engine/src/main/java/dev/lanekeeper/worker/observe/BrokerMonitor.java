@@ -4,7 +4,10 @@ import dev.lanekeeper.worker.consumer.BrokerWatch;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Logs and counts the missing brokers of a topic. Thread-safe. */
+/**
+ * Logs and counts the brokers that have served a topic but are now missing from its route.
+ * Thread-safe.
+ */
 public final class BrokerMonitor implements BrokerWatch.Listener {
   private final AtomicInteger missing = new AtomicInteger();
   private final String topic;

@@ -6,8 +6,8 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.util.EnumSet;
 
 /**
- * Gauges for the latest counts of blocked groups and held messages. The age of the oldest held
- * message keeps growing while the database is unreachable. Thread-safe.
+ * Gauges for the latest counts of held messages and of waiting, parked and paused groups. The age
+ * of the oldest held message keeps growing while the database is unreachable. Thread-safe.
  */
 public final class GroupMetrics {
   private volatile GroupCounts counts = GroupCounts.empty();

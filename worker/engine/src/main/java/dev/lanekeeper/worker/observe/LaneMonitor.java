@@ -28,7 +28,7 @@ public final class LaneMonitor implements ProcessListener {
     this.refusals = Metric.DEFERRALS_REFUSED.counter(registry);
   }
 
-  /** Registers the gauges. */
+  /** Registers gauges for the deferred messages and the number of hanging handlers. */
   public void registerGauges(Processing processing) {
     Supplier<DeferredBacklog> backlog = processing.deferrals()::backlog;
     Metric.DEFERRED.gauge(registry, () -> backlog.get().messages());

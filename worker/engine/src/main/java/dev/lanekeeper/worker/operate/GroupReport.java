@@ -97,7 +97,7 @@ public final class GroupReport {
       OptionalLong missingSequence) {}
 
   /**
-   * A group with its stored messages and latest actions. Immutable.
+   * A group with its stored messages and the latest operator actions on it. Immutable.
    *
    * @param deferred the number of deferred messages
    * @param firstMessage the head (the held message that blocks the group), with its payload
@@ -212,7 +212,8 @@ public final class GroupReport {
   }
 
   private static Optional<ProducerHints.Hint> hint(Handle handle, GroupKey key, HeldMessage head) {
-    // The suggested settings fix a wrong --dedup-key, so offer them only for such errors.
+    // A hint suggests settings that fix a wrong --dedup-key, so give one only if the message's
+    // error names that option.
     boolean needsOtherRules =
         !head.hasKeys() && head.lastError().orElse("").contains("--dedup-key");
     return needsOtherRules

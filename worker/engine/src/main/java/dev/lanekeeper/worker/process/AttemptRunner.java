@@ -66,7 +66,7 @@ final class AttemptRunner {
     this.faults = faults;
   }
 
-  /** Makes an attempt, and notifies the listeners if it committed the message's fate. */
+  /** Makes an attempt. If it commits the message's fate, notifies the worker's listeners. */
   Outcome run(Candidate message, ProcessingState state) {
     Outcome outcome =
         spans == null
@@ -110,8 +110,9 @@ final class AttemptRunner {
   }
 
   /**
-   * Records the start of the attempt in the database, if the message requires this, so that the
-   * attempt counts even if the worker crashes. Returns an outcome if the handler must not run.
+   * Records the start of the attempt in the database if the message is held or may have been
+   * attempted before, so that the attempt counts even if the worker crashes. Returns an outcome if
+   * the handler must not run.
    */
   private Optional<Outcome> record(Candidate message, ProcessingState state) {
     // A message of an ignored type gets its fate here, so that it never reaches the handler.

@@ -84,13 +84,16 @@ public final class HeldMessageProcessor {
     }
   }
 
-  /** Returns the open and waiting groups whose next message is held. */
+  /**
+   * Returns the groups that can be drained: they are not parked, paused or ended, and their next
+   * message is held.
+   */
   public List<GroupKey> groupsToDrain() {
     return jdbi.withHandle(handle -> groups.groupsToDrain(handle, consumerGroup));
   }
 
   /**
-   * Makes one attempt on the next held message of an open or waiting group.
+   * Makes one attempt on the next held message of a group that is not parked, paused or ended.
    *
    * @param state the processing state of that message; pass a new instance once the message's fate
    *     is committed

@@ -15,8 +15,8 @@ import org.apache.rocketmq.client.java.impl.consumer.OrderedSimpleConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The receiver for simple mode. Several threads share one SimpleConsumer, and each receives,
- * processes and acknowledges messages in a loop. Thread-safe.
+ * Receives messages if {@code --mode} is {@code simple}. Several threads share one SimpleConsumer,
+ * and each receives, processes and acknowledges messages in a loop. Thread-safe.
  */
 public final class SimpleReceiver implements Receiver {
 

@@ -6,10 +6,10 @@ import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Lets one process at a time delete the expired rows of a consumer group. During a batch, a row
- * lock makes other processes skip the purge. Between batches, the holder's name in that row
- * reserves the lock for one minute by the database's clock. The lock only avoids wasted work:
- * concurrent purges would be correct. Thread-safe.
+ * Lets one process at a time delete the expired rows of a consumer group. While a process deletes a
+ * batch, it locks a row in {@code purge_turn}, which makes other processes skip the purge. Between
+ * batches, the holder's name in that row reserves the lock for one minute by the database's clock.
+ * The lock only avoids wasted work: concurrent purges would be correct. Thread-safe.
  */
 final class PurgeLock {
   private static final Duration RESERVATION_TIMEOUT = Duration.ofMinutes(1);

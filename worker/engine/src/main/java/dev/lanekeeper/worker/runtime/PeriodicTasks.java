@@ -23,9 +23,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Schedules the periodic tasks of a worker. Maintenance and purging share a thread, and thus one
- * connection. Recovery from outages has its own thread, because it must continue while those tasks
- * are blocked.
+ * Schedules the periodic tasks of a worker. {@link MaintenanceTask} and the purge of expired rows
+ * share a thread, and thus one database connection. Recovery from outages has its own thread,
+ * because it must continue while those tasks are blocked.
  */
 final class PeriodicTasks {
 

@@ -12,7 +12,10 @@ public enum GroupEvent {
   HELD(true),
   /** A message arrived whose dedup key or sequence is already recorded with different content. */
   CONFLICT(false),
-  /** A message arrived after a later message of its group, sent to another queue, was applied. */
+  /**
+   * A message was overtaken: a later message of its group was sent to another queue and is already
+   * applied.
+   */
   REORDERED(false),
 
   /** The group was parked. */

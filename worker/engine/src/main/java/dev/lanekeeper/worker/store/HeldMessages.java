@@ -211,8 +211,9 @@ public final class HeldMessages {
   }
 
   /**
-   * Sets {@link Reason#REORDERED} on the group's other held messages that were overtaken: they were
-   * sent before a message that is already applied, but to a different queue.
+   * Sets {@link Reason#REORDERED} on a group's overtaken held messages, except the one at {@code
+   * exceptPosition}. A message was overtaken if it was sent before a message that is already
+   * applied, but to a different queue.
    */
   public void markOvertaken(Handle handle, GroupKey key, long exceptPosition, Origin applied) {
     Columns.bindGroup(handle.createUpdate(MARK_OVERTAKEN), key)

@@ -32,9 +32,9 @@ final class ExportSpellings {
           String text = value.text();
           if (value.kind() == RawValue.Kind.UNTYPED) {
             text = markers.removeBacktick(position, text, backticks);
-            // Unless the user has set an option for it, the record's other values decide whether
-            // the text NULL means "missing". The order id is exempt from this rule, because it must
-            // be read identically in all records of an order.
+            // By default, a null marker means "missing" if the record has one in a field where it
+            // cannot be data. The order id is exempt from this rule, because it must be read
+            // identically in all records of an order.
             if (text.isEmpty()
                 || markers.isMissing(
                     position, text, field == Field.ORDER_ID ? Cleanup.KEEP : nulls)) {
@@ -50,8 +50,9 @@ final class ExportSpellings {
   }
 
   /**
-   * Returns the default handling of backticks in a record: {@code REMOVE} if its {@code op} field
-   * begins with one. No valid operation does, so the export must have added the backticks.
+   * Returns whether leading backticks, which some exports add to values, are removed from a record
+   * by default. They are removed if its {@code op} field begins with one, because no valid
+   * operation does.
    */
   private static Cleanup defaultForBackticks(Map<Field, RawValue> values) {
     RawValue operation = values.get(Field.OP);

@@ -79,8 +79,8 @@ public final class Tracing implements AutoCloseable {
       log.info("tracing is on, because OTEL_ variables are set");
       return new Tracing(Optional.of(sdk), flushTimeout);
     } catch (ConfigurationException wrong) {
-      // Do not pass on the exception's cause, and mask the setting's value in its message. Both may
-      // contain the API key of the OpenTelemetry collector.
+      // Do not pass on the exception's cause, and mask any configured value that its message
+      // quotes. Both may contain the API key of the OpenTelemetry collector.
       throw new ProgramException(
           ExitCode.CONFIGURATION,
           "tracing: "

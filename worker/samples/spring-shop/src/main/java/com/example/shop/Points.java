@@ -4,8 +4,8 @@ import dev.lanekeeper.spring.LaneHandler;
 import dev.lanekeeper.spring.LaneListener;
 
 /**
- * Gives one point per euro. Messages from the outbox already carry their message group, dedup key
- * and sequence number, so the annotation need not say where to find them.
+ * Gives one loyalty point per euro. Messages from the outbox already carry their message group,
+ * dedup key and sequence number, so {@code @LaneListener} need not say where to find them.
  */
 @LaneListener(topic = "${shop.topic}", consumerGroup = "points")
 class Points {

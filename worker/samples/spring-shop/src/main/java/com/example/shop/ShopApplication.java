@@ -4,7 +4,10 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** Pays two orders, refunds one, and prints the points that arrive through RocketMQ. */
+/**
+ * Pays two orders and refunds one. Prints the customer's loyalty points once these events have
+ * arrived through RocketMQ.
+ */
 @SpringBootApplication
 public class ShopApplication {
   public static void main(String[] arguments) throws InterruptedException {

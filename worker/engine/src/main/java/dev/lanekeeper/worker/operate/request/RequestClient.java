@@ -46,8 +46,9 @@ public final class RequestClient implements AutoCloseable {
    * Creates a client.
    *
    * @param prefersLocal whether this process executes requests even if workers are running
-   * @param localActions loads the handler, or throws a {@link ProgramException} if this process
-   *     cannot or must not run it
+   * @param localActions loads the message handler and returns the actions that execute requests in
+   *     this process; throws a {@link ProgramException} if this process cannot or must not run the
+   *     handler
    */
   public RequestClient(
       SqlDatabase database,
@@ -130,7 +131,7 @@ public final class RequestClient implements AutoCloseable {
     /**
      * Waits until the request ends or the client is closed.
      *
-     * @param listener receives each result, in the order of the items
+     * @param listener receives the result for each item of the request, such as a group, in order
      * @throws ProgramException if no process executes the request
      */
     public RequestProgress await(Consumer<ItemResult> listener) throws InterruptedException {

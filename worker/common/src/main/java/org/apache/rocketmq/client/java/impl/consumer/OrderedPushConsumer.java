@@ -35,14 +35,14 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class OrderedPushConsumer extends PushConsumerImpl implements DeliveryCalls {
-  // The defaults of the client's builder.
+  // The default cache limits of PushConsumerBuilder.
   private static final int MAX_CACHED_MESSAGES = 4096;
   private static final int MAX_CACHED_BYTES = 64 << 20;
 
   private static final Executor RETRY_EXECUTOR =
       CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS);
 
-  /** Receives the batches, and observes the calls to the proxy. */
+  /** Accepts the received batches, and observes the calls to the RocketMQ proxy. */
   public interface Listener {
     void receiveStarted();
 
