@@ -78,7 +78,7 @@ final class Workload {
       description = "Additional options for Lanekeeper's workers, as one quoted argument.")
   List<String> workerOptions = List.of();
 
-  /** Returns the size of the backlog in this scenario. */
+  /** Returns the number of messages in the backlog that the given scenario drains. */
   int messages(Scenario scenario) {
     return scenario.pauseMillis() == 0 ? messages : waitingMessages;
   }

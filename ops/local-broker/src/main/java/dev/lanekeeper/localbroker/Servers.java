@@ -25,8 +25,8 @@ final class Servers implements Closeable {
     TlsSystemConfig.tlsMode = TlsMode.DISABLED;
     NameServer nameServer = NameServer.start(ports);
     Broker broker = add(Broker.start(folder, ports, nameServer, options));
-    // Now set the configured TLS mode, because clients use TLS by default. The proxy reads this
-    // global setting for each new connection.
+    // The proxy needs the configured TLS mode, because its clients use TLS by default. It reads
+    // this global setting for each new connection.
     TlsSystemConfig.tlsMode = options.tls();
     Proxy proxy = add(Proxy.start(folder, ports, broker, options));
     return new Catalog(broker.controller(), new ProxyRouteWaiter(proxy.processor(), ports));

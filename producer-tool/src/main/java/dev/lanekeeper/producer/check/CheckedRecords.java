@@ -8,8 +8,9 @@ import dev.lanekeeper.program.record.RecordIdentity;
 import java.util.List;
 
 /**
- * Reads input files again after their records were checked. Each record gets the same sequence
- * number as during the check. Records that are skipped because of errors are omitted. Stateless.
+ * Reads input files again after a first pass, the check, has validated their records. Each record
+ * gets the same sequence number as during the check. Records that are skipped because of errors are
+ * omitted. Stateless.
  */
 public final class CheckedRecords {
   private CheckedRecords() {}
@@ -78,8 +79,8 @@ public final class CheckedRecords {
     boolean accept(Position position, FileRecord record, long sequence);
 
     /**
-     * Called for each record that is skipped because of an error in it or in another record of its
-     * order.
+     * Called for each record that is skipped because of an error in it or in another record with
+     * the same order id.
      */
     default void skip(String orderId) {}
 

@@ -6,7 +6,7 @@ import java.util.Locale;
 enum OnError {
   /** Send nothing. */
   STOP,
-  /** Skip each invalid order from its first invalid record, and send all other records. */
+  /** Skip an invalid record and the later records with its order id, and send all others. */
   SKIP_ORDER;
 
   /** Returns the name as it is written on the command line. */

@@ -48,7 +48,7 @@ import picocli.CommandLine.Spec;
       "  java -jar producer-tool.jar relay --topic orders --until-idle 1m"
     })
 final class RelayCommand implements Callable<Integer> {
-  /** The relay never uses two connections at once. */
+  /** The size of the database pool. The relay never uses two connections at once. */
   private static final int CONNECTIONS = 1;
 
   @SuppressWarnings("UnusedVariable") // Picocli accesses this field by reflection.

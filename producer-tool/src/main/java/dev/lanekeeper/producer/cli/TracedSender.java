@@ -17,8 +17,8 @@ import java.util.concurrent.CompletableFuture;
  */
 final class TracedSender implements MessageSender {
   /**
-   * The timeout for exporting the remaining spans on close. After a short run, no span has been
-   * exported yet.
+   * The timeout for exporting the remaining spans on close. After a short run, all spans may still
+   * be waiting for export.
    */
   private static final Duration SPAN_EXPORT_TIMEOUT = Duration.ofSeconds(10);
 

@@ -7,7 +7,7 @@ import java.util.Random;
 final class Zipf {
   private Zipf() {}
 
-  /** Returns the number of records for each order, at least one. */
+  /** Distributes records randomly over orders, and returns each order's count, at least 1. */
   static int[] counts(int orders, int records, double skew, Random random) {
     double[] cumulativeWeights = new double[orders];
     double sum = 0;

@@ -37,7 +37,8 @@ final class FailureReport {
       exitCode = ExitCode.SOFTWARE;
     }
     if (verbose) {
-      StringWriter trace = new StringWriter(); // Driver messages may contain passwords in URLs.
+      // Mask passwords, because a JDBC driver's exception may quote the database URL.
+      StringWriter trace = new StringWriter();
       failure.printStackTrace(new PrintWriter(trace, true));
       err.print(Passwords.masked(trace.toString()));
     }

@@ -25,7 +25,8 @@ final class UsageError implements IParameterExceptionHandler {
         CommandLineProblems.of(root(failure.getCommandLine()), settings, arguments);
     List<String> argumentProblems = new ArrayList<>(all.argumentProblems());
     if (settings.problems().isEmpty() && all.isEmpty()) {
-      // The failure occurred after parsing, for example because no command was given.
+      // The arguments and settings are valid, so report the exception itself. It was thrown after
+      // parsing, for example because no command was given.
       argumentProblems.addAll(FailureText.of(failure));
     }
     PrintWriter err = failure.getCommandLine().getErr();

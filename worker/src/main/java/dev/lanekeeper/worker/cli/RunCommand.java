@@ -140,7 +140,7 @@ final class RunCommand implements Callable<Integer>, ValidatingCommand {
     values.add(summary.attempts());
     values.add(BigDecimal.valueOf(summary.busy().toMillis(), 3));
     values.add(BigDecimal.valueOf(Math.round(summary.perSecond())));
-    // Scripts read this table's columns by position, so fates added in later versions come last.
+    // Scripts read the printed summary's columns by position, so newly added fates come last.
     for (Fate fate : List.of(Fate.STALE, Fate.IGNORED)) {
       columns.add(fate.label());
       values.add(summary.of(fate));

@@ -72,7 +72,7 @@ final class WorkerProcess implements Host {
         server.ifPresent(EmbeddedServer::close);
       }
     } catch (LanekeeperException failure) {
-      // Throw the cause, because the exit code is derived from it.
+      // Unwrap the exception, because its cause determines the exit code.
       throw failure.getCause() instanceof RuntimeException cause ? cause : failure;
     }
   }

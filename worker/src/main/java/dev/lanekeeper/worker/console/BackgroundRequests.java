@@ -39,7 +39,7 @@ final class BackgroundRequests implements AutoCloseable {
   }
 
   /**
-   * Submits a request. The future has the result of its last item.
+   * Submits a request, and returns a future for the result of the request's last item.
    *
    * @throws NotPossibleException if neither a worker nor the console can execute it
    */

@@ -22,7 +22,7 @@ final class FormHandlers {
 
   interface Change {
     /**
-     * Makes the change.
+     * Makes the change that a submitted form requests.
      *
      * @return a description for the operator
      * @throws NotPossibleException if the change is refused; the form shows the message

@@ -18,7 +18,7 @@ public interface BrokerConnection {
   ClientConfiguration clientConfiguration();
 
   /**
-   * Returns the connection for an application's configuration.
+   * Returns the connection settings from an application's RocketMQ client configuration.
    *
    * @throws dev.lanekeeper.program.ProgramException if the endpoints are invalid, or the RocketMQ
    *     client is too old

@@ -1,6 +1,6 @@
 package dev.lanekeeper.program.broker;
 
-/** The result of a request to a proxy. */
+/** The result of a request that asks RocketMQ's proxy about a topic or consumer group. */
 public sealed interface ProbeResult<T> {
   /** A successful response. */
   record Success<T>(T value) implements ProbeResult<T> {}

@@ -7,7 +7,7 @@ import java.util.Locale;
 
 /** The case-sensitive name of a schema, or of a database on MariaDB and MySQL. Immutable. */
 public record SchemaName(String name) {
-  /** PostgreSQL shortens longer names without an error. */
+  /** The maximum length of a name. PostgreSQL silently truncates longer names. */
   private static final int MAX_BYTES = 63;
 
   /**

@@ -30,8 +30,8 @@ record OutboxRow(
     byte[] body) {
 
   /**
-   * Converts a message to the first row of an empty outbox, so that it can be validated before it
-   * is inserted. The row has no event time.
+   * Creates a temporary row for validating a message before it is inserted. The row has number 1,
+   * sequence 1 and no event time.
    */
   static OutboxRow firstOfGroup(OutboxMessage message) {
     return new OutboxRow(
@@ -51,7 +51,7 @@ record OutboxRow(
         message.body());
   }
 
-  /** Returns the row's name in errors and log lines. */
+  /** Describes the row for error messages and log lines. */
   @Override
   public String toString() {
     return String.format(

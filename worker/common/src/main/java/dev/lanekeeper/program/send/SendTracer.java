@@ -21,7 +21,8 @@ final class SendTracer {
   /**
    * Sends a message within a span.
    *
-   * @param send receives the message, with the span's trace context unless it already has one
+   * @param send sends the message. The span's trace context is added to the message first, unless
+   *     the message already has one
    */
   CompletableFuture<Receipt.Stored> trace(
       EventMessage message, Function<EventMessage, CompletableFuture<Receipt.Stored>> send) {

@@ -26,7 +26,7 @@ public final class StartOffsets {
   }
 
   /**
-   * Stores the missing offsets and logs the result.
+   * Stores a start offset for each queue in which the group has none, and logs the result.
    *
    * @param receivedBefore whether the group has received messages before. Such a group already has
    *     offsets, so a failure to store them is only logged
@@ -58,8 +58,8 @@ public final class StartOffsets {
   }
 
   /**
-   * Stores the missing offsets. If two workers do this concurrently, one may undo the other's
-   * progress, which only causes redeliveries.
+   * Stores a start offset for each queue in which the group has none. If two workers do this
+   * concurrently, one may undo the other's progress, which only causes redeliveries.
    *
    * @return the number of messages in the queues that were new to the group
    * @throws IOException if a broker is unreachable or refuses the request

@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads facts that gRPC does not provide: the brokers' retention times, and how many messages a new
- * consumer group would skip. Not thread-safe.
+ * Reads information that RocketMQ's gRPC API does not provide: the brokers' retention times, and
+ * how many messages a new consumer group would skip. Not thread-safe.
  */
 public final class TopicReader {
 

@@ -145,7 +145,10 @@ public final class WorkerRows {
     handle.createUpdate(STOP).bind("consumer_group", consumerGroup).bind("id", id).execute();
   }
 
-  /** Returns the most recently reported handler names, or an empty list. */
+  /**
+   * Returns the handler names of the worker with the latest heartbeat, among the workers that
+   * recorded their handlers. Returns an empty list if there is no such worker.
+   */
   public List<String> lastHandlers(Handle handle, String consumerGroup) {
     return handle
         .createQuery(LAST_HANDLERS)

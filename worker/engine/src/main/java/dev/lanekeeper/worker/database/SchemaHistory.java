@@ -79,7 +79,7 @@ record SchemaHistory(boolean exists, List<Applied> applied, boolean hasFailures,
     return checksums;
   }
 
-  /** Returns the known migrations that are not applied. */
+  /** Returns those of the given migrations that are not applied. */
   List<Migration> pending(List<Migration> known) {
     return known.stream()
         .filter(

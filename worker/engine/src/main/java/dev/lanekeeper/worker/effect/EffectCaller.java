@@ -117,7 +117,7 @@ public final class EffectCaller {
     };
   }
 
-  /** Applies the policy for an effect whose outcome is unknown. */
+  /** Handles an effect whose outcome is unknown, as {@code --on-unknown-effect} specifies. */
   private EffectResult resolveUnknown(
       Message message, long epoch, ClaimTransaction claimTransaction) throws Exception {
     boolean mayCallAgain =

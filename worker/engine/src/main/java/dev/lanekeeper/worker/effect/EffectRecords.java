@@ -33,8 +33,8 @@ public final class EffectRecords {
   }
 
   /**
-   * Checks that no process is still making the message's call. Only then may an unfinished attempt
-   * be counted as a crash.
+   * Checks that no process is still performing the message's effect. Only then may an unfinished
+   * attempt be counted as a crash.
    *
    * @throws ClaimedEffectException if a process has an unexpired claim
    */
@@ -63,14 +63,17 @@ public final class EffectRecords {
         : reason;
   }
 
-  /** Records a completed effect whose message another process will finish processing. */
+  /**
+   * Records a completed effect in a separate transaction, when this process leaves the message
+   * unsettled.
+   */
   public void recordResult(EffectResult effect) {
     MessageTransaction.run(jdbi, handle -> recordResult(handle, effect));
   }
 
   /**
-   * Records an effect in a transaction that does not apply its message. Notifies the listeners if
-   * the claim was lost, because another process may have called too.
+   * Records an effect in a transaction that does not apply its message. Notifies each {@link
+   * EffectListener} if the claim was lost, because another process may have made the same call.
    */
   public void recordResult(Handle handle, Optional<EffectResult> result) {
     result.ifPresent(effect -> recordResult(handle, effect));

@@ -35,7 +35,7 @@ public final class HandlerCode {
     return new IllegalStateException("the handler failed: " + error, error);
   }
 
-  /** Runs the code, and reports its duration to the listeners. */
+  /** Runs the code, and reports its start and duration to each {@link EffectListener}. */
   public static <T> T timed(Listeners<? extends EffectListener> listeners, Callable<T> code)
       throws Exception {
     listeners.notifyListeners(EffectListener::handlerStarted);

@@ -27,10 +27,10 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * The lanes of this process, and the queue of those that are ready. A lane exists only while its
- * group has work. In one <em>turn</em>, a thread runs a lane's first task, or several that share a
- * transaction. The lane then goes to the end of the queue, so no group starves another.
- * Thread-safe.
+ * The lanes of this process, and the queue of <em>ready</em> lanes, which are those waiting for a
+ * thread. A lane exists only while its group has tasks, such as messages to process. In one
+ * <em>turn</em>, a thread runs a lane's first task, or several that share a transaction. The lane
+ * then goes to the end of the queue, so no group starves another. Thread-safe.
  */
 final class Lanes {
 
@@ -109,8 +109,8 @@ final class Lanes {
   }
 
   /**
-   * Opens a lane with this task. Returns false if the group has a lane, or the lanes are paused or
-   * stopped.
+   * Creates a group's lane with the given task. Returns false if the group already has a lane, or
+   * the lanes are paused or stopped.
    */
   synchronized boolean open(GroupKey key, LaneTask task) {
     if (isHalted() || lanes.containsKey(key)) {
@@ -165,7 +165,7 @@ final class Lanes {
     return lane.head() instanceof MessageTask message && message.mayShare();
   }
 
-  /** Ends all tasks of a turn with this outcome. */
+  /** Ends all tasks of a turn with the given outcome. */
   synchronized void end(Turn turn, Outcome outcome) {
     Lane lane = lane(turn.key());
     for (LaneTask task : turn.tasks()) {

@@ -26,8 +26,8 @@ final class CheckpointWriter {
 
   /**
    * While the recorded offsets have gaps, a checkpoint cannot be verified and follows the broker's
-   * offset instead, delayed by this number of updates. After a database failover, the delay gives
-   * other workers time to detect that their own commits are missing.
+   * first unacknowledged offset instead, delayed by this number of updates. After a database
+   * failover, the delay gives other workers time to detect that their own commits are missing.
    */
   static final int DELAYED_UPDATES = 10;
 
@@ -138,7 +138,10 @@ final class CheckpointWriter {
         .forEach(offset -> offsets.add(handle, offset));
   }
 
-  /** Discards the remembered broker positions, which an offset reset invalidates. */
+  /**
+   * Discards the broker positions that were saved for {@linkplain #DELAYED_UPDATES delayed
+   * updates}, because an offset reset invalidates them.
+   */
   void clear() {
     recentPositions.clear();
   }

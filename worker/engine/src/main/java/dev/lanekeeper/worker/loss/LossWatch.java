@@ -12,11 +12,12 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * Checks periodically whether the database has lost commits, even during a pause. If this {@link
- * Audit} finds no loss, the task advances the {@link Checkpoints}: the offsets below which the
- * database has the results of all messages. Otherwise it records the loss and pauses the consumer
- * group. After the loss is resolved, it releases the {@link LossGuard}, which blocks processing
- * until then. One thread runs the task every {@link #POLL_INTERVAL}.
+ * A task that periodically checks whether the database has lost commits, even while the consumer
+ * group is paused. If this {@link Audit} finds no loss, the task advances the {@link Checkpoints}:
+ * the offsets below which the database has the results of all messages. Otherwise it records the
+ * loss and pauses the consumer group. After the loss is resolved, it releases the {@link
+ * LossGuard}, which blocks processing until then. One thread runs the task every {@link
+ * #POLL_INTERVAL}.
  */
 public final class LossWatch implements Runnable {
 

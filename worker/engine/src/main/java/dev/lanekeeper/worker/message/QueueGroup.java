@@ -14,7 +14,7 @@ public final class QueueGroup {
    */
   public static final String UNKNOWN = PREFIX + "unknown";
 
-  /** The advice for operators whose messages are grouped by queue. */
+  /** The advice that operators see when messages are grouped by queue. */
   public static final String ADVICE =
       "A finer key, such as --group-key json:/orderId, gives more parallelism and parks fewer"
           + " messages after a failure";

@@ -76,7 +76,10 @@ public final class BlockedGroups {
       Instant oldest,
       String example) {
 
-    /** Returns false for the entry that combines all further errors. */
+    /**
+     * Returns whether this cause stands for one error, rather than for all errors beyond the
+     * maximum number of causes.
+     */
     public boolean isSingleError() {
       return !error.equals(OTHERS);
     }

@@ -6,7 +6,10 @@ import dev.lanekeeper.worker.store.GroupKey;
 import java.util.List;
 import org.jdbi.v3.core.Jdbi;
 
-/** Lists and retires the known brokers of a consumer group. Thread-safe. */
+/**
+ * Lists and retires the brokers that have served a consumer group. Workers record these brokers in
+ * the database, and mark those that disappear as missing. Thread-safe.
+ */
 public final class BrokerOperations {
   private final KnownBrokers brokers = new KnownBrokers();
   private final OperatorActions actions = new OperatorActions();

@@ -8,8 +8,8 @@ import java.util.Map;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * The numbers of blocked groups and stored messages, for gauges. Open and ended groups are not
- * counted, because there can be millions. Immutable.
+ * The numbers of blocked groups and stored messages, for gauges. Groups that are not blocked,
+ * including ended groups, are not counted, because there can be millions. Immutable.
  *
  * @param groups the numbers of waiting, parked and paused groups
  * @param held the number of held messages

@@ -70,7 +70,7 @@ public final class OperatorActions {
         .one();
   }
 
-  /** Increments the message count of a running action. */
+  /** Adds one to the number of messages that a recorded action, such as a redrive, has affected. */
   public void count(Handle handle, long number) {
     handle.createUpdate(COUNT).bind("number", number).execute();
   }

@@ -19,8 +19,8 @@ import org.jdbi.v3.core.Jdbi;
 public record RecentActivity(Instant until, Map<Instant, Long> applied, Map<Instant, Long> failed) {
 
   /**
-   * Counts the applied messages per minute. The range is shorter than an hour, so grouping by the
-   * minute of the hour never merges two different minutes.
+   * Counts the applied messages per minute. The query covers only the last 59 minutes, so grouping
+   * by the minute of the hour never merges two different minutes.
    */
   private static final String APPLIED =
       """

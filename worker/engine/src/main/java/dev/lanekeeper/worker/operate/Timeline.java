@@ -15,8 +15,8 @@ import java.util.OptionalLong;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Merges the events of message groups from several tables. Takes no locks. Stateless and
- * thread-safe.
+ * Reads the history of message groups from several tables, as events such as a received message or
+ * an operator's action. Takes no locks. Stateless and thread-safe.
  */
 public final class Timeline {
 

@@ -26,8 +26,8 @@ interface FailurePolicy {
       String error);
 
   /**
-   * Settles a message that conflicts with a recorded one. The message need not be next, and the
-   * recorded one stays unchanged.
+   * Settles a message that conflicts with an already stored message, which stays unchanged. The new
+   * message need not be the next of its group.
    */
   Outcome.Settled conflict(
       Handle handle, IncomingMessage message, MessageGroup group, String difference);

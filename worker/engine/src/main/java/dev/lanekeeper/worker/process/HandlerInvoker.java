@@ -116,8 +116,8 @@ final class HandlerInvoker {
         message,
         (handle, group) -> {
           if (message.settleUnlessNext(handle, group).isPresent()) {
-            // The message is no longer next. Throwing rolls this transaction back, and the next
-            // attempt decides the message's fate.
+            // The message is no longer next in its group. Throwing rolls this transaction back, and
+            // the next attempt decides the message's fate.
             throw ClaimedEffectException.changed();
           }
           state.requireLease();
@@ -187,8 +187,8 @@ final class HandlerInvoker {
     if (result.isPresent()) {
       inbox.storeResult(handle, message, storable(result.get()));
     }
-    // Delete the message's attempt counter. The counter exists if the attempt was recorded in
-    // advance, and may exist if the message had to wait for another claim on its effect.
+    // Delete the message's attempt counter. The counter exists if this attempt was stored before it
+    // started, and may exist if the message had to wait for another claim on its effect.
     if (state.recorded().isPresent() || effect.isPresent()) {
       new Attempts(message).delete(handle);
     }
@@ -228,7 +228,7 @@ final class HandlerInvoker {
 
   /**
    * Passes the stored result of a duplicate to the handler, outside a transaction. If the handler
-   * throws, the listeners are notified and processing continues.
+   * throws, the failure is reported to each {@link ProcessListener}, and processing continues.
    */
   void notifyRepeated(Message message, String result) {
     try {

@@ -35,10 +35,10 @@ import org.apache.rocketmq.client.apis.message.MessageView;
  */
 final class Dispatcher {
 
-  /** How often the finished part of a slow batch is acknowledged. */
+  /** How often finished messages are acknowledged while the rest of their batch is unfinished. */
   private static final Duration ACKNOWLEDGE_INTERVAL = Duration.ofMillis(250);
 
-  /** How long a slow batch delays the next receive call while handlers are idle. */
+  /** How long an unfinished batch delays the next receive call while handlers are idle. */
   private static final Duration MAX_BATCH_WAIT = Duration.ofMillis(250);
 
   private final ExecutorService threads =
@@ -76,9 +76,10 @@ final class Dispatcher {
 
   /**
    * Submits the result of a receive call to the lanes, and waits until the next receive call should
-   * start. That is after the acknowledgement, because the broker can take 100 ms to wake a receive
-   * call that is already waiting for the unlocked queue. A slow batch ends the wait as soon as a
-   * handler is idle. While all handlers are busy, the backlog stays in the broker.
+   * start. The wait normally lasts until the messages are acknowledged, which unlocks their queue,
+   * because the broker can take 100 ms to wake a receive call that started earlier. After {@link
+   * #MAX_BATCH_WAIT}, the wait also ends if a handler is idle. While all handlers are busy, the
+   * backlog stays in the broker.
    *
    * @param requestedAt the start of the receive call, for traces
    * @return whether all messages are acknowledged or returned
@@ -123,7 +124,7 @@ final class Dispatcher {
    * Returns messages to the broker if they arrived after their receive call was abandoned. Does not
    * block.
    */
-  // The future need not be checked, because failures are reported to the onFatal callback.
+  // The future from start() is ignored, because a task that fails stops the worker.
   @SuppressWarnings("FutureReturnValueIgnored")
   void handBackLate(List<MessageView> received) {
     start(() -> calls.admit(received).forEach(calls::handBack));
@@ -161,7 +162,7 @@ final class Dispatcher {
     try {
       return CompletableFuture.runAsync(() -> run(task), threads);
     } catch (RejectedExecutionException closed) {
-      finished(); // The messages are delivered again when their leases end.
+      finished(); // The dispatcher is closed. The messages are redelivered when their leases end.
       return CompletableFuture.completedFuture(null);
     }
   }

@@ -23,7 +23,8 @@ final class Threads {
   }
 
   /**
-   * Creates the pool that runs handlers. Its queue is bounded by the number of received messages.
+   * Creates the pool that runs handlers. Its task queue needs no limit, because the number of
+   * received messages bounds it.
    */
   ThreadPoolExecutor handlers(int size) {
     ThreadPoolExecutor pool =

@@ -71,7 +71,7 @@ public final class WorkerRuntime {
     return view.add(target);
   }
 
-  // The scheduler's future is ignored: if checkLiveness() stops running, the liveness probe fails.
+  // The future of the periodic checkLiveness() is ignored: if it stops, the liveness probe fails.
   @SuppressWarnings("FutureReturnValueIgnored")
   synchronized void start() {
     if (started || isStopping()) {
@@ -188,8 +188,8 @@ public final class WorkerRuntime {
   }
 
   /**
-   * Ends the threads, and removes the gauges, which would otherwise prevent a restarted consumer
-   * from registering its own.
+   * Ends the worker's threads, and removes its gauges from the meter registry, so that a restarted
+   * consumer can register new ones.
    */
   private void release(Deadline deadline) {
     if (!context.host().isDedicated()) {

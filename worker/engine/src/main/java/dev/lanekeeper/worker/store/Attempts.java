@@ -9,9 +9,9 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.SqlStatement;
 
 /**
- * Counts the attempts of a message from the broker, in the {@code attempt} table, until the message
- * is settled (its result is committed). A row exists only after a failure or a possible crash
- * (ops/adr/0003). Immutable.
+ * Counts the attempts of a message that was received from the broker. The count is kept in the
+ * {@code attempt} table until the message is settled (its result is committed). A row exists only
+ * after a failure or a possible crash (ops/adr/0003). Immutable.
  */
 public record Attempts(Message message) implements AttemptCounter {
   private static final String READ =
@@ -105,7 +105,10 @@ public record Attempts(Message message) implements AttemptCounter {
     bind(handle.createUpdate(DELETE)).execute();
   }
 
-  /** Updates or inserts the row, unless another process has settled the message. */
+  /**
+   * Updates the message's attempt counter. Inserts a missing counter, unless another process has
+   * settled the message.
+   */
   private void write(Handle handle, int number, Optional<String> error, Optional<String> process) {
     for (String sql : List.of(UPDATE, INSERT)) {
       int rows =

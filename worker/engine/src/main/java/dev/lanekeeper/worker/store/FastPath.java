@@ -15,8 +15,8 @@ public interface FastPath {
    *
    * @param attempt the number of this attempt
    * @return true if the message is recorded as applied, and its handler may run. Otherwise the
-   *     caller must roll back, and use the general procedure, which handles all cases, in a new
-   *     transaction
+   *     caller must roll back, and process the message in a new transaction without this
+   *     optimization
    */
   boolean tryRecord(Handle handle, IncomingMessage incoming, int attempt);
 

@@ -13,8 +13,8 @@ import org.jdbi.v3.core.statement.Query;
 /**
  * Searches the inbox for an event id that consists of the same RocketMQ keys as a message's id, but
  * in a different order. Only consumer groups that were first used with an earlier Lanekeeper
- * version need this to detect duplicates, because newer ones sort the keys. Not thread-safe; an
- * instance runs one search.
+ * version need this to detect duplicates, because for newer consumer groups the keys are sorted
+ * before they form the id. Not thread-safe; an instance runs one search.
  */
 final class KeyOrderSearch {
   /**

@@ -260,7 +260,7 @@ final class MariaDbDialect implements Dialect {
     long used =
         handle.createQuery(USED_CONNECTIONS).map((row, context) -> row.getLong("Value")).one();
     long free =
-        // Add 1 for the connection that runs this check, because poolSize already includes it.
+        // Count the current connection as free, because the required poolSize already includes it.
         Long.parseLong(text(handle, "@@max_connections")) - used + 1;
     return Problem.ofConnections(
         free, poolSize, "set global max_connections = N, or a smaller --concurrency");

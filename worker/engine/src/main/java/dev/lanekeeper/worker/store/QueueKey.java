@@ -7,7 +7,7 @@ import org.jdbi.v3.core.statement.SqlStatement;
 public record QueueKey(String broker, int id) {
   private static final int RETRY_TOPIC = -1;
 
-  /** Selects the rows of one queue. */
+  /** The SQL where clause that matches one queue of a consumer group and topic. */
   static final String WHERE =
       """
        where consumer_group = :consumer_group and topic = :topic

@@ -10,7 +10,7 @@ import java.util.function.Predicate;
  * @param isFatal whether a failure makes its connection useless
  */
 record ConnectionEviction(Predicate<SQLException> isFatal) implements SQLExceptionOverride {
-  @java.lang.Override // The simple name refers to SQLExceptionOverride.Override.
+  @java.lang.Override // Qualified, because HikariCP's inherited enum Override hides it.
   public Override adjudicate(SQLException failure) {
     return isFatal.test(failure) ? Override.MUST_EVICT : Override.CONTINUE_EVICT;
   }

@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * SQL functions with which other processes acquire and release the transaction lock of an embedded
- * database. The lock lets only one transaction run at a time. Do not rename the SQL functions, this
- * class or its public methods, because H2 stores these names in the database. Thread-safe; public
- * only so that H2 can call it.
+ * SQL functions that acquire and release the transaction lock of an embedded H2 database, for
+ * processes other than the one that has the database file open. The lock lets only one transaction
+ * run at a time. Do not rename the SQL functions, this class or its public methods, because H2
+ * stores these names in the database. Thread-safe; public only so that H2 can call it.
  */
 public final class DoorTurns {
   private static final Map<String, SerialConnections> BY_TOKEN = new ConcurrentHashMap<>();

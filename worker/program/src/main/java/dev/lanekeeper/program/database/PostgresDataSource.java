@@ -36,7 +36,10 @@ final class PostgresDataSource extends SettingsDataSource {
         != Long.parseLong(PlainStatements.query(connection, "select pg_backend_pid()"));
   }
 
-  /** Turns named prepared statements off, unless the URL asks for them. */
+  /**
+   * Turns named prepared statements off, because a pooler shares the session with other clients. A
+   * {@code prepareThreshold} in the URL takes precedence.
+   */
   @Override
   void prepareForSharing(Connection connection) throws SQLException {
     if (!settings.url().contains("prepareThreshold=")) {

@@ -28,7 +28,7 @@ public record LedgerRecord(
     boolean last)
     implements FileRecord {
 
-  /** Casts a record from a file that was read as a ledger. */
+  /** Casts a file record to a ledger record, or throws if it has another type. */
   public static LedgerRecord of(FileRecord record) {
     if (record instanceof LedgerRecord ledger) {
       return ledger;
@@ -44,7 +44,7 @@ public record LedgerRecord(
 
   /** Returns the message body: canonical JSON, without absent fields. */
   public byte[] body(long number) {
-    // The fields are added in alphabetical order, so the writer need not sort them.
+    // Add the fields in alphabetical order, so that CanonicalJson need not sort them.
     ObjectNode body = JsonNodeFactory.instance.objectNode();
     money.ifPresent(
         value -> {

@@ -39,10 +39,13 @@ public enum NumberFormat {
     };
   }
 
-  /** Returns an amount with a dot and without grouping, or empty if it has another format. */
+  /**
+   * Converts an amount in this format to one with a decimal point and no thousands separators.
+   * Returns empty if the text is not in this format.
+   */
   Optional<String> toPlain(String text) {
     if (this == DOT && Digits.isDecimal(text)) {
-      return Optional.of(text); // Most amounts are plain; skip the regular expression.
+      return Optional.of(text); // Most amounts need no conversion; skip the slower regex.
     }
     if (!pattern.matcher(text).matches()) {
       return Optional.empty();

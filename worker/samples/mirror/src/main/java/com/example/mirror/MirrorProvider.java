@@ -14,7 +14,7 @@ public final class MirrorProvider implements HandlerProvider {
 
   @Override
   public Set<String> types() {
-    return Set.of(); // No types: it must be the worker's only handler, and gets every message.
+    return Set.of(); // Without types, this handler must run alone, and gets every message.
   }
 
   @Override

@@ -21,8 +21,9 @@ import org.apache.hc.core5.http.protocol.HttpContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request and its response. The status alone decides the outcome, so a body that is too long,
- * ends early or stalls is truncated without an error. Thread-safe.
+ * One HTTP request and its response. The status code alone decides whether the request succeeded,
+ * so a response body that is too long, ends early or stalls is truncated without an error.
+ * Thread-safe.
  */
 final class Exchange implements AsyncResponseConsumer<Void> {
   private enum Stage {
@@ -44,7 +45,10 @@ final class Exchange implements AsyncResponseConsumer<Void> {
     this.limit = limit;
   }
 
-  /** Marks the request as sent on this connection. Returns false if it was already cancelled. */
+  /**
+   * Marks the request as sent on the given connection. Returns false if the request was already
+   * cancelled.
+   */
   boolean begin(AsyncExecRuntime connected) {
     connection = connected;
     return stage.compareAndSet(Stage.CONNECTING, Stage.SENT);

@@ -17,9 +17,9 @@ import org.jdbi.v3.core.Handle;
 public final class GroupHeads {
 
   /**
-   * Selects a group's head: the first held message that has the same reason as its group (such as a
-   * conflict), or else the first held message. {@code %s} stands for the SQL expression of the
-   * group's reason.
+   * Selects a group's head: the first message that is held for the reason for which the group is
+   * blocked (such as a conflict), or else the first held message. {@code %s} stands for the SQL
+   * expression of the group's reason.
    */
   private static final String HEAD_FIRST =
       """

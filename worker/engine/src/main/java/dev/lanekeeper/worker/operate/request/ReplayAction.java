@@ -32,8 +32,8 @@ final class ReplayAction implements ItemAction {
   @Override
   public StepResult step(ItemContext context) {
     if (context.row().processed() > 0) {
-      // An earlier execution of this request applied the message, but crashed before it recorded
-      // the result.
+      // Another execution of the operator's replay request has applied the message, but crashed
+      // before it recorded the result.
       return APPLIED;
     }
     RequestItem item = context.row().item();

@@ -37,7 +37,7 @@ public record Request(String id, Kind kind, Operator operator, Limits limits) {
   public record Limits(Optional<Integer> canaries, Optional<Double> messagesPerSecond) {
     public static final Limits NONE = new Limits(Optional.empty(), Optional.empty());
 
-    /** Returns the delay after each message. */
+    /** Returns how long to wait after each message to stay within {@code messagesPerSecond}. */
     Duration messageInterval() {
       return messagesPerSecond
           .map(rate -> Duration.ofNanos((long) (1e9 / rate)))

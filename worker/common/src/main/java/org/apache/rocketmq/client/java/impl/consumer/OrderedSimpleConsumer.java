@@ -88,7 +88,7 @@ public final class OrderedSimpleConsumer extends SimpleConsumerImpl {
   }
 
   @Override
-  @SuppressWarnings("FutureReturnValueIgnored") // The caller handles the returned future.
+  @SuppressWarnings("FutureReturnValueIgnored") // The caller sees failures in the result.
   protected ListenableFuture<ReceiveMessageResult> receiveMessage(
       ReceiveMessageRequest request, MessageQueueImpl roundRobinQueue, Duration longPoll) {
     BrokerSelector<MessageQueueImpl>.Call call = brokers.select();
