@@ -74,7 +74,10 @@ record ComparisonResult(
         .toList();
   }
 
-  /** Returns the throughput of one kind of consumer divided by that of another, for each round. */
+  /**
+   * Returns the throughput of one kind of consumer divided by that of another, for each repetition
+   * of the measurement.
+   */
   List<Double> ratios(Subject subject, Subject other) {
     List<Double> throughputs = values(subject, Measurement::perSecond);
     List<Double> otherThroughputs = values(other, Measurement::perSecond);

@@ -29,7 +29,7 @@ record ProducerSeries(BenchmarkEnvironment environment, Workload workload, Path 
     List<Double> ratios = new ArrayList<>();
     List<Double> readPerSecond = new ArrayList<>();
     for (int repetition = 0; repetition < workload.repetitions; repetition++) {
-      if (repetition % 2 == 0) { // Alternate which runs first, to avoid a bias.
+      if (repetition % 2 == 0) { // Alternate the order of the two runs, to avoid a bias.
         oneByOne.add(send(sent, 1));
         inFlight.add(send(sent, 64));
       } else {

@@ -5,7 +5,8 @@ import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * An entry of a folder that looks like data and is not read. Immutable.
+ * An entry of an input folder that appears to contain data, but that the producer tool does not
+ * read. Immutable.
  *
  * @param reason why the entry is not read, and what the user can do about that
  */

@@ -60,7 +60,7 @@ final class LedgerArguments {
   /**
    * Checks all files.
    *
-   * @param err receives the first problems
+   * @param err the writer to which problems are printed
    * @throws ProgramException if there is a problem
    */
   CheckResult check(PrintWriter err) {
@@ -68,7 +68,7 @@ final class LedgerArguments {
     return result.isClean() ? result : skipOrRefuse(result, Optional.empty(), err);
   }
 
-  /** Prints the notes from checking the files. */
+  /** Prints the warnings and other notes that the check of the files has produced. */
   static void printNotes(CheckResult result, PrintWriter out) {
     result.notes().forEach(note -> out.println("note: " + note));
     out.flush();
@@ -78,7 +78,7 @@ final class LedgerArguments {
    * Checks all files, and skips invalid orders if {@code onError} allows it.
    *
    * @param inputFiles the result of {@link #files(Optional)}
-   * @param err receives the first problems
+   * @param err the writer to which problems are printed
    * @param listener receives the result, even if this method throws
    * @throws ProgramException if a problem remains
    */

@@ -65,7 +65,7 @@ public final class IncompleteOrders {
   }
 
   /**
-   * Reads the files again, and returns the incomplete orders, sorted by the position of their first
+   * Reads the input files, and returns the incomplete orders, sorted by the position of their first
    * unsent record.
    */
   public static List<IncompleteOrder> of(List<CheckedFile> files, Confirmations confirmations) {

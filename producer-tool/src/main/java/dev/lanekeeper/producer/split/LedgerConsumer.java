@@ -29,7 +29,7 @@ import org.apache.rocketmq.client.java.impl.consumer.OrderedSimpleConsumer;
  */
 public final class LedgerConsumer implements AutoCloseable {
 
-  /** The long-polling time of a receive call, which is the minimum that proxies allow. */
+  /** The long-polling time of a receive call, which is the minimum that RocketMQ proxies allow. */
   private static final Duration POLL_TIMEOUT = Duration.ofSeconds(5);
 
   /** The extra time after which an overdue receive call is considered hung. */
@@ -61,7 +61,7 @@ public final class LedgerConsumer implements AutoCloseable {
   }
 
   /**
-   * Connects to the proxy.
+   * Connects to a RocketMQ proxy.
    *
    * @param invisibleTime how long the broker reserves a message for this process
    * @param nanoTime a monotonic clock

@@ -77,7 +77,7 @@ public record Message(
     return Optional.ofNullable(properties.get(name));
   }
 
-  /** Returns the fingerprint of the body. */
+  /** Returns a hash of the body, which shows whether two messages have the same content. */
   public Fingerprint fingerprint() {
     return Fingerprint.of(contentType.orElse(null), body);
   }

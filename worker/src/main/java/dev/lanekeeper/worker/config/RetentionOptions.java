@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options for deleting old rows; a picocli mixin. */
-@SuppressWarnings("UnusedVariable") // OptionValues reads the options by reflection.
+@SuppressWarnings("UnusedVariable") // The fields are read by reflection.
 @InSection(Section.DATABASE)
 public final class RetentionOptions {
   @Option(

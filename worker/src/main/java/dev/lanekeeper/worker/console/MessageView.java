@@ -4,7 +4,7 @@ import dev.lanekeeper.worker.operate.MessageSearch;
 import dev.lanekeeper.worker.store.FoundMessage;
 import java.util.List;
 
-/** A message with its content, as pages show it. Immutable. */
+/** A message with its content, as the web console shows it. Immutable. */
 public record MessageView(FoundMessage message, FoundMessage.Content content) {
   /**
    * Loads the content of the given search results, and omits messages that have since been deleted.

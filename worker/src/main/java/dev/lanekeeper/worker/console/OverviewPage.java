@@ -14,7 +14,10 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.jdbi.v3.core.Jdbi;
 
-/** Renders the overview and the list of failures. Thread-safe. */
+/**
+ * Renders a consumer group's overview page, and the page that lists why its message groups are
+ * blocked. Thread-safe.
+ */
 final class OverviewPage {
   private static final int MAX_CAUSES = 5;
 

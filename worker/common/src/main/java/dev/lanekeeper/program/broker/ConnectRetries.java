@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Decides whether to retry a request to a proxy. Transient failures are retried while the proxy's
- * port accepts connections, because the proxy may just be busy. Other failures are final. Not
- * thread-safe.
+ * Decides whether to retry a request to a RocketMQ proxy. Transient failures are retried while the
+ * proxy's port accepts connections, because the proxy may just be busy. Other failures are final.
+ * Not thread-safe.
  */
 final class ConnectRetries {
   private static final Duration INITIAL_BACKOFF = Duration.ofMillis(250);

@@ -80,8 +80,8 @@ record FailureExplanation(ClientStart start) {
   }
 
   /**
-   * Returns the error for a failed broker. The broker's address is parsed from the proxy's error
-   * message, which is the only place where it appears.
+   * Returns the error for a failed broker. The broker's address is parsed from the RocketMQ proxy's
+   * error message, which is the only place where it appears.
    */
   private ProgramException brokerFailed(Throwable failure) {
     String reason = reason(failure);

@@ -1,7 +1,7 @@
 package dev.lanekeeper.program.broker;
 
 /**
- * A consumer group as the proxy describes it to its clients. Immutable.
+ * A consumer group as the RocketMQ proxy describes it to its clients. Immutable.
  *
  * @param orderly whether messages of a queue are delivered in order
  * @param retryMaxTimes the number of redeliveries before the proxy dead-letters a message

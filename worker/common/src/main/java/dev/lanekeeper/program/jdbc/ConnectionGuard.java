@@ -37,7 +37,10 @@ final class ConnectionGuard implements InvocationHandler {
   private final DatabaseProduct product;
   private boolean active;
 
-  /** The first failure that no savepoint can undo. */
+  /**
+   * The first recorded failure that a rollback to a savepoint does not clear, such as a deadlock or
+   * a refused call.
+   */
   private @Nullable SQLException transactionFailure;
 
   private @Nullable SQLException statementFailure;

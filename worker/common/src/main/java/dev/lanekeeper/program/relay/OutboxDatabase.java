@@ -6,7 +6,10 @@ import java.util.function.Function;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.JdbiException;
 
-/** Provides access to the database from which the relay reads the outbox rows that it sends. */
+/**
+ * Provides access to the database with the outbox, a table whose rows are relayed to RocketMQ as
+ * messages.
+ */
 @FunctionalInterface
 public interface OutboxDatabase {
   /**

@@ -62,7 +62,7 @@ public final class MessageLimits {
     return checkControlCharacters("tag", tag);
   }
 
-  /** Validates the key. RocketMQ would split a key with a space into two. */
+  /** Validates a message key. RocketMQ would split a key with a space into two. */
   private static Optional<String> checkKey(String key) {
     if (key.isBlank() || key.indexOf(' ') >= 0) {
       return Optional.of("key: blank, or with a space, which separates keys; percent-encode it");

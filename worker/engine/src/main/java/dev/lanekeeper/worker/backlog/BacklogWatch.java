@@ -11,8 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the backlog periodically, also during an outage. A failure to read it is logged once and
- * does not stop the worker. One thread runs this task.
+ * Periodically reads the consumer group's backlog (its unacknowledged messages) from the brokers,
+ * also during an outage. A failure to read it is logged once and does not stop the worker. One
+ * thread runs this task.
  */
 public final class BacklogWatch implements Runnable {
   /** The interval between two readings. */
@@ -32,7 +33,7 @@ public final class BacklogWatch implements Runnable {
    * Creates the task.
    *
    * @param isOutage whether processing is interrupted for a reason that is already logged
-   * @param statesListener receives the queue states of each reading of the backlog
+   * @param statesListener receives the offsets of all queues after each reading
    */
   public BacklogWatch(
       BacklogReader reader,
@@ -73,12 +74,18 @@ public final class BacklogWatch implements Runnable {
         : OptionalLong.empty();
   }
 
-  /** Returns the number of blocked queues; 0 unless the last reading succeeded. */
+  /**
+   * Returns the number of queues that have messages but have stopped advancing; 0 unless the last
+   * reading succeeded.
+   */
   public int blockedQueues() {
     return isCurrent ? queues.blocked() : 0;
   }
 
-  /** Returns the number of messages in the retry topic; empty until it has been read once. */
+  /**
+   * Returns the number of messages in the consumer group's retry topic; empty until it has been
+   * read once.
+   */
   public OptionalLong retryBacklog() {
     return retryBacklog;
   }

@@ -31,7 +31,10 @@ public final class Doctor {
     return examine(ask(broker, context), broker, database, context, false);
   }
 
-  /** Runs the checks for a starting worker, which waits briefly for a missing consumer group. */
+  /**
+   * Runs the checks for a starting worker. If RocketMQ reports the consumer group as missing, first
+   * waits briefly for it to appear.
+   */
   public static Diagnosis examineForStart(
       BrokerConnection broker, SqlDatabase database, CheckContext context) {
     return examine(

@@ -6,7 +6,7 @@ import dev.lanekeeper.program.broker.TopicRoute;
 import java.util.List;
 import java.util.Locale;
 
-/** Checks that every proxy can be reached, and matches the worker's TLS setting. */
+/** Checks that every RocketMQ proxy can be reached and matches the worker's TLS setting. */
 final class EndpointsCheck implements Check {
   private final BrokerResponses responses;
   private final boolean tls;

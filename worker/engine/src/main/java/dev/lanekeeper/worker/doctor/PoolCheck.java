@@ -6,7 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Checks that both the pool and the server allow enough connections for all handlers. */
+/**
+ * Checks that both the connection pool and the database server allow enough connections for all
+ * handlers.
+ */
 final class PoolCheck implements Check {
   private final SqlDatabase database;
   private final CheckContext context;

@@ -12,7 +12,7 @@ public enum Severity {
   WARNING,
   /** A dependency of the worker is unreachable. */
   UNREACHABLE,
-  /** A start would risk losing messages or their order. */
+  /** Starting the worker would risk losing messages or their order. */
   ERROR;
 
   /** Returns whether a worker may start despite a finding of this severity. */

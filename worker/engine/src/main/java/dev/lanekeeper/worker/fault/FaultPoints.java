@@ -41,7 +41,7 @@ public final class FaultPoints {
   }
 
   /**
-   * Returns the fault point configured by the system property.
+   * Returns the instance that the system property configures, or {@link #NONE} if it is not set.
    *
    * @throws ProgramException when the property names no step
    */

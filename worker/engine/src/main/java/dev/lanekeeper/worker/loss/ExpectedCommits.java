@@ -44,7 +44,8 @@ final class ExpectedCommits {
    * @param startingPoints the first such offset reported for each queue since the checkpoints were
    *     last updated
    * @param checkpoints the offsets of the checkpoints after that update
-   * @param settled offsets beyond the checkpoints that this worker has stored or skipped
+   * @param settled the offsets that this worker has recorded in {@code settled_offset}, and that no
+   *     checkpoint covers yet
    * @param applied the messages that this worker applied last
    * @param resolvedAt when a loss was last resolved, as far as this worker knows
    */

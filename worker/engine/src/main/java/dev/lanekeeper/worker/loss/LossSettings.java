@@ -7,7 +7,8 @@ import java.util.Optional;
 /**
  * The settings of a worker that matter for detecting lost commits. Immutable.
  *
- * @param filtersTags whether the broker skips messages, which leaves gaps in the delivered offsets
+ * @param filtersTags whether the worker subscribes to only some tags, which leaves gaps in the
+ *     delivered offsets
  * @param inboxRetention how long inbox rows are kept; empty if they are never deleted
  */
 public record LossSettings(

@@ -6,8 +6,8 @@ public sealed interface GroupKeyRule {
   String MESSAGE = "message";
 
   /**
-   * Returns the group for a message that is still in its initial group, the {@link QueueGroup}
-   * shared by all ungrouped messages of its queue.
+   * Returns the group for a message that was sent without one. On entry, the message has the {@link
+   * QueueGroup} that all ungrouped messages of its queue share.
    *
    * @throws UndecodableMessageException if this rule reads the group from fields of the message,
    *     and their value is missing or is not a valid group name

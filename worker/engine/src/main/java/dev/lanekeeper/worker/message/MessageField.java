@@ -9,7 +9,8 @@ import tools.jackson.core.JsonPointer;
 import tools.jackson.databind.JsonNode;
 
 /**
- * One place in a message that can contain a key. Immutable.
+ * A part of a message, such as its tag or a JSON member, from which a value such as the dedup key
+ * or the message group can be read. Immutable.
  *
  * @param name the field's name in the settings, such as {@code json:/order/id}
  * @param reader returns the value, or null if the message has none

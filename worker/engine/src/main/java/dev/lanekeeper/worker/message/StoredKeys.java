@@ -5,7 +5,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * The format, dedup key, event type and sequence number with which a message is stored. Immutable.
+ * The decoded attributes that are stored with a message: its {@link MessageFormat}, dedup key,
+ * event type and sequence number. Immutable.
  *
  * @param type the stored event type; absent in rows written by early Lanekeeper versions
  */

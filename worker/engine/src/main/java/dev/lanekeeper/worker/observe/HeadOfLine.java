@@ -34,8 +34,8 @@ public record HeadOfLine(List<Head> heads) {
   /**
    * A group's first unfinished message.
    *
-   * @param state {@code running}, {@code retrying}, {@code deferred}, or the state of a blocked
-   *     group
+   * @param state {@code running}, {@code retrying}, {@code deferred}, or the group's state, such as
+   *     {@code parked}, if the message is held
    * @param attempt the current or next attempt; for a held message, the attempts so far
    * @param nextTry the time until the next attempt, if one is scheduled
    * @param behind the number of messages that wait behind this one

@@ -62,8 +62,8 @@ public final class HealthReport implements Supplier<WorkerHealth> {
     if (!hanging.isEmpty()) {
       conditions.add(hangingHandlers(hanging));
     }
-    // Report the backlog as unknown while a broker is missing, because the count would not include
-    // that broker's messages.
+    // While a broker is missing from the topic's route, its unacknowledged messages cannot be
+    // counted, so report the backlog as unknown.
     return new WorkerHealth(
         conditions,
         backlog.isPresent() && missing.isEmpty() ? backlog.get().backlog() : OptionalLong.empty());

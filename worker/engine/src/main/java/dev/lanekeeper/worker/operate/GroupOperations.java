@@ -159,8 +159,8 @@ public final class GroupOperations {
         message.lastError());
     actions.record(handle, key, Action.SKIP_HEAD, operator, 1);
     String skipped = "the head " + message.dedupKey() + " is a dead letter now";
-    // Skipping a conflicting message, or one that belongs to another group, does not advance this
-    // group's sequence number.
+    // Skipping a message does not advance this group's sequence number if the message conflicts
+    // with a recorded one, or if its body belongs to another group.
     boolean ofThisGroup =
         message.reason() != Reason.MISROUTED && message.reason() != Reason.CONFLICT;
     if (ofThisGroup) {

@@ -51,8 +51,8 @@ public record HeldSummary(
   }
 
   /**
-   * Returns the given rows, with the error removed from each message whose payload was replaced
-   * after that error.
+   * Returns the given rows, but clears the last error of each message whose payload was replaced
+   * after that error occurred.
    */
   static List<HeldSummary> withoutOutdatedErrors(List<HeldSummary> rows) {
     List<HeldSummary> history = rows.stream().filter(row -> row.status.equals(HISTORY)).toList();

@@ -57,7 +57,7 @@ public final class MessageSearch {
    * The outcome of a search. Immutable.
    *
    * @param messages the matching messages, newest first
-   * @param hasMore whether more messages match than the limit allows
+   * @param hasMore whether more messages match than {@link Criteria#limit} allows
    * @param limitation states which messages were not searched; empty if all were
    */
   public record Result(List<FoundMessage> messages, boolean hasMore, Optional<String> limitation) {}
@@ -65,7 +65,7 @@ public final class MessageSearch {
   /**
    * Searches the given consumer groups.
    *
-   * @throws NotPossibleException if the text cannot be an id
+   * @throws NotPossibleException if the search text is blank or contains a NUL character
    */
   public Result find(List<String> consumerGroups, Criteria criteria) {
     NotPossibleException.unless(

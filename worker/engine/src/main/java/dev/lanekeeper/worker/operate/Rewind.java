@@ -78,7 +78,7 @@ public final class Rewind {
   /**
    * Plans the redelivery of all messages that the broker has stored since the given time.
    *
-   * @throws IOException if a broker is missing, is unavailable or refuses the call
+   * @throws IOException if a broker no longer serves the topic, is unavailable or refuses a request
    */
   public Plan planToTime(Instant time) throws IOException {
     List<Step> steps =
@@ -90,7 +90,7 @@ public final class Rewind {
    * Plans a reset to the checkpoints. A queue without a checkpoint is reset to its first message.
    *
    * @throws NotPossibleException if the database has no checkpoint
-   * @throws IOException if a broker is missing, is unavailable or refuses the call
+   * @throws IOException if a broker no longer serves the topic, is unavailable or refuses a request
    */
   public Plan planToCheckpoints() throws IOException {
     Map<String, Long> known = jdbi.inTransaction(checkpoints::recoveryPoint);

@@ -18,6 +18,9 @@ public interface OrderListener {
   /** Called after each failed attempt to store an unordered batch in the database. */
   void storeFailed(List<Entry> batch, Throwable cause);
 
-  /** Called when the consumer group was paused because the order cannot be restored. */
+  /**
+   * Called when the consumer group was paused because the order of a queue's messages cannot be
+   * restored.
+   */
   void orderLost(QueueKey queue, String reason);
 }

@@ -141,7 +141,7 @@ final class AttemptRecorder {
               attempt -> MessageTransaction.run(jdbi, handle -> attempt.release(handle, self)));
       state.released();
     } catch (RuntimeException unavailable) {
-      failure.addSuppressed(unavailable); // The retry reuses the recorded attempt.
+      failure.addSuppressed(unavailable); // The next attempt reuses the record.
     }
   }
 
@@ -156,14 +156,16 @@ final class AttemptRecorder {
             history.record(handle, candidate.incoming(), GroupEvent.FAILED, "", number, error);
           });
     } catch (RuntimeException unavailable) {
-      // The error remains in the ProcessingState, and is recorded when the next attempt starts.
+      // The message's ProcessingState keeps the error of the failed attempt, so that it is recorded
+      // when the next attempt starts.
       failure.addSuppressed(unavailable);
     }
   }
 
   /**
-   * Schedules the writes for a message that leaves this process without a committed result: the
-   * release of its unused attempt, and the record of a completed external call.
+   * Called when a message leaves this process without a committed result. Schedules database writes
+   * that release the attempt recorded in advance, and store the result of a completed call to an
+   * external service.
    */
   void handBack(ProcessingState state) {
     state

@@ -22,7 +22,7 @@ public record DeferredBacklog(
     Map<GroupKey, DeferredClaims.Status> claims,
     boolean hasOlderWorker) {
 
-  /** The backlog before the first query. */
+  /** The value to use until the deferred messages have been read from the database. */
   static final DeferredBacklog UNKNOWN = new DeferredBacklog(List.of(), Map.of(), true);
 
   public long messages() {

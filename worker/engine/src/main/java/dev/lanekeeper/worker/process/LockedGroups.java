@@ -17,8 +17,8 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * Changes message groups under their row lock (worker/design.md, G6), and notifies the listeners
- * after a change of state is committed. Thread-safe.
+ * Changes message groups under their row lock (worker/design.md, G6), and notifies each {@link
+ * ProcessListener} after a change of state is committed. Thread-safe.
  */
 final class LockedGroups {
   /** The author name that is recorded for changes made by a worker rather than an operator. */

@@ -42,8 +42,8 @@ public final class MessageProcessor {
   }
 
   /**
-   * Returns the message with the message group that selects its lane. {@code --group-key} may
-   * assign a group to a message that was sent without one.
+   * Assigns a message group according to {@code --group-key} if the message was sent without one.
+   * The group of the returned message selects its lane.
    */
   public RawMessage grouped(RawMessage raw) {
     return decoder.grouped(raw);

@@ -15,10 +15,10 @@ import org.jdbi.v3.core.Handle;
 
 /**
  * Reports messages that were overtaken: their group moved to another queue, and a later message was
- * applied first. The optimized {@code FastPath} does not apply such messages, so they always reach
- * this check. A group stores the {@link Origin} (queue and send time) of its newest message, so
- * that every late message is reported, not only the first. Callers hold the group's lock.
- * Thread-safe.
+ * applied first. {@code FastPath}, the shortcut for ordinary messages, does not apply overtaken
+ * ones, so they always reach this check. A group stores the {@link Origin} (queue and send time) of
+ * its newest message, so that every late message is reported, not only the first. Callers hold the
+ * group's lock. Thread-safe.
  */
 final class ReorderCheck {
   private final MessageGroups groups = new MessageGroups();
@@ -73,8 +73,8 @@ final class ReorderCheck {
   /**
    * Does the same as {@link #applied} for a held message, unless its group was parked because this
    * message was overtaken. Such a message has already been reported, and an operator has decided to
-   * apply it. The group's other overtaken messages are then marked, so that the redrive applies
-   * them too.
+   * apply it. The group's other overtaken messages then get the reason {@link Reason#REORDERED}, so
+   * that the redrive applies them too.
    */
   void appliedHeld(Handle handle, IncomingMessage message, MessageGroup group, HeldRow row) {
     boolean hasParkedGroup =

@@ -11,8 +11,8 @@ import org.apache.rocketmq.client.apis.message.MessageView;
 /**
  * A received message that is neither acknowledged nor returned to the broker yet. Thread-safe.
  *
- * @param lease keeps the message invisible to other consumers; empty in push mode, where the
- *     RocketMQ proxy does that
+ * @param lease keeps the message invisible to other consumers; empty with a PushConsumer, for which
+ *     the RocketMQ proxy does that
  */
 record Delivery(MessageView view, RawMessage raw, Optional<Lease> lease, DeliveryTrace trace) {
 

@@ -25,9 +25,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Checks that the broker made each delivery in ordered (FIFO) mode. An unordered delivery is stored
- * in the database and acknowledged. It is never handed back, because the broker would move it to a
- * retry topic that ordered receives do not read. An ordered one that would overtake stored messages
- * is postponed, which keeps its queue locked. Thread-safe.
+ * in the database and acknowledged. It is never returned to the broker, which would move it to a
+ * retry topic that ordered receive calls do not read. An ordered delivery that would overtake
+ * stored messages is returned for a later redelivery, which keeps its queue locked. Thread-safe.
  */
 public final class OrderFilter implements DeliveryFilter {
   private static final Logger log = LoggerFactory.getLogger(OrderFilter.class);
@@ -135,9 +135,9 @@ public final class OrderFilter implements DeliveryFilter {
     }
     acknowledge(batch, calls);
     if (hadOrderedDelivery) {
-      // This unordered batch may have moved the offset past an ordered batch in flight. The broker
-      // then ignores that batch's acknowledgements, so its queue can stay locked until its lease
-      // ends.
+      // This unordered batch may have moved the consumer offset past an ordered batch in flight.
+      // The broker then ignores the ordered batch's acknowledgements, so the queue can stay locked
+      // until that batch's lease ends.
       listeners.notifyListeners(listener -> listener.queueMayBeLocked(invisibleTime));
     }
   }

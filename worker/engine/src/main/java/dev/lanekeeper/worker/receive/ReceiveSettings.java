@@ -5,7 +5,8 @@ import java.util.OptionalInt;
 import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 
 /**
- * The settings of a receiver. Immutable.
+ * The settings for receiving messages, either with a SimpleConsumer (simple mode) or with a
+ * PushConsumer (push mode). Immutable.
  *
  * @param topic a FIFO or NORMAL topic
  * @param consumerGroup the consumer group, which must be configured for ordered delivery

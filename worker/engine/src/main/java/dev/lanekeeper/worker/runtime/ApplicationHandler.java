@@ -21,7 +21,7 @@ import org.jdbi.v3.core.Handle;
  * translation that Lanekeeper applies to its own statements, and sets the context class loader, so
  * that libraries find the application's classes. Thread-safe.
  */
-// close() propagates any exception of the handler, even InterruptedException.
+// close() propagates any exception from closing the wrapped handler, even InterruptedException.
 @SuppressWarnings("try")
 public final class ApplicationHandler implements EffectHandler, AutoCloseable {
   private final MessageHandler handler;

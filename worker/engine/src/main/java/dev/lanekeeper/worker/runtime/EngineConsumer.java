@@ -72,7 +72,10 @@ public final class EngineConsumer implements LaneConsumer {
     return new EngineOperations(this, Operator.of(author, reason), definition.spelling());
   }
 
-  /** Returns the worker that the next start runs, after checking the database and the broker. */
+  /**
+   * Returns this consumer's worker without starting it. If there is none or it is stopping, checks
+   * the database and the broker, and creates a new one.
+   */
   public synchronized WorkerRuntime prepare() {
     if (worker.map(WorkerRuntime::isStopping).orElse(true)) {
       worker.ifPresent(WorkerRuntime::stop);

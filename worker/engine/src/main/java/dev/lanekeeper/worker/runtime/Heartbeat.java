@@ -71,8 +71,8 @@ final class Heartbeat implements Runnable {
   }
 
   /**
-   * Returns whether a worker may have crashed recently, in which case any arriving message could be
-   * the cause.
+   * Returns whether a worker may have crashed recently, in which case any arriving message could
+   * have caused the crash.
    */
   boolean mayHaveCrashed() {
     return mayHaveCrashed;

@@ -77,7 +77,7 @@ final class LossTask {
     return guard;
   }
 
-  /** Checks the database, and schedules the later checks. */
+  /** Checks the database for lost commits, and schedules the periodic checks and repairs. */
   void start(Consumer<Throwable> onFatal) {
     watch.start();
     every(LossWatch.POLL_INTERVAL, watch, onFatal);

@@ -12,7 +12,8 @@ import java.util.regex.Pattern;
  * Replaces command-line options in the engine's error and log messages, such as {@code
  * --concurrency}, with the names under which the application configures those settings. Immutable.
  *
- * @param origins the names under which the user has given settings, by key
+ * @param origins maps an option's name without the leading dashes to the name under which the user
+ *     has given that setting
  * @param fallback returns the name to show for a setting that the user has not given
  */
 record SettingSpelling(Map<String, String> origins, UnaryOperator<String> fallback) {

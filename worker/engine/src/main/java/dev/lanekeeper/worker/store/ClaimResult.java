@@ -24,7 +24,8 @@ public record ClaimResult(
     /** Another process has claimed the effect and may be making the call. */
     BUSY,
     /**
-     * It is unknown whether the effect happened, so the configured policy decides how to continue.
+     * It is unknown whether the effect happened, so the {@code OnUnknownEffect} policy decides how
+     * to continue.
      */
     UNKNOWN,
     /**

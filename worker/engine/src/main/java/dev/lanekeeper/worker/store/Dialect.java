@@ -149,7 +149,7 @@ public interface Dialect {
     return List.of();
   }
 
-  /** Returns a problem if the server has too few free connections for the full pool. */
+  /** Returns a problem if the server has too few free connections for a pool of the given size. */
   default List<Problem> connectionProblems(Handle handle, int poolSize) {
     return List.of();
   }

@@ -5,9 +5,9 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.Update;
 
 /**
- * Records unusual events of message groups, in the transaction that causes them. Some events share
- * a row if they repeat within an hour, and a group keeps its last {@value #MAX_ROWS} rows.
- * Stateless and thread-safe.
+ * Records unusual events of message groups, in the transaction that causes them. For some kinds of
+ * event, consecutive repetitions within an hour are counted in one row. A group keeps its last
+ * {@value #MAX_ROWS} rows. Stateless and thread-safe.
  */
 public final class GroupHistory {
   static final int MAX_ROWS = 500;

@@ -134,7 +134,10 @@ public record IncomingMessage(
     return message().lastInSequence() || raw().isUngrouped();
   }
 
-  /** Returns the state of an open group after this message is applied. */
+  /**
+   * Returns the group's state after this message is applied, assuming that the group was {@link
+   * GroupState#OPEN}.
+   */
   GroupState stateAfter() {
     return endsGroup() ? GroupState.ENDED : GroupState.OPEN;
   }

@@ -23,9 +23,10 @@ final class PlainFastPath implements FastPath {
   private static final String CONSTRAINT_VIOLATION_CLASS = "23";
 
   /**
-   * Advances the group's row. The state is assigned last, because in MariaDB later assignments see
-   * the earlier ones. The check for deferred messages is written as part of the primary key lookup,
-   * because MariaDB would otherwise wait for the row's lock before checking.
+   * Advances a group by storing the message's sequence number and the new state in the group's row.
+   * The state is assigned last, because in MariaDB later assignments see the earlier ones. The
+   * check for deferred messages is written as part of the primary key lookup, because MariaDB would
+   * otherwise wait for the row's lock before checking.
    */
   private static final String ADVANCE =
       """

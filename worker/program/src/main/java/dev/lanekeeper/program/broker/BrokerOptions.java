@@ -149,7 +149,7 @@ public final class BrokerOptions implements BrokerConnection {
 
   /**
    * Combines the addresses of NameServers with the credentials from the environment, which are also
-   * used for the proxy.
+   * used for the RocketMQ proxy.
    *
    * @throws ProgramException if the credentials are incomplete or unreadable
    */

@@ -40,7 +40,7 @@ final class H2Url {
    */
   static String withRequiredSettings(String url) {
     if (url.startsWith("jdbc:h2:tcp:")) {
-      return url; // An H2 server applies the settings when it opens the database.
+      return url; // The process that serves the database applies the required settings.
     }
     StringBuilder durable = new StringBuilder(url);
     for (String needed : REQUIRED_SETTINGS) {

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * commits. On commit, H2 saves its tables and indexes one by one without blocking concurrent
  * writes, so killing the process could otherwise leave partial transactions in the file
  * (https://github.com/h2database/h2database/issues/2080, comment of 2019-08-21; ops/adr/0008). One
- * lock enforces this, for both local threads and other processes. Thread-safe.
+ * lock enforces this, both for local threads and for other processes that connect through this
+ * process's H2 server. Thread-safe.
  */
 final class SerialConnections implements ConnectionFactory {
   private static final long CHECK_INTERVAL_MILLIS = 100;
@@ -46,7 +47,7 @@ final class SerialConnections implements ConnectionFactory {
   private record RemoteHolder(int session, long since) {}
 
   /**
-   * Creates the factory.
+   * Creates a factory that takes its connections from a pool.
    *
    * @param pool a pool of at least two connections, one of which is needed to check whether another
    *     process that holds the lock is still alive

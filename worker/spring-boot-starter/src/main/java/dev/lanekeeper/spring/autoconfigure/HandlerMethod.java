@@ -25,7 +25,9 @@ import org.springframework.transaction.interceptor.TransactionAttribute;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
-/** A {@link LaneHandler} method, which is called through the bean's proxy. Immutable. */
+/**
+ * A {@link LaneHandler} method, which is called through the Spring proxy of its bean. Immutable.
+ */
 final class HandlerMethod {
   private static final Set<Integer> SEPARATE_PROPAGATIONS =
       Set.of(
@@ -38,7 +40,10 @@ final class HandlerMethod {
   private final List<Type> parameters;
   private final PayloadConverter converter;
 
-  /** Throws a {@link SetupException} if the method cannot apply messages. */
+  /**
+   * Throws a {@link SetupException} if the method has an unsupported signature or would run outside
+   * the message's transaction.
+   */
   HandlerMethod(Object bean, Method declared, PayloadConverter converter) {
     Class<?> beanClass = AopProxyUtils.ultimateTargetClass(bean);
     this.bean = bean;

@@ -19,7 +19,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Lists the RocketMQ brokers that workers have seen, and retires those that will not return. */
+/**
+ * Lists the RocketMQ brokers that workers have seen, and lets an operator retire a broker that will
+ * not return, so that workers stop waiting for it.
+ */
 @Command(
     name = "brokers",
     description = "List the brokers that the workers know, and retire missing ones.",

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 /**
  * The part of a response body that was read. Immutable.
  *
- * @param isComplete false if the body exceeded the limit or ended prematurely
+ * @param isComplete false if the body was too large to read completely, or ended prematurely
  */
 record ResponseBody(byte[] bytes, boolean isComplete) {
   private static final char REPLACEMENT = '\uFFFD';

@@ -94,8 +94,8 @@ final class LedgerTables {
   }
 
   /**
-   * Adds the amount of a new transaction. Returns false if the transaction already exists, or if
-   * there is no open order in its currency.
+   * Adds the amount of a new transaction to its order's balance. Returns false if the transaction
+   * already exists, or if there is no open order in its currency.
    */
   boolean add(Handle handle, Message message, LedgerEntry entry) {
     return bind(handle.createUpdate(CHANGE_ORDER + AND_TRANSACTION_IS_NEW), message, entry)

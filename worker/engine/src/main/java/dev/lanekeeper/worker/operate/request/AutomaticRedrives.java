@@ -10,9 +10,9 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
 /**
- * Creates and executes a redrive request for each parked group that is due under {@code
- * --redrive-after}. Several workers may do this at once; only one of them takes each group.
- * Thread-safe.
+ * Creates and executes a redrive request for each parked group that is due, which means that its
+ * {@code --redrive-after} delay has passed. Several workers may do this at once; only one of them
+ * takes each group. Thread-safe.
  */
 public final class AutomaticRedrives {
   private final Jdbi jdbi;
@@ -23,7 +23,7 @@ public final class AutomaticRedrives {
   private final RedriveSchedule schedule = new RedriveSchedule();
 
   /**
-   * Creates the task.
+   * Creates an instance for one consumer group.
    *
    * @param delays the delay before each redrive of a group: the first, the second, and so on
    */
@@ -69,8 +69,8 @@ public final class AutomaticRedrives {
   }
 
   /**
-   * Stores the request and claims it for this worker. Returns false if another worker has taken the
-   * group.
+   * Stores a group's redrive request and reserves it for this worker. Returns false if another
+   * worker has taken the group.
    */
   private boolean submit(Handle handle, Request request, GroupKey key, int redrives) {
     Optional<BlockedGroup> group = schedule.claim(handle, key, redrives, delays.get(redrives));
