@@ -23,9 +23,10 @@ import java.util.function.UnaryOperator;
  */
 final class MariaDbServer {
   private static final String MIGRATED = "migrated";
+  private static final String HISTORY = "lanekeeper_schema_history";
 
   /** The number of databases handed out before one is reused, since a test may reconnect to it. */
-  private static final int REUSE_DISTANCE = 6;
+  static final int REUSE_DISTANCE = 6;
 
   private static final List<String> NONE = List.of("0");
 
@@ -48,7 +49,6 @@ final class MariaDbServer {
       select table_name
         from information_schema.tables
        where table_schema = '%s'
-       order by table_name = 'lanekeeper_schema_history' desc
       """;
 
   private final Queue<String> used = new ArrayDeque<>();
@@ -111,16 +111,19 @@ final class MariaDbServer {
     if (oldest != null
         && query(SESSIONS, oldest).equals(NONE)
         && new HashSet<>(query(PARTS, oldest)).containsAll(parts)) {
-      query(TABLES, oldest).stream().skip(1).forEach(table -> empty(oldest, table));
-      used.add(oldest);
-      return urls.apply(oldest);
+      query(TABLES, oldest).forEach(table -> empty(oldest, table));
+      return handOut(oldest);
     }
     create(name);
     for (String table : tables) {
       run("create table " + name + "." + table + " like " + MIGRATED + "." + table);
     }
-    String history = "." + tables.get(0);
-    run("insert into " + name + history + " select * from " + MIGRATED + history);
+    return handOut(name);
+  }
+
+  /** Copies the migration history into a database with empty tables, and returns its JDBC URL. */
+  private String handOut(String name) {
+    run("insert into " + name + "." + HISTORY + " select * from " + MIGRATED + "." + HISTORY);
     used.add(name);
     return urls.apply(name);
   }
