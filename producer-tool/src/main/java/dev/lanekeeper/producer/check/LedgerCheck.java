@@ -64,8 +64,8 @@ public final class LedgerCheck {
   /**
    * Checks the files in the order in which they will be sent.
    *
-   * @param inputFiles the files, which share their parsing options; entries of folders are skipped
-   *     unless they are readable ledgers or generic (non-ledger) data
+   * @param inputFiles the files to check, which share their parsing options. A file that was found
+   *     by listing a folder is skipped if it is not in a supported format
    * @param wholeOrders whether the files contain each order from its first record
    * @param listener receives every problem
    * @throws dev.lanekeeper.program.ProgramException if a file cannot be read

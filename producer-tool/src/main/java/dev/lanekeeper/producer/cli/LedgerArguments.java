@@ -75,7 +75,8 @@ final class LedgerArguments {
   }
 
   /**
-   * Checks all files, and skips invalid orders if {@code onError} allows it.
+   * Checks all files. If {@code onError} allows it, an invalid record only excludes records of its
+   * own message group from sending.
    *
    * @param inputFiles the result of {@link #files(Optional)}
    * @param err the writer to which problems are printed

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The lease is measured from the return of the receive call, so it ends slightly earlier at the
  * broker. Correctness does not depend on the lease. If two processes receive the same message,
  * workers are serialized by the lock on the message group's row, and the producer tool's {@code
- * split} command only sends duplicates. Thread-safe.
+ * split} command, which receives and forwards messages, at worst forwards one twice. Thread-safe.
  */
 public final class Lease {
   private final Call call;

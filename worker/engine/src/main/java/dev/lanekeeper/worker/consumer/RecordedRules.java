@@ -64,8 +64,9 @@ public final class RecordedRules {
    * Returns the recorded rules. For a new consumer group, no rule is set.
    *
    * <p>Earlier versions recorded no rules. If only such versions have used the consumer group, the
-   * result reproduces their behavior: RocketMQ keys are not sorted. If the database shows that
-   * messages were sent without a group, the result also puts each such message in its own group.
+   * result reproduces their behavior: the RocketMQ keys of a message form its event id in the order
+   * given, without being sorted. If the database shows that messages were sent without a group, the
+   * result also puts each such message in its own group.
    */
   public ConsumerRules read(Handle handle, String consumerGroup) {
     // Check for earlier use before reading the rules. A worker that starts concurrently records

@@ -116,7 +116,8 @@ public final class Doctor {
                 new PoolCheck(database, context),
                 new InboxCheck(database, context)));
     // StartOffsetCheck uses the database to guess whether a new consumer group may skip messages.
-    // With a NameServer it is not needed, because SkippedMessagesCheck asks the brokers.
+    // It is not needed if a NameServer address is configured, because SkippedMessagesCheck asks the
+    // brokers.
     if (context.nameServers().isEmpty()) {
       checks.add(new StartOffsetCheck(receivedBefore, context));
     }

@@ -8,8 +8,9 @@ import java.util.OptionalDouble;
  * The limits of a worker's lanes. Immutable.
  *
  * @param connections how many attempts may use the database at the same time
- * @param deferAfter how long a message may block its queue while handlers are idle; empty for no
- *     limit
+ * @param deferAfter how long an unfinished message may stay unacknowledged, which blocks its broker
+ *     queue, before it is deferred. Only time with at least one idle handler counts. Empty to defer
+ *     nothing
  * @param maxDeferred the maximum number of deferred messages per group
  * @param maxRate the maximum number of attempts per second
  */

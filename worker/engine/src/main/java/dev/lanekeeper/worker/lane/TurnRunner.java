@@ -21,8 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes the next ready lane, runs one turn, and reports the result to {@link Lanes}. A turn is the
- * lane's first task, or its leading messages if they share a transaction. Thread-safe.
+ * Takes the next ready lane, runs one turn, and reports the result to {@link Lanes}. A turn makes
+ * one attempt on the lane's next message, applies several messages in one shared transaction, or
+ * loads the group's deferred messages. Thread-safe.
  */
 final class TurnRunner {
 

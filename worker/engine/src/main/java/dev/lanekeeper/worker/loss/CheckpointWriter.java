@@ -90,9 +90,9 @@ final class CheckpointWriter {
   }
 
   /**
-   * Returns a checkpoint that starts at the broker's position (the first unacknowledged offset) if
-   * the queue is new or was recreated, or if its checkpoint is inexact and gaps no longer occur.
-   * Otherwise returns the current checkpoint.
+   * Returns a new checkpoint at the queue's first unacknowledged offset if the stored one is
+   * unusable: the queue is new or was recreated, or the checkpoint was made inexact by gaps whose
+   * cause has since disappeared. Otherwise returns the current checkpoint.
    */
   private static Checkpoint start(
       Audit audit, @Nullable Checkpoint current, BrokerPosition position) {

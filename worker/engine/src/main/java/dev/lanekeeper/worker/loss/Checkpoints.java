@@ -32,8 +32,8 @@ public record Checkpoints(String consumerGroup, String topic) {
    * Selects the {@link TopicState}. While a cause of gaps in the recorded offsets exists, workers
    * refresh a timestamp every few seconds: {@code gaps_at} for a tag filter or inbox rows without
    * offsets, {@code heartbeat_at} for an older worker, and {@code unordered_at} for unordered
-   * deliveries. Gaps are assumed if one of these timestamps is at least {@code scanned_at}, the
-   * time when the checkpoints were last compared with the inbox, minus 30 seconds. A worker that
+   * deliveries. The checkpoints were last compared with the inbox at {@code scanned_at}. Gaps are
+   * assumed if one of the three timestamps is at or after {@code scanned_at - 30 s}. A worker that
    * stopped cleanly before that comparison is ignored.
    */
   private static final String SELECT_TOPIC =

@@ -8,7 +8,8 @@ import java.util.Optional;
  *
  * @param message the message for the handler; a placeholder if decoding failed
  * @param fingerprint the hash by which payloads are compared, 64 hexadecimal digits
- * @param sequenceRule how the sequence number is to be compared
+ * @param sequenceRule whether the sequence numbers of a group must be consecutive, only have to
+ *     rise, or are ignored
  * @param isIgnored whether the message bypasses the handler because of its type
  * @param hasUnsortedKeys whether the dedup key's id consists of several RocketMQ keys in the
  *     producer's order. The inbox may then contain the same event under an id that lists these keys

@@ -137,8 +137,9 @@ public final class Decoder {
     if (rules.sequenceRule() == SequenceRule.NONE || raw.isUngrouped()) {
       return false;
     }
-    // A queue's group contains messages of many entities, whose sequence numbers are unrelated.
-    // Read the numbers only if --group-key is "queue" and --sequence-key is set.
+    // A message that is grouped by its queue shares its group with many entities, whose sequence
+    // numbers are normally unrelated and therefore ignored. The exception is a user who sets both
+    // --group-key queue and --sequence-key, and so declares one sequence for the whole queue.
     return !raw.isGroupedByQueue()
         || (rules.groupKey() instanceof GroupKeyRule.ByQueue && rules.sequenceKey().isPresent());
   }

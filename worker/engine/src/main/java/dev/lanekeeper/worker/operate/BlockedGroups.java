@@ -190,8 +190,9 @@ public final class BlockedGroups {
   /**
    * Returns the groups that match a filter, with the first line of their errors.
    *
-   * @param allCauses supplies the causes of all groups. If the filter has a time range, they decide
-   *     whether its error text is matched exactly or as a substring; see {@link ErrorSelection}
+   * @param allCauses supplies the errors of all groups, including those outside the filter's time
+   *     range. A search text that equals one of these errors is matched exactly instead of as a
+   *     substring, so that the time range does not change the kind of match
    */
   public List<BlockedGroup> find(
       String consumerGroup,

@@ -160,7 +160,8 @@ public final class GroupOperations {
     actions.record(handle, key, Action.SKIP_HEAD, operator, 1);
     String skipped = "the head " + message.dedupKey() + " is a dead letter now";
     // Skipping a message does not advance this group's sequence number if the message conflicts
-    // with a recorded one, or if its body belongs to another group.
+    // with a recorded one, or if it was sent to the wrong message group, for example with the id of
+    // another order in its body.
     boolean ofThisGroup =
         message.reason() != Reason.MISROUTED && message.reason() != Reason.CONFLICT;
     if (ofThisGroup) {

@@ -24,7 +24,8 @@ public final class CrashDetection {
   }
 
   /**
-   * Returns the initial state of a delivered message.
+   * Creates the {@link ProcessingState} that tracks the attempts on a delivered message. It notes
+   * whether the message is suspected of a crash.
    *
    * @param hasLease whether the message's lease (invisible time) is still valid
    */
@@ -35,7 +36,8 @@ public final class CrashDetection {
   }
 
   /**
-   * Returns the initial state of a deferred message that was read from the database.
+   * Creates the {@link ProcessingState} that tracks the attempts on a deferred message that was
+   * read from the database.
    *
    * @param isTakenOver whether this or another worker may already have attempted the message
    */

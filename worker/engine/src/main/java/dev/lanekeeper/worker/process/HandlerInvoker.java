@@ -187,8 +187,9 @@ final class HandlerInvoker {
     if (result.isPresent()) {
       inbox.storeResult(handle, message, storable(result.get()));
     }
-    // Delete the message's attempt counter. The counter exists if this attempt was stored before it
-    // started, and may exist if the message had to wait for another claim on its effect.
+    // The message is applied, so delete the database row that counts its attempts. To save a
+    // statement, do so only if the row can exist: the attempt was counted in advance, or the
+    // message has an effect, which another worker may have attempted.
     if (state.recorded().isPresent() || effect.isPresent()) {
       new Attempts(message).delete(handle);
     }

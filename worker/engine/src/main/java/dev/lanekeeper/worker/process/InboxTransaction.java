@@ -109,8 +109,9 @@ final class InboxTransaction {
   }
 
   /**
-   * Settles the next held message if it is stale, of an ignored type, or was overtaken by a later
-   * message of its group.
+   * Settles the next held message without the handler in three cases: the group has already passed
+   * its sequence number (it is stale), its type is ignored, or it has no sequence number and a
+   * message that was sent after it has already been applied.
    *
    * @param mayBeLate whether an operator has decided to apply it out of order
    * @return empty if its handler has to run

@@ -196,8 +196,9 @@ public final class ProcessingState {
   }
 
   /**
-   * Returns whether the message has the same dedup key as the one passed to the first call of this
-   * method.
+   * Returns whether this state belongs to the given message. The state for a held message is
+   * created before the message is read, so the first call remembers the given message as the owner,
+   * and returns true.
    */
   boolean bindOrMatches(IncomingMessage message) {
     if (dedupKey == null) {

@@ -166,7 +166,7 @@ public final class CircuitBreaker {
 
   /** A period of consecutive failures. Not thread-safe. */
   private static final class FailureStreak {
-    /** A longer interval between two failures starts a new streak. */
+    /** The maximum time between two failures that count as one continuous series of failures. */
     private static final Duration MAX_INTERVAL = Duration.ofMinutes(1);
 
     private final LongSupplier nanoTime;

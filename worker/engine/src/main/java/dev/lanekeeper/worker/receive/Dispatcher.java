@@ -76,8 +76,9 @@ final class Dispatcher {
 
   /**
    * Submits the result of a receive call to the lanes, and waits until the next receive call should
-   * start. The wait normally lasts until the messages are acknowledged, which unlocks their queue,
-   * because the broker can take 100 ms to wake a receive call that started earlier. After {@link
+   * start. The wait normally lasts until the messages are acknowledged, which unlocks their queue.
+   * A receive call that starts after that gets the next messages at once. One that starts before it
+   * blocks at the broker, which can take 100 ms to notice the unlocked queue. After {@link
    * #MAX_BATCH_WAIT}, the wait also ends if a handler is idle. While all handlers are busy, the
    * backlog stays in the broker.
    *

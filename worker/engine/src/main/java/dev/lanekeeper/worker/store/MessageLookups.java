@@ -188,7 +188,8 @@ public final class MessageLookups {
   }
 
   /**
-   * Returns the inbox rows that match the search text in the given optional {@link SearchIndex}.
+   * Returns the inbox rows that match the search text in the column of the given {@link
+   * SearchIndex}.
    */
   public List<FoundMessage> byIndex(SearchIndex index, String text) {
     // RocketMQ keys are stored as a space-separated list, and "!" follows the space in byte order.

@@ -24,9 +24,10 @@ final class PlainFastPath implements FastPath {
 
   /**
    * Advances a group by storing the message's sequence number and the new state in the group's row.
-   * The state is assigned last, because in MariaDB later assignments see the earlier ones. The
-   * check for deferred messages is written as part of the primary key lookup, because MariaDB would
-   * otherwise wait for the row's lock before checking.
+   * The state is assigned last, because in MariaDB later assignments see the earlier ones. A group
+   * with earlier deferred messages must not advance. In that case the statement searches for a null
+   * key, which matches no row. With a separate condition, MariaDB would first wait for the row's
+   * lock.
    */
   private static final String ADVANCE =
       """
@@ -103,7 +104,10 @@ final class PlainFastPath implements FastPath {
     return tryInsert(() -> execute(handle, Inbox.SETTLE, messages, attempt)) ? List.of() : messages;
   }
 
-  /** Advances the groups, and returns the messages that are not next in an existing group. */
+  /**
+   * Advances each message's group. Returns the messages for which that failed, because their group
+   * does not exist or they are not next in it.
+   */
   private List<IncomingMessage> advance(
       Handle handle, List<IncomingMessage> messages, int attempt) {
     int[] rows = execute(handle, advance, messages, attempt);

@@ -6,9 +6,9 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.Update;
 
 /**
- * Tracks how far a consumer group has processed each queue of a topic, in {@code queue_position}.
- * Messages that the broker delivers without ordering are stored, and these offsets tell when each
- * of them is next. Thread-safe.
+ * Tracks how far a consumer group has processed each queue of a topic, in {@code queue_position}. A
+ * message that the broker delivered out of order is stored in the database, and is processed when
+ * the next expected offset of its queue reaches the message's own offset. Thread-safe.
  */
 public record QueuePositions(String consumerGroup, String topic) {
   /**

@@ -32,9 +32,9 @@ final class ExportSpellings {
           String text = value.text();
           if (value.kind() == RawValue.Kind.UNTYPED) {
             text = markers.removeBacktick(position, text, backticks);
-            // By default, a null marker means "missing" if the record has one in a field where it
-            // cannot be data. The order id is exempt from this rule, because it must be read
-            // identically in all records of an order.
+            // If a record has a null marker in a field where it cannot be data, such markers mean
+            // "missing" in its other fields too. In the order id a marker stays text by default,
+            // because the id must be read identically in all records of an order.
             if (text.isEmpty()
                 || markers.isMissing(
                     position, text, field == Field.ORDER_ID ? Cleanup.KEEP : nulls)) {

@@ -29,7 +29,8 @@ public enum NumberFormat {
   }
 
   /**
-   * Returns whether this format only adds thousands separators to one of {@code matchingFormats}.
+   * Returns whether this format differs from one of the given formats only by having thousands
+   * separators.
    */
   public boolean isRedundantIn(List<NumberFormat> matchingFormats) {
     return switch (this) {

@@ -14,7 +14,9 @@ public final class MirrorProvider implements HandlerProvider {
 
   @Override
   public Set<String> types() {
-    return Set.of(); // Without types, this handler must run alone, and gets every message.
+    return Set
+        .of(); // The provider declares no message types, so its handler receives every message and
+    // must be the worker's only handler.
   }
 
   @Override

@@ -48,7 +48,10 @@ final class SpringTransaction
     this.status = manager.getTransaction(definition());
   }
 
-  /** Returns a provider for a manager that has passed {@link SetupChecks#checkTransactions}. */
+  /**
+   * Returns a provider that runs the transactions of handlers through the given Spring transaction
+   * manager. The manager must have passed {@link SetupChecks#checkTransactions}.
+   */
   static TransactionProvider provider(PlatformTransactionManager manager, DataSource dataSource) {
     return callbacks -> {
       SpringTransaction transaction = new SpringTransaction(manager, dataSource, callbacks);

@@ -53,7 +53,8 @@ public record BlockedGroup(
     }
 
     /**
-     * Returns whether the message has this sequence number or, without a sequence, this event id.
+     * Returns whether the given number is the message's sequence number. For a message that has
+     * none, compares the number with its event id.
      */
     public boolean hasSequenceOrEventId(long number) {
       return sequence.isPresent()

@@ -42,7 +42,8 @@ public record RequestProgress(
      */
     ABANDONED,
     /**
-     * No worker claimed the request, and the submitting process could not run the workers' handler.
+     * No worker claimed the request, and the process that submitted it does not have the workers'
+     * handler, so it could not execute the request itself.
      */
     WITHDRAWN
   }
