@@ -68,7 +68,10 @@ record GrowthSeries(BenchmarkEnvironment environment, Workload workload, List<In
     }
   }
 
-  /** Returns the commits per second in a part of the backlog, whose bounds are given in tenths. */
+  /**
+   * Returns the commits per second for a range of the messages. The range is given in tenths of the
+   * number of messages.
+   */
   private static double perSecond(CommitLog log, int fromTenth, int toTenth) {
     int from = (int) (log.size() * (long) fromTenth / 10);
     int to = (int) (log.size() * (long) toTenth / 10) - 1;

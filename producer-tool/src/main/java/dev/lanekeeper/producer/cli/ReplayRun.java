@@ -122,8 +122,7 @@ record ReplayRun(
   }
 
   private ProgramException aborted(SendResult result, ProgramException cause, String message) {
-    // A temporary error, such as a changed input file, already explains when to run the command
-    // again.
+    // Errors with the exit code TEMPORARY already say how to resume, so do not repeat that advice.
     String advice = cause.exitCode() == ExitCode.TEMPORARY ? "" : "; then " + rerunAdvice();
     return result.confirmed() == 0
         ? cause

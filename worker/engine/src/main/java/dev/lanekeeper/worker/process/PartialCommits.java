@@ -105,9 +105,9 @@ final class PartialCommits {
     }
     MessageGroup group = groups.lock(handle, message.key());
     if (group.state() != GroupState.PAUSED) {
-      // Treat the group as open, so that it is parked with the reason PARTLY_APPLIED. The handler's
-      // commit may have ended the group, and during a redrive it is still parked for an older
-      // reason.
+      // Parking does not change a group that has ended or is already parked. Both are possible
+      // here, after the handler's own commit or during a redrive. Pretend that the group is in its
+      // normal state, so that it is always parked with the reason PARTLY_APPLIED.
       group =
           new MessageGroup(
               GroupState.OPEN,

@@ -77,8 +77,8 @@ final class Dispatcher {
   /**
    * Submits the result of a receive call to the lanes, and waits until the next receive call should
    * start. The wait normally lasts until the messages are acknowledged, which unlocks their queue.
-   * A receive call that starts after that gets the next messages at once. One that starts before it
-   * blocks at the broker, which can take 100 ms to notice the unlocked queue. After {@link
+   * This is faster than receiving earlier: a receive call that finds the queue locked sleeps at the
+   * broker, and may keep sleeping for up to 100 ms after the queue is unlocked. After {@link
    * #MAX_BATCH_WAIT}, the wait also ends if a handler is idle. While all handlers are busy, the
    * backlog stays in the broker.
    *
