@@ -92,6 +92,28 @@ class LossDetectionTest {
         .hasMessageContaining("offset 2 is not recorded");
   }
 
+  /** A frozen worker can keep this lock for longer than the lock timeout. */
+  @Test
+  void workerStartsAndDetectsALossWhileAnotherOneLocksTheCheckpoints() {
+    Worker first = new Worker();
+    first.receive(0, 1);
+    loseFrom(1);
+
+    database
+        .database()
+        .jdbi()
+        .useTransaction(
+            handle -> {
+              first.guard.settings().checkpoints().lock(handle);
+              Worker second = new Worker();
+              second.guard.delivered(new QueueOffset(QUEUE, 2), SENT);
+
+              assertThat(second.process(2)).isInstanceOf(Outcome.TryAgain.class);
+            });
+
+    assertThat(database.effects("A")).containsExactly("0");
+  }
+
   @Test
   void messageInALaneIsNotAppliedAfterItsPredecessorWasLost() {
     Worker worker = new Worker();

@@ -102,9 +102,9 @@ final class Workers implements AutoCloseable {
     assertThat(worker.await(TIMEOUT).exitCode()).as(worker.stderr()).isZero();
   }
 
-  private static boolean isReceiving(JavaProcess worker) {
+  private static boolean isReceiving(JavaProcess worker) throws InterruptedException {
     if (!worker.isAlive()) {
-      throw new AssertionError(worker.stderr());
+      throw new AssertionError("the worker ended by itself: " + worker.await(TIMEOUT));
     }
     return worker.stderr().contains("receiving:");
   }

@@ -3,6 +3,7 @@ package dev.lanekeeper.worker.loss;
 import dev.lanekeeper.worker.consumer.CommitLoss;
 import dev.lanekeeper.worker.consumer.CommitLosses;
 import dev.lanekeeper.worker.consumer.ConsumerPauses;
+import dev.lanekeeper.worker.failure.FailureClassifier;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -10,6 +11,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
+import org.jdbi.v3.core.JdbiException;
 
 /**
  * A task that periodically checks whether the database has lost commits, even while the consumer
@@ -72,10 +74,19 @@ public final class LossWatch implements Runnable {
    * receives.
    */
   public void start() {
-    jdbi.withHandle(settings.checkpoints()::state)
-        .ifPresent(state -> guard.release(state.resolvedAt()));
+    Optional<Checkpoints.TopicState> state = jdbi.withHandle(settings.checkpoints()::state);
+    state.ifPresent(known -> guard.release(known.resolvedAt()));
     guard.installIn(jdbi);
-    update(false);
+    try {
+      update(false);
+    } catch (JdbiException failure) {
+      // A frozen worker can keep the checkpoints locked. That must not prevent its replacement
+      // from starting: the guard audits before the first transaction, without that lock.
+      if (state.isEmpty()
+          || new FailureClassifier().classify(failure) != FailureClassifier.Kind.ENVIRONMENT) {
+        throw failure;
+      }
+    }
   }
 
   @Override
