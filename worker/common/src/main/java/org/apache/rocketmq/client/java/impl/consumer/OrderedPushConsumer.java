@@ -140,11 +140,10 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements Deliv
     // sees, because dispatch() passes all messages to the listener instead. Append the batch count,
     // so that the id changes after each batch.
     String attemptId = request.getAttemptId() + "-" + batchCounts.getOrDefault(queue, 0L);
+    ReceiveMessageRequest unique = request.toBuilder().setAttemptId(attemptId).build();
     ListenableFuture<ReceiveMessageResult> call =
         pacer.pace(
-            queue,
-            super.receiveMessage(
-                request.toBuilder().setAttemptId(attemptId).build(), queue, longPoll));
+            queue, SettingsRecovery.watch(this, super.receiveMessage(unique, queue, longPoll)));
     // Use Guava's futures, because a CompletableFuture would wrap a failure in a
     // CompletionException. The client chooses its backoff by the type of the exception.
     return Futures.transformAsync(

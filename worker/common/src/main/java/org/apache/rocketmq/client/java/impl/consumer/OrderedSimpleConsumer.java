@@ -96,7 +96,8 @@ public final class OrderedSimpleConsumer extends SimpleConsumerImpl {
     ReceiveMessageRequest redirected =
         request.toBuilder().setMessageQueue(queue.toProtobuf()).build();
     ListenableFuture<ReceiveMessageResult> result =
-        pacer.pace(queue, super.receiveMessage(redirected, queue, longPoll));
+        pacer.pace(
+            queue, SettingsRecovery.watch(this, super.receiveMessage(redirected, queue, longPoll)));
     FutureConverter.toCompletableFuture(result)
         .whenComplete((messages, failure) -> call.finish(failure != null));
     return result;
