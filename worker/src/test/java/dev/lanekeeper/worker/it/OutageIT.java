@@ -259,6 +259,8 @@ class OutageIT {
             .skip(1) // and the "receiving:" line itself.
             .filter(line -> line.contains(" WARN ") || line.contains(" events: "))
             .filter(line -> !line.contains("receive call")) // Logged once a minute.
+            // A stalled database can exhaust the pool before the worker recognizes the outage.
+            .filter(line -> !line.matches(".*cannot defer: .*Connection is not available.*"))
             .toList();
     assertThat(lines).as(worker.stderr()).hasSize(2);
     assertThat(lines.get(0)).contains("WARN", begin);
