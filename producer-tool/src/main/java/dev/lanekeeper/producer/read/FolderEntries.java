@@ -82,7 +82,7 @@ final class FolderEntries {
     }
   }
 
-  /** Describes an unsupported entry, and tells the user how to make its data readable. */
+  /** Describes an unsupported entry, and explains how to make its data readable. */
   static String advice(Path entry) {
     String name = lowerCaseName(entry);
     if (Files.isDirectory(entry)) {

@@ -26,7 +26,7 @@ public interface EffectHandler extends MessageHandler {
   /**
    * Makes the call. Calls for messages of one group happen one at a time and in order.
    *
-   * <p>The type of the exception tells the worker whether the effect happened. Throw {@link
+   * <p>The type of the exception shows the worker whether the effect happened. Throw {@link
    * RejectedMessageException} or {@link TryAgainException} only if you are sure that it did not.
    *
    * @param key the idempotency key, which is the same on every attempt. Send it along, so that the

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  * @param brokers the number of instances (master and replicas) of each broker that has a readable
  *     master, by name
  * @param types the message types that the topic accepts
- * @param endpoints the proxy address that the route tells clients to use
+ * @param endpoints the proxy address that the route advertises to clients
  */
 public record TopicRoute(
     int queues, Map<String, Integer> brokers, Set<String> types, String endpoints) {

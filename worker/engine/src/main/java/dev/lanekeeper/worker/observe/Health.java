@@ -94,7 +94,7 @@ public final class Health {
     return started;
   }
 
-  /** Records whether so many handler threads are stuck that the worker must be restarted. */
+  /** Records whether the number of stuck handler threads requires a restart of the worker. */
   public void setNeedsRestart(boolean value) {
     needsRestart = value;
   }

@@ -72,7 +72,7 @@ public final class OutageLog implements CircuitBreaker.Listener {
 
   private static String line(Throwable cause) {
     if (cause instanceof UnusableTablesException) {
-      // This exception's message tells the operator how to repair the database schema.
+      // This exception's message explains how to repair the database schema.
       return String.valueOf(cause.getMessage());
     }
     return SqlFailures.reason(cause).orElseGet(() -> ErrorText.brief(cause));

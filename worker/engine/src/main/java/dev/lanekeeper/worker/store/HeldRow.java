@@ -37,13 +37,13 @@ public record HeldRow(
         && (message.attempts() == before.message.attempts() || attemptOwner.is(self));
   }
 
-  /** Reads a row, including the columns that tell which process has started an attempt. */
+  /** Reads a row, including the columns that show which process has started an attempt. */
   static HeldRow readWithAttempt(ResultSet row) throws SQLException {
     return new HeldRow(
         row.getLong("position"), message(row), receivedAt(row), AttemptOwner.read(row));
   }
 
-  /** Reads a row, but not the columns that tell which process has started an attempt. */
+  /** Reads a row, but not the columns that show which process has started an attempt. */
   public static HeldRow readWithoutAttempt(ResultSet row) throws SQLException {
     return new HeldRow(row.getLong("position"), message(row), receivedAt(row), AttemptOwner.NONE);
   }

@@ -6,7 +6,7 @@ import dev.lanekeeper.worker.operate.KnownGroups;
 import java.io.PrintWriter;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** Tells the user, on standard error, which database a read-only command reads. Stateless. */
+/** Reports on standard error which database a read-only command reads. Stateless. */
 public final class ReportNotes {
   private ReportNotes() {}
 
