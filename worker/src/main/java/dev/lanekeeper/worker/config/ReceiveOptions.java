@@ -92,7 +92,7 @@ public final class ReceiveOptions {
       names = "--receive-loops",
       paramLabel = "N",
       description =
-          "How many receive loops to run in simple mode. Reduce it for a topic with few queues, because more loops than queues only wait. Default: the value of --concurrency, at most 32.")
+          "The most receive loops to run in simple mode. A worker runs at most one loop per queue. Default: the value of --concurrency, at most 32.")
   @InSection(Section.RARE)
   private @Nullable Integer loops;
 

@@ -32,7 +32,7 @@ class OrderedConsumersIT {
 
   @Test
   void bothConsumersRequestOrderedDeliveryAndManyAttempts(TestBroker broker) {
-    broker.createTopic(NAME, 1);
+    broker.createTopic(NAME, 3);
     broker.createGroup(NAME, false);
     ClientConfiguration client = WireSender.configuration(broker);
     Duration poll = SimpleReceiver.LONG_POLL;
@@ -48,6 +48,7 @@ class OrderedConsumersIT {
                 Optional.of(poll),
                 new CountingListener())) {
       push.connect();
+      assertThat(simple.queueCount()).isEqualTo(3);
       for (ClientImpl consumer : List.<ClientImpl>of(simple, push)) {
         Settings sent = consumer.settingsCommand().getSettings();
         assertThat(sent.getSubscription().getFifo()).isTrue();

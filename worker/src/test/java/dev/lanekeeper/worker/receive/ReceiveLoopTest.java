@@ -27,6 +27,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.rocketmq.client.apis.message.MessageView;
 import org.apache.rocketmq.client.java.exception.NotFoundException;
 import org.junit.jupiter.api.AfterEach;
@@ -151,6 +152,20 @@ class ReceiveLoopTest {
     await().during(Duration.ofMillis(600)).until(() -> lanes.lanes() == 2);
   }
 
+  @Test
+  void openReceiveCallsFollowTheNumberOfQueues() {
+    for (int i = 0; i < 5; i++) {
+      unanswered.add(consumer.leavesUnanswered());
+    }
+    AtomicInteger queues = new AtomicInteger(2);
+
+    receiver.start(consumer, 4, queues::get, TIMEOUT);
+    await().during(Duration.ofMillis(300)).until(() -> consumer.unusedUnanswered() == 3);
+
+    queues.set(8);
+    await().atMost(TIMEOUT).until(() -> consumer.unusedUnanswered() == 1);
+  }
+
   /** Otherwise its lease would expire while the rest of the batch is processed. */
   @Test
   void failedAcknowledgementIsRetriedWhileTheNextMessageRuns() throws Exception {
@@ -173,7 +188,7 @@ class ReceiveLoopTest {
   void pendingAcknowledgementIsCountedOnAbort() throws Exception {
     consumer.holdsAcknowledges(true);
     consumer.delivers(views(sequenced("B", 1)));
-    receiver.start(consumer, 1, Duration.ZERO);
+    receiver.start(consumer, 1, () -> 1, Duration.ZERO);
     await().atMost(TIMEOUT).until(() -> consumer.calls().size() == 1);
     assertThat(abort()).as("its message is settled").isFalse();
 
@@ -247,7 +262,7 @@ class ReceiveLoopTest {
   @Test
   void abortOfAnIdleLoopReportsNoUnfinishedMessage() throws Exception {
     unanswered.add(consumer.leavesUnanswered());
-    receiver.start(consumer, 1, Duration.ZERO);
+    receiver.start(consumer, 1, () -> 1, Duration.ZERO);
     assertThat(abort()).isFalse();
   }
 
@@ -308,7 +323,7 @@ class ReceiveLoopTest {
   }
 
   private void start() throws InterruptedException {
-    receiver.start(consumer, 1, Duration.ZERO);
+    receiver.start(consumer, 1, () -> 1, Duration.ZERO);
     assertThat(handlerStarted.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
   }
 

@@ -45,6 +45,11 @@ final class ScriptedConsumer implements SimpleConsumer {
     return receive;
   }
 
+  /** Returns how many results of {@link #leavesUnanswered} no receive call has taken yet. */
+  synchronized int unusedUnanswered() {
+    return unanswered.size();
+  }
+
   /** Sets whether acknowledgements and extensions fail. */
   synchronized void refuses(boolean enabled) {
     refusing = enabled;

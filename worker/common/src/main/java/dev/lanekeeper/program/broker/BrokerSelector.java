@@ -42,6 +42,10 @@ public final class BrokerSelector<Q> {
     return brokers.size();
   }
 
+  public synchronized int queueCount() {
+    return brokers.values().stream().mapToInt(broker -> broker.queues.size()).sum();
+  }
+
   /** Selects the queue for a receive call. The caller must {@link Call#finish} the result. */
   public synchronized Call select() {
     Broker broker =

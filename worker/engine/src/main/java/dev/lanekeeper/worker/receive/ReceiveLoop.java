@@ -5,6 +5,7 @@ import io.github.resilience4j.core.IntervalFunction;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.IntSupplier;
 import org.apache.rocketmq.client.apis.ClientException;
 import org.apache.rocketmq.client.apis.consumer.SimpleConsumer;
 import org.apache.rocketmq.client.apis.message.MessageView;
@@ -19,6 +20,11 @@ final class ReceiveLoop implements Runnable {
       IntervalFunction.ofExponentialRandomBackoff(
           Duration.ofMillis(200), 2, 0.5, Duration.ofSeconds(10));
 
+  /** How often an inactive loop checks whether the topic has got more queues. */
+  private static final Duration INACTIVE_INTERVAL = Duration.ofSeconds(1);
+
+  private final int index;
+  private final IntSupplier activeLoops;
   private final SimpleConsumer consumer;
   private final Duration receiveTimeout;
   private final Dispatcher dispatcher;
@@ -28,13 +34,18 @@ final class ReceiveLoop implements Runnable {
   private final BatchSize batchSize;
   private int consecutiveFailures;
 
+  /** Creates a loop that receives only while its zero-based index is below {@code activeLoops}. */
   ReceiveLoop(
+      int index,
+      IntSupplier activeLoops,
       SimpleConsumer consumer,
       Duration receiveTimeout,
       Dispatcher dispatcher,
       ReceiveSwitch receiving,
       ClientWatchdog watchdog,
       Receiver.Parts parts) {
+    this.index = index;
+    this.activeLoops = activeLoops;
     this.consumer = consumer;
     this.receiveTimeout = receiveTimeout;
     this.dispatcher = dispatcher;
@@ -48,12 +59,11 @@ final class ReceiveLoop implements Runnable {
   public void run() {
     try {
       while (receiving.awaitRunning()) {
-        Instant requestedAt = parts.traces().now();
-        List<MessageView> batch = receive();
-        long start = parts.nanoTime().getAsLong();
-        boolean completed = dispatcher.dispatch(batch, requestedAt);
-        batchSize.settled(
-            completed ? batch.size() : 0, Duration.ofNanos(parts.nanoTime().getAsLong() - start));
+        if (index < activeLoops.getAsInt()) {
+          receiveAndDispatch();
+        } else {
+          receiving.sleep(INACTIVE_INTERVAL);
+        }
       }
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
@@ -62,10 +72,19 @@ final class ReceiveLoop implements Runnable {
     }
   }
 
+  private void receiveAndDispatch() throws InterruptedException {
+    Instant requestedAt = parts.traces().now();
+    List<MessageView> batch = receive();
+    long start = parts.nanoTime().getAsLong();
+    boolean completed = dispatcher.dispatch(batch, requestedAt);
+    batchSize.settled(
+        completed ? batch.size() : 0, Duration.ofNanos(parts.nanoTime().getAsLong() - start));
+  }
+
   private List<MessageView> receive() throws InterruptedException {
     watchdog.receiveStarted();
     parts.listeners().notifyListeners(ReceiveListener::receiveStarted);
-    int size = batchSize.next(parts.lanes().idleHandlers() / parts.settings().loops());
+    int size = batchSize.next(parts.lanes().idleHandlers() / activeLoops.getAsInt());
     List<MessageView> batch;
     try {
       batch =

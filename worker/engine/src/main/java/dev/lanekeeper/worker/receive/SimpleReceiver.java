@@ -9,6 +9,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntSupplier;
 import org.apache.rocketmq.client.apis.consumer.SimpleConsumer;
 import org.apache.rocketmq.client.apis.message.MessageView;
 import org.apache.rocketmq.client.java.impl.consumer.OrderedSimpleConsumer;
@@ -52,11 +53,20 @@ public final class SimpleReceiver implements Receiver {
   @Override
   public void start() {
     OrderedSimpleConsumer built = build();
-    start(built, Math.max(parts.settings().loops(), built.brokerCount()), LONG_POLL);
+    start(
+        built,
+        Math.max(parts.settings().loops(), built.brokerCount()),
+        built::queueCount,
+        LONG_POLL);
   }
 
-  /** Starts the loops on a connected consumer. */
-  void start(SimpleConsumer connected, int loops, Duration longPoll) {
+  /**
+   * Starts the loops on a connected consumer. At most one loop per queue is active, because further
+   * receive calls would only wait at the broker. The broker serves waiting calls oldest first, so
+   * they would take batches from idle workers even while this worker is busy.
+   */
+  void start(SimpleConsumer connected, int loops, IntSupplier queues, Duration longPoll) {
+    IntSupplier activeLoops = () -> Math.max(1, Math.min(loops, queues.getAsInt()));
     BrokerCalls calls =
         BrokerCalls.of(connected, parts.filter(), parts.client().getRequestTimeout());
     consumer = connected;
@@ -64,7 +74,14 @@ public final class SimpleReceiver implements Receiver {
     for (int i = 0; i < loops; i++) {
       threads.execute(
           new ReceiveLoop(
-              connected, longPoll.plus(calls.limit()), dispatcher, receiving, watchdog, parts));
+              i,
+              activeLoops,
+              connected,
+              longPoll.plus(calls.limit()),
+              dispatcher,
+              receiving,
+              watchdog,
+              parts));
     }
     threads.shutdown();
   }

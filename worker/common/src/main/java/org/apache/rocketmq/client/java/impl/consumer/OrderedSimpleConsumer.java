@@ -77,6 +77,11 @@ public final class OrderedSimpleConsumer extends SimpleConsumerImpl {
     return brokers.brokerCount();
   }
 
+  /** Returns the number of readable queues in the topic's current route. */
+  public int queueCount() {
+    return brokers.queueCount();
+  }
+
   @Override
   protected SubscriptionLoadBalancer updateSubscriptionLoadBalancer(
       String topic, TopicRouteData route) {
