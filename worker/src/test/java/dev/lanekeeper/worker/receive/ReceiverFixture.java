@@ -32,6 +32,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
 import org.apache.rocketmq.client.apis.consumer.FilterExpression;
@@ -58,8 +59,25 @@ final class ReceiverFixture implements AutoCloseable {
   private final CircuitBreaker outage =
       new CircuitBreaker(
           CircuitBreaker.Side.RECEIVING, OUTAGE_THRESHOLD, this::nanoTime, new OutageLog());
+  private final AtomicInteger openReceives = new AtomicInteger();
   private final Listeners<ReceiveListener> listeners =
       Listeners.of(
+          new ReceiveListener() {
+            @Override
+            public void receiveStarted() {
+              openReceives.incrementAndGet();
+            }
+
+            @Override
+            public void received(int messages) {
+              openReceives.decrementAndGet();
+            }
+
+            @Override
+            public void receiveFailed(Throwable failure) {
+              openReceives.decrementAndGet();
+            }
+          },
           new ReceiveOutageDetector(outage),
           new WorkerMetrics(registry, Clock.systemUTC(), this::nanoTime));
   private final ProcessingFixture processing =
@@ -143,6 +161,10 @@ final class ReceiverFixture implements AutoCloseable {
 
   FaultProxy proxy() {
     return proxy;
+  }
+
+  int openReceives() {
+    return openReceives.get();
   }
 
   boolean isOutageOpen() {
