@@ -2,6 +2,7 @@ package dev.lanekeeper.worker.store;
 
 import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import java.sql.SQLException;
+import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -42,10 +43,16 @@ public interface Dialect {
   FastPath fastPath(SequencePolicy sequences);
 
   /**
-   * Returns the database's current time. In some databases, {@code current_timestamp} is the start
-   * time of the transaction, which is outdated after a wait for a lock.
+   * Returns an SQL expression for the database's current time. In some databases, {@code
+   * current_timestamp} is the start time of the transaction, which is outdated after a wait for a
+   * lock.
    */
-  Instant now(Handle handle);
+  String clock();
+
+  /** Reads the {@link #clock}. */
+  default Instant now(Handle handle) {
+    return handle.createQuery("select " + clock()).mapTo(Timestamp.class).one().toInstant();
+  }
 
   /** Returns the check that detects whether a handler has ended its transaction. */
   TransactionCheck transactionCheck();

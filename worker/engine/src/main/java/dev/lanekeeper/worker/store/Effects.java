@@ -1,7 +1,6 @@
 package dev.lanekeeper.worker.store;
 
 import dev.lanekeeper.api.Message;
-import java.sql.Timestamp;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -43,15 +42,8 @@ public final class Effects {
 
   private static final String LOCK = FIND + "   for update\n";
 
-  private static final String CHANGE =
+  private static final String IF_UNCHANGED =
       """
-      update effect
-         set state = :state,
-             epoch = :next_epoch,
-             owner = coalesce(:owner, owner),
-             claimed_until = coalesce(:claimed_until, claimed_until),
-             result = :result,
-             changed_at = current_timestamp
        where consumer_group = :consumer_group
          and source = :source
          and event_id = :event_id
@@ -59,6 +51,28 @@ public final class Effects {
          and epoch = :epoch
          and state = :from
       """;
+
+  private static final String CLAIM =
+      """
+      update effect
+         set state = 'in_progress',
+             epoch = epoch + 1,
+             owner = :owner,
+             claimed_until = <clock> + cast(:seconds as double precision) * interval '1' second,
+             result = null,
+             changed_at = current_timestamp
+      """
+          + IF_UNCHANGED;
+
+  private static final String CHANGE =
+      """
+      update effect
+         set state = :state,
+             epoch = :next_epoch,
+             result = :result,
+             changed_at = current_timestamp
+      """
+          + IF_UNCHANGED;
 
   /**
    * Finds the row of an effect. While the caller holds the group's lock, only the process that has
@@ -91,11 +105,18 @@ public final class Effects {
         .bind("message_group", message.messageGroup())
         .bind("idempotency_key", key.idempotencyKey().value())
         .execute();
+    // Most effects are new, so try to claim the row as it was created before reading it.
+    OptionalLong first = claim(handle, key, EffectState.FAILED, /* epoch= */ 0, owner, claim);
+    if (first.isPresent()) {
+      return ClaimResult.claimed(first.getAsLong());
+    }
     Effect effect = lock(handle, key);
     return switch (effect.state()) {
       case DONE -> ClaimResult.done(effect.result());
       case UNKNOWN -> ClaimResult.unknown(effect.epoch());
-      case FAILED -> ClaimResult.claimed(claim(handle, key, effect, owner, claim));
+      case FAILED ->
+          ClaimResult.claimed(
+              claim(handle, key, EffectState.FAILED, effect.epoch(), owner, claim).orElseThrow());
       case IN_PROGRESS ->
           effect
               .claimLeft()
@@ -115,10 +136,7 @@ public final class Effects {
    */
   public OptionalLong callAgain(
       Handle handle, EffectKey key, long epoch, String owner, Duration claim) {
-    Effect effect = lock(handle, key);
-    return effect.state() == EffectState.UNKNOWN && effect.epoch() == epoch
-        ? OptionalLong.of(claim(handle, key, effect, owner, claim))
-        : OptionalLong.empty();
+    return claim(handle, key, EffectState.UNKNOWN, epoch, owner, claim);
   }
 
   /**
@@ -176,19 +194,18 @@ public final class Effects {
         : Optional.empty();
   }
 
-  private static long claim(
-      Handle handle, EffectKey key, Effect effect, String owner, Duration claim) {
-    long epoch = effect.epoch() + 1;
-    bind(handle.createUpdate(CHANGE), key)
-        .bind("from", effect.state().label())
-        .bind("epoch", effect.epoch())
-        .bind("state", EffectState.IN_PROGRESS.label())
-        .bind("next_epoch", epoch)
-        .bind("owner", owner)
-        .bind("claimed_until", Timestamp.from(Dialect.of(handle).now(handle).plus(claim)))
-        .bind("result", (String) null)
-        .execute();
-    return epoch;
+  /** Returns the epoch of the new claim, or empty if the effect has another state or epoch. */
+  private static OptionalLong claim(
+      Handle handle, EffectKey key, EffectState from, long epoch, String owner, Duration claim) {
+    int changed =
+        bind(handle.createUpdate(CLAIM), key)
+            .define("clock", Dialect.of(handle).clock())
+            .bind("from", from.label())
+            .bind("epoch", epoch)
+            .bind("owner", owner)
+            .bind("seconds", claim.toMillis() / 1000.0)
+            .execute();
+    return changed == 1 ? OptionalLong.of(epoch + 1) : OptionalLong.empty();
   }
 
   private static boolean change(
@@ -204,8 +221,6 @@ public final class Effects {
             .bind("epoch", epoch)
             .bind("state", state.label())
             .bind("next_epoch", nextEpoch)
-            .bind("owner", (String) null)
-            .bind("claimed_until", (Timestamp) null)
             .bind("result", result)
             .execute()
         == 1;

@@ -1,8 +1,6 @@
 package dev.lanekeeper.worker.store;
 
 import java.sql.SQLException;
-import java.sql.Timestamp;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.jdbi.v3.core.Handle;
@@ -18,11 +16,11 @@ final class H2Dialect implements Dialect {
    * Selects the start time of the statement, because H2 has no function for the current time in
    * PostgreSQL mode.
    */
-  private static final String NOW =
+  private static final String CLOCK =
       """
-      select executing_statement_start
-        from information_schema.sessions
-       where session_id = session_id()
+      (select executing_statement_start
+         from information_schema.sessions
+        where session_id = session_id())
       """;
 
   /**
@@ -60,8 +58,8 @@ final class H2Dialect implements Dialect {
   }
 
   @Override
-  public Instant now(Handle handle) {
-    return handle.createQuery(NOW).mapTo(Timestamp.class).one().toInstant();
+  public String clock() {
+    return CLOCK;
   }
 
   @Override

@@ -1,8 +1,6 @@
 package dev.lanekeeper.worker.store;
 
 import java.sql.SQLException;
-import java.sql.Timestamp;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -87,8 +85,8 @@ final class MariaDbDialect implements Dialect {
   }
 
   @Override
-  public Instant now(Handle handle) {
-    return handle.createQuery("select current_timestamp").mapTo(Timestamp.class).one().toInstant();
+  public String clock() {
+    return "utc_timestamp(6)";
   }
 
   /**

@@ -1,8 +1,6 @@
 package dev.lanekeeper.worker.store;
 
 import java.sql.SQLException;
-import java.sql.Timestamp;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -115,8 +113,8 @@ final class PostgresDialect implements Dialect {
   }
 
   @Override
-  public Instant now(Handle handle) {
-    return handle.createQuery("select clock_timestamp()").mapTo(Timestamp.class).one().toInstant();
+  public String clock() {
+    return "clock_timestamp()";
   }
 
   /** See https://www.postgresql.org/docs/current/errcodes-appendix.html. */
