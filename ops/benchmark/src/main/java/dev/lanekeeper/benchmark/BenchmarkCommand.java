@@ -3,6 +3,7 @@ package dev.lanekeeper.benchmark;
 import dev.lanekeeper.benchmark.consumer.Disturbance;
 import dev.lanekeeper.benchmark.consumer.Subject;
 import dev.lanekeeper.benchmark.environment.BenchmarkEnvironment;
+import dev.lanekeeper.benchmark.environment.CompilerPriority;
 import dev.lanekeeper.benchmark.environment.Distribution;
 import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import java.nio.file.Files;
@@ -182,8 +183,10 @@ public final class BenchmarkCommand implements Callable<Integer> {
     }
     validate();
     Map<String, String> settings = inbox.isEmpty() ? Map.of() : InboxSeries.POSTGRES_SETTINGS;
+    CompilerPriority priority = isolation ? CompilerPriority.NORMAL : CompilerPriority.HIGH;
     try (BenchmarkEnvironment environment =
-        new BenchmarkEnvironment(brokerJar, batchAck, settings, spec.commandLine().getErr())) {
+        new BenchmarkEnvironment(
+            brokerJar, batchAck, priority, settings, spec.commandLine().getErr())) {
       if (!inbox.isEmpty()) {
         report(new InboxSeries(environment, workload, inbox).run());
       } else if (!growth.isEmpty()) {

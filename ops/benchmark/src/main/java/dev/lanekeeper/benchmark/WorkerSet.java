@@ -104,6 +104,7 @@ final class WorkerSet implements AutoCloseable {
           JavaProcess.start(
               environment.file(name + "-" + number + ".log"),
               Redirect.DISCARD,
+              environment.compilerPriority(),
               List.of(
                   "-Xmx" + workload.heap,
                   "-Drocketmq.logback.configurationFile="

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class BenchmarkEnvironment implements AutoCloseable {
   private final PrintWriter progress;
   private final Path folder = Files.createTempDirectory("lanekeeper-benchmark");
+  private final CompilerPriority compilerPriority;
   private final LocalBroker broker;
   private final PostgresServer postgres;
   private @Nullable MariaDbServer mariaDb;
@@ -37,10 +38,15 @@ public final class BenchmarkEnvironment implements AutoCloseable {
    * @param progress receives progress messages
    */
   public BenchmarkEnvironment(
-      Path brokerJar, boolean batchAck, Map<String, String> postgresSettings, PrintWriter progress)
+      Path brokerJar,
+      boolean batchAck,
+      CompilerPriority compilerPriority,
+      Map<String, String> postgresSettings,
+      PrintWriter progress)
       throws IOException, ClientException {
     this.progress = progress;
-    this.broker = new LocalBroker(brokerJar, batchAck, folder);
+    this.compilerPriority = compilerPriority;
+    this.broker = new LocalBroker(brokerJar, batchAck, compilerPriority, folder);
     this.postgres = PostgresServer.start(folder.resolve("postgres"), postgresSettings);
     this.sender = new Sender(broker.endpoints());
     // PostgreSQL runs as a daemon, so it must be listed separately for CPU accounting. All other
@@ -50,6 +56,10 @@ public final class BenchmarkEnvironment implements AutoCloseable {
 
   public String endpoints() {
     return broker.endpoints();
+  }
+
+  public CompilerPriority compilerPriority() {
+    return compilerPriority;
   }
 
   public PostgresServer postgres() {

@@ -15,33 +15,20 @@ import java.util.regex.Pattern;
 public record JavaProcess(Process process, Path log) implements AutoCloseable {
   private static final Path JDK_BIN = Path.of(System.getProperty("java.home"), "bin");
 
-  /**
-   * Raises the priority of the JIT compiler threads, which requires root. Otherwise they compete
-   * with the application threads for the CPU, and warming up takes 100,000 messages.
-   */
-  private static final List<String> COMPILER_PRIORITY_OPTIONS =
-      List.of("-XX:ThreadPriorityPolicy=1", "-XX:CompilerThreadPriority=-15");
-
   private static final int LOG_LINES = 20;
 
   /**
-   * Starts a JVM that is tuned to warm up quickly.
+   * Starts a JVM without passing on Lanekeeper's environment variables.
    *
    * @param log the file for standard error
    * @param output where standard output goes
    * @param arguments the arguments of {@code java}
    */
-  public static JavaProcess start(Path log, Redirect output, List<String> arguments)
-      throws IOException {
-    List<String> all = new ArrayList<>(COMPILER_PRIORITY_OPTIONS);
-    all.addAll(arguments);
-    return startPlain(log, output, all);
-  }
-
-  /** Starts a JVM without passing on Lanekeeper's environment variables. */
-  private static JavaProcess startPlain(Path log, Redirect output, List<String> arguments)
+  public static JavaProcess start(
+      Path log, Redirect output, CompilerPriority priority, List<String> arguments)
       throws IOException {
     List<String> command = new ArrayList<>(List.of(JDK_BIN.resolve("java").toString()));
+    command.addAll(priority.options());
     command.addAll(arguments);
     ProcessBuilder builder =
         new ProcessBuilder(command)
@@ -65,7 +52,7 @@ public record JavaProcess(Process process, Path log) implements AutoCloseable {
       throws IOException, InterruptedException {
     List<String> all = new ArrayList<>(List.of("-jar", jar.toString()));
     all.addAll(List.of(arguments));
-    try (JavaProcess program = startPlain(log, Redirect.PIPE, all)) {
+    try (JavaProcess program = start(log, Redirect.PIPE, CompilerPriority.NORMAL, all)) {
       String output = new String(program.process.getInputStream().readAllBytes(), UTF_8);
       if (program.process.waitFor() != 0) {
         throw new IllegalStateException(jar.getFileName() + " failed: " + program.logTail());

@@ -29,12 +29,14 @@ final class LocalBroker implements AutoCloseable {
    * @param jar the path of local-broker.jar
    * @param folder the folder for the broker's data and log
    */
-  LocalBroker(Path jar, boolean batchAck, Path folder) throws IOException {
+  LocalBroker(Path jar, boolean batchAck, CompilerPriority priority, Path folder)
+      throws IOException {
     String data = folder.resolve("broker").toString();
     this.process =
         JavaProcess.start(
             folder.resolve("broker.log"),
             Redirect.PIPE,
+            priority,
             List.of(
                 "-Xmx1g",
                 "-jar",
