@@ -6,6 +6,7 @@ import dev.lanekeeper.program.broker.Endpoints;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -134,14 +135,22 @@ final class RemotingConnection implements AutoCloseable {
     if (length > MAX_FRAME || headerLength > length - 4) {
       throw new IOException("this is not RocketMQ's remoting protocol");
     }
-    JsonNode header = parse(in.readNBytes(headerLength));
-    byte[] body = in.readNBytes(length - 4 - headerLength);
+    JsonNode header = parse(readExactly(in, headerLength));
+    byte[] body = readExactly(in, length - 4 - headerLength);
     return new Response(
         header.path("code").asInt(-1),
         header.path("version").asInt(0),
         header.path("remark").asString(""),
         header.path("extFields"),
         body);
+  }
+
+  private static byte[] readExactly(DataInputStream in, int length) throws IOException {
+    byte[] bytes = in.readNBytes(length);
+    if (bytes.length < length) {
+      throw new EOFException("the connection was closed in the middle of a response");
+    }
+    return bytes;
   }
 
   private static JsonNode parse(byte[] json) throws IOException {
