@@ -4,6 +4,8 @@ import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.net.URI;
+import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -134,9 +136,8 @@ final class LedgerDryRun implements AutoCloseable {
   }
 
   private static Path findProducerTool() {
-    Path workerJar =
-        Path.of(LedgerDryRun.class.getProtectionDomain().getCodeSource().getLocation().getPath())
-            .toAbsolutePath();
+    URL location = LedgerDryRun.class.getProtectionDomain().getCodeSource().getLocation();
+    Path workerJar = Path.of(URI.create(location.toString()));
     Optional<Path> jar =
         Stream.of(JAR, "../../producer-tool/target/" + JAR)
             .map(path -> workerJar.resolveSibling(path).normalize())

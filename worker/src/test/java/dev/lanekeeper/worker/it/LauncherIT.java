@@ -3,10 +3,14 @@ package dev.lanekeeper.worker.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.worker.testing.Jars;
+import dev.lanekeeper.worker.testing.JavaProcess;
 import dev.lanekeeper.worker.testing.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -35,6 +39,30 @@ class LauncherIT {
     assertThat(archives(installed)).hasSize(1);
     assertThat(fromArchive(migrate)).isGreaterThan(500);
     assertThat(archives(installed)).hasSize(1);
+  }
+
+  @Test
+  void verifyFindsTheProducerToolInAFolderWithASpace() throws Exception {
+    Path installed = Files.createDirectory(folder.resolve("with a space"));
+    Path worker = Files.createLink(installed.resolve("worker.jar"), Jars.worker());
+    Files.createLink(installed.resolve("producer-tool.jar"), Jars.producerTool());
+    Path ledger = Files.writeString(folder.resolve("ledger.csv"), "not a ledger\n");
+
+    JavaProcess.Result verify =
+        JavaProcess.start(
+                folder,
+                Map.of(),
+                List.of(
+                    "-jar",
+                    worker.toString(),
+                    "verify",
+                    "--ledger",
+                    ledger.toString(),
+                    "--db",
+                    "jdbc:h2:" + folder.resolve("worker")))
+            .await(Duration.ofMinutes(1));
+
+    assertThat(verify.stderr()).contains("the producer-tool would not send this ledger");
   }
 
   private long fromArchive(String... command) throws IOException, InterruptedException {
