@@ -249,7 +249,7 @@ class HistoryReportTest {
                 handle.execute(
                     "update group_history set first_at = first_at - interval '8' day,"
                         + " last_at = last_at - interval '8' day"));
-    purge.next();
+    assertThat(purge.next().moreMayFollow()).isTrue();
     assertThat(fixture.query("select message_group from group_history")).containsExactly("B");
   }
 

@@ -178,12 +178,13 @@ final class ExpiredRows {
          and source = 'lanekeeper:skipped-gap'
       """;
 
-  /**
-   * Removes inbox rows of messages that were applied, stale or ignored before the cutoff. Also
-   * removes expired rows of {@code group_history}.
-   */
+  /** Removes the rows of {@code group_history} whose last event was before the cutoff. */
+  int purgeHistory(Handle handle, String consumerGroup, Instant before) {
+    return purge(handle, FIND_HISTORY, DELETE_HISTORY, consumerGroup, before);
+  }
+
+  /** Removes inbox rows of messages that were applied, stale or ignored before the cutoff. */
   int purgeMessages(Handle handle, String consumerGroup, Instant before) {
-    purge(handle, FIND_HISTORY, DELETE_HISTORY, consumerGroup, before);
     int removed = 0;
     for (String find : List.of(FIND_MESSAGES, FIND_STALE, FIND_IGNORED)) {
       if (removed < BATCH_SIZE) {

@@ -30,6 +30,7 @@ public final class Purge {
   /** Deletes the next batch, unless nothing has expired or another process is purging. */
   public PurgeResult next() {
     jdbi.useHandle(lock::prepare);
+    int history = batch(retention.inbox(), expired::purgeHistory);
     int rows = batch(retention.inbox(), expired::purgeMessages);
     if (rows > 0) {
       return new PurgeResult(rows, 0, true);
@@ -43,7 +44,7 @@ public final class Purge {
       return new PurgeResult(0, 0, done, true);
     }
     int discarded = batch(retention.inbox(), deadLetters::purge);
-    return discarded > 0 ? new PurgeResult(0, 0, true) : PurgeResult.EMPTY;
+    return discarded > 0 || history > 0 ? new PurgeResult(0, 0, true) : PurgeResult.EMPTY;
   }
 
   private interface Batch {
