@@ -21,6 +21,7 @@ import dev.lanekeeper.worker.consumer.Rule;
 import dev.lanekeeper.worker.message.QueueGroup;
 import dev.lanekeeper.worker.message.RawMessage;
 import dev.lanekeeper.worker.operate.CommandHints;
+import dev.lanekeeper.worker.operate.DeadLetters;
 import dev.lanekeeper.worker.operate.Explanation;
 import dev.lanekeeper.worker.operate.GroupReport;
 import dev.lanekeeper.worker.store.Fate;
@@ -45,9 +46,11 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ExistingStreamsTest {
   private static final String RISING = "--sequence-rule rising";
 
+  private final DatabaseProduct product;
   private final ProcessingFixture fixture;
 
   ExistingStreamsTest(DatabaseProduct product) {
+    this.product = product;
     fixture = new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE);
   }
 
@@ -72,6 +75,31 @@ class ExistingStreamsTest {
         .containsExactly(DUPLICATE, DUPLICATE, APPLIED);
     assertThat(share(plain("x y", "{}"), plain("y x", "{}"))).isFalse();
     assertThat(fixture.query("select event_id from effect_log")).contains("b a").hasSize(3);
+  }
+
+  @Test
+  void onlyOneOfTwoDeadLettersWithSwappedKeysIsReplayed() throws Exception {
+    try (ProcessingFixture dead =
+        new ProcessingFixture(product, OnExhausted.SKIP, FirstSequence.ONE)) {
+      dead.uses(rules("--dedup-key key").with(Rule.KEY_ORDER, Rule.KEYS_AS_SENT));
+      dead.handlerFails();
+      dead.processWithRetries(dead.grouped(plain("b a", "1")));
+      dead.processWithRetries(dead.grouped(plain("a b", "2")));
+      dead.handlerSucceeds();
+      List<DeadLetters.DeadLetter> letters =
+          new DeadLetters(dead.database().jdbi()).list(ProcessingFixture.CONSUMER_GROUP);
+
+      for (String id : List.of("a b", "b a")) {
+        DeadLetters.DeadLetter letter =
+            letters.stream()
+                .filter(each -> each.dedupKey().id().equals(id))
+                .findFirst()
+                .orElseThrow();
+        dead.processing().deadLetters().apply(letter.key(), letter.row(), handle -> {});
+      }
+
+      assertThat(dead.query("select event_id from effect_log")).containsExactly("a b");
+    }
   }
 
   @ParameterizedTest

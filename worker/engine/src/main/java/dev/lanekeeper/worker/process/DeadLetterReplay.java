@@ -111,8 +111,9 @@ public final class DeadLetterReplay {
     @Override
     public Outcome apply(Handle handle, MessageGroup group, int attempt) {
       heldMessages.remove(handle, key, row.position());
-      if (findInInbox(handle).isPresent()) {
-        inbox.replaceWithApplied(handle, inboxBody.of(incoming), attempt);
+      Optional<KnownMessage> dead = findInInbox(handle);
+      if (dead.isPresent()) {
+        inbox.replaceWithApplied(handle, dead.get(), inboxBody.of(incoming), attempt);
       } else {
         inbox.settle(handle, inboxBody.of(incoming), Fate.APPLIED, attempt);
       }

@@ -158,9 +158,10 @@ public final class Inbox {
    * instead of updating, because the insertion order of rows shows the order in which messages were
    * applied.
    */
-  public void replaceWithApplied(Handle handle, IncomingMessage incoming, int attempts) {
-    Message message = incoming.message();
-    Columns.bindKey(handle.createUpdate(DELETE), message.consumerGroup(), message.dedupKey())
+  public void replaceWithApplied(
+      Handle handle, KnownMessage dead, IncomingMessage incoming, int attempts) {
+    Columns.bindKey(
+            handle.createUpdate(DELETE), incoming.message().consumerGroup(), dead.dedupKey())
         .execute();
     settle(handle, incoming, Fate.APPLIED, attempts);
   }
