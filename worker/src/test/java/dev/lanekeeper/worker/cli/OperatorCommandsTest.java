@@ -489,6 +489,33 @@ class OperatorCommandsTest {
   }
 
   @Test
+  void deadLetterIsShownWithoutTerminalControls() {
+    fixture.processWithRetries(sequenced("D", 1, "{\r\n\t\"note\":\"\u009b2J\"}"));
+    run("groups", "skip-head", "D", "--reason", "of no use");
+
+    assertThat(run("dead-letters", "show", "D/1").out()).contains("{\r\n\t\"note\":\"\\u009b2J\"}");
+  }
+
+  @Test
+  void namedGroupIsRedrivenOnlyIfItsReasonMatches() {
+    CommandRun refused = redrive("A", "--reason-is", "gap");
+
+    assertThat(refused.exitCode()).isEqualTo(64);
+    assertThat(refused.err()).contains("parked for the reason attempts");
+    assertThat(handler.applied).isEmpty();
+    assertThat(redrive("A", "--reason-is", "attempts").exitCode()).isZero();
+  }
+
+  @Test
+  void explanationOfAPausedGroupHasTheReasonOfThePause() {
+    run("groups", "skip-head", "A", "--reason", "of no use");
+    run("groups", "pause", "A", "--reason", "wrong prices");
+    run("dead-letters", "discard", "A/1", "--reason", "from a test");
+
+    assertThat(run("groups", "explain", "A").out()).contains("because: wrong prices");
+  }
+
+  @Test
   void discardedDeadLetterIsClosedAndStaysVisible() {
     run("groups", "skip-head", "A", "--reason", "of no use");
     assertThat(run("dead-letters", "discard", "A/1").exitCode()).isEqualTo(64);

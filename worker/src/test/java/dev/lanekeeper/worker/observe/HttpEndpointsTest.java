@@ -231,6 +231,7 @@ class HttpEndpointsTest {
     assertThat(table.out()).containsOnlyOnce("parked-one").contains("retry?ing");
     assertThat(table.out().lines()).hasSize(4); // Header, held group, and a lane per worker.
     assertThat(top("--url", endpoints.url(), "--limit", "1").out().lines()).hasSize(2);
+    assertThat(top("--url", endpoints.url(), "--limit", "-1").exitCode()).isEqualTo(64);
   }
 
   @ParameterizedTest

@@ -6,11 +6,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Formats message bodies. They are untrusted, so terminal control characters are escaped. */
 public final class BodyText {
   private static final int MAX_LENGTH = 2000;
   private static final int SHOWN_BYTES = 32;
+  private static final Pattern TERMINAL_CONTROL = Pattern.compile("(?!\\r?\\n|\\t)\\p{Cc}");
 
   private BodyText() {}
 
@@ -72,6 +75,13 @@ public final class BodyText {
               }
             });
     return escaped.toString();
+  }
+
+  /** Escapes the characters that control a terminal, but keeps line breaks and tabs. */
+  public static String escapeControls(String text) {
+    return TERMINAL_CONTROL
+        .matcher(text)
+        .replaceAll(control -> Matcher.quoteReplacement(escape(control.group())));
   }
 
   private static boolean isInvisible(int character) {

@@ -276,6 +276,7 @@ public final class Explanation {
 
   private String pauseReason() {
     return detail.actions().stream()
+        .filter(action -> action.action().equals(Action.PAUSE.label()))
         .findFirst()
         .map(action -> ", because: " + action.reason())
         .orElse("");

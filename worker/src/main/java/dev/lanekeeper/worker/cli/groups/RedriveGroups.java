@@ -6,6 +6,7 @@ import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.output.OutputOptions;
+import dev.lanekeeper.program.output.ShellWord;
 import dev.lanekeeper.program.output.Table;
 import dev.lanekeeper.worker.operate.BlockedGroups;
 import dev.lanekeeper.worker.operate.KnownGroups;
@@ -67,7 +68,7 @@ final class RedriveGroups implements Callable<Integer> {
       names = "--reason-is",
       paramLabel = "REASON",
       description =
-          "With --all-parked, process only groups that are parked for this reason, such as attempts or rejected.")
+          "Process only groups that are parked for this reason, such as attempts or rejected.")
   private @Nullable String reasonIs;
 
   @Option(
@@ -193,6 +194,24 @@ final class RedriveGroups implements Callable<Integer> {
                 groups
                     .parked(key)
                     .orElseThrow(() -> new KnownGroups(database.reading()).notParked(key)))
+        .map(this::requireReason)
         .toList();
+  }
+
+  /** Refuses a named group that {@code --reason-is} excludes, unless its redrive is unfinished. */
+  private BlockedGroup requireReason(BlockedGroup group) {
+    String reason = group.reason().orElse("");
+    if (reasonIs != null
+        && !reason.equals(reasonIs)
+        && !reason.equals(BlockedGroup.UNFINISHED_REDRIVE)) {
+      throw new ProgramException(
+          ExitCode.USAGE,
+          "group "
+              + ShellWord.of(group.key().name())
+              + " is parked for the reason "
+              + reason
+              + "; leave out this group or --reason-is");
+    }
+    return group;
   }
 }

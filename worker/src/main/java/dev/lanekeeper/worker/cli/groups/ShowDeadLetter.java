@@ -5,7 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.lanekeeper.program.CommonOptions;
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
+import dev.lanekeeper.worker.operate.BodyText;
 import dev.lanekeeper.worker.operate.DeadLetters;
+import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -39,8 +41,9 @@ final class ShowDeadLetter implements Callable<Integer> {
                     new DeadLetters(database.reading())
                         .find(groupOptions.consumerGroup(), groupOptions.topic(), name))
             .orElseThrow(() -> unknown(name, groupOptions, spec));
-    spec.commandLine().getOut().println(DeadLetterJson.of(letter).toPrettyString());
-    spec.commandLine().getOut().println(new String(letter.message().raw().body(), UTF_8));
+    PrintWriter out = spec.commandLine().getOut();
+    out.println(BodyText.escapeControls(DeadLetterJson.of(letter).toPrettyString()));
+    out.println(BodyText.escapeControls(new String(letter.message().raw().body(), UTF_8)));
     return ExitCode.OK.code();
   }
 

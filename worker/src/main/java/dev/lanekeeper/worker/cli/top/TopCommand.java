@@ -63,6 +63,9 @@ public final class TopCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
+    if (limit < 0) {
+      throw new ProgramException(ExitCode.USAGE, "--limit must not be negative");
+    }
     WorkerPoller workers = new WorkerPoller(urls);
     PrintWriter out = spec.commandLine().getOut();
     boolean refreshes = isTerminal() && output.format() == OutputFormat.TABLE;
