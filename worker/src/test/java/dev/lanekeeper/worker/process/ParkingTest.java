@@ -7,6 +7,7 @@ import static dev.lanekeeper.worker.testing.Messages.unsequenced;
 import static dev.lanekeeper.worker.testing.Messages.with;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.program.jdbc.DatabaseProduct;
@@ -20,6 +21,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedClass;
 
 /** Groups keep their order when a message cannot be applied. */
@@ -209,6 +211,42 @@ class ParkingTest {
     assertThat(fixture.query("select status || ' ' || why from held_message"))
         .containsExactly("dead ended");
     assertThat(fixture.effects("A")).containsExactly("1", "2");
+  }
+
+  @Test
+  @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void failureWhoseCausesFormACycleParksTheGroup() {
+    fixture.handlerDoes(
+        (message, handle) -> {
+          Exception inner = new Exception("inner");
+          Exception outer = new Exception("outer", inner);
+          inner.initCause(outer);
+          throw outer;
+        });
+
+    fixture.processWithRetries(sequenced("A", 1));
+
+    assertThat(groupRow("A")).isEqualTo("parked 0 1 attempts");
+  }
+
+  @Test
+  void failureToParkAnOverdueGroupIsReported() {
+    fixture.process(sequenced("A", 2));
+    fixture.backdateGroups();
+    renameTable("group_history", "missing_history");
+    try {
+      assertThatThrownBy(() -> fixture.processing().gapTimeout().parkOverdue())
+          .hasMessageContaining("group_history");
+    } finally {
+      renameTable("missing_history", "group_history");
+    }
+  }
+
+  private void renameTable(String from, String to) {
+    fixture
+        .database()
+        .jdbi()
+        .useHandle(handle -> handle.execute("alter table " + from + " rename to " + to));
   }
 
   @Test

@@ -13,11 +13,12 @@ import apache.rocketmq.v2.Status;
 import apache.rocketmq.v2.Subscription;
 import apache.rocketmq.v2.SubscriptionEntry;
 import apache.rocketmq.v2.TelemetryCommand;
+import dev.lanekeeper.program.Causes;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
 import org.apache.rocketmq.client.apis.ClientException;
@@ -179,14 +180,8 @@ public final class BrokerProbe {
   }
 
   private static String reason(Exception failure) {
-    Throwable cause =
-        failure instanceof ExecutionException && failure.getCause() != null
-            ? failure.getCause()
-            : failure;
-    Throwable root = cause;
-    while (root.getCause() != null) {
-      root = root.getCause();
-    }
+    List<Throwable> causes = Causes.of(failure);
+    Throwable root = causes.get(causes.size() - 1);
     return Optional.ofNullable(root.getMessage())
         .flatMap(message -> message.lines().findFirst())
         .map(ClientFailure::withoutSystemCall)

@@ -1,12 +1,11 @@
 package dev.lanekeeper.program.jdbc;
 
+import dev.lanekeeper.program.Causes;
 import dev.lanekeeper.program.settings.Passwords;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Interprets the exceptions of drivers and pools. Stateless. */
@@ -19,7 +18,7 @@ public final class SqlFailures {
    */
   public static Optional<String> reason(Throwable failure) {
     Optional<String> reason = Optional.empty();
-    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+    for (Throwable cause : Causes.of(failure)) {
       String message = cause.getMessage();
       if (message != null && cause instanceof SQLException) {
         reason = Optional.of(firstLine(message));
@@ -47,7 +46,7 @@ public final class SqlFailures {
    * pool is exhausted.
    */
   public static SQLException noConnection(Exception failure) {
-    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+    for (Throwable cause : Causes.of(failure)) {
       if (cause instanceof SQLTransientConnectionException same) {
         return same;
       }
@@ -61,7 +60,7 @@ public final class SqlFailures {
 
   /** Returns whether a connection failed, or PostgreSQL terminated its session. */
   public static boolean isConnectionFailure(Throwable failure) {
-    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+    return Causes.of(failure).stream()
         .filter(SQLException.class::isInstance)
         .map(sql -> String.valueOf(((SQLException) sql).getSQLState()))
         .anyMatch(state -> state.startsWith("08") || state.equals("57P01"));

@@ -1,5 +1,6 @@
 package dev.lanekeeper.worker.database;
 
+import dev.lanekeeper.program.Causes;
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.jdbc.SchemaName;
@@ -22,7 +23,7 @@ final class SchemaFailure {
 
   /** Returns an exception whose message starts with {@code summary} and adds the cause. */
   ProgramException explain(String summary, Exception failure) {
-    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+    for (Throwable cause : Causes.of(failure)) {
       if (cause instanceof SQLException sql) {
         return explain(summary, sql, failure);
       }

@@ -3,6 +3,7 @@ package dev.lanekeeper.worker.failure;
 import dev.lanekeeper.api.EnvironmentException;
 import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.api.TryAgainException;
+import dev.lanekeeper.program.Causes;
 import dev.lanekeeper.program.jdbc.SqlFailures;
 import dev.lanekeeper.worker.store.Dialect;
 import dev.lanekeeper.worker.store.EnvironmentFailure;
@@ -12,7 +13,6 @@ import java.sql.SQLTransientConnectionException;
 import java.sql.SQLTransientException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -57,7 +57,7 @@ public final class FailureClassifier {
    * service requested are not outages.
    */
   public boolean isOutage(Throwable failure) {
-    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+    for (Throwable cause : Causes.of(failure)) {
       if (cause instanceof RejectedMessageException
           || cause instanceof GroupFullException
           || cause instanceof LostConnectionException) {
@@ -92,7 +92,7 @@ public final class FailureClassifier {
 
   /** Classifies the failure of an attempt. */
   public Kind classify(Throwable failure) {
-    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+    for (Throwable cause : Causes.of(failure)) {
       if (cause instanceof RejectedMessageException) {
         return Kind.REJECTED;
       }
@@ -111,7 +111,7 @@ public final class FailureClassifier {
 
   /** Returns the retry delay that the handler requested, if any. */
   public Optional<Duration> requestedDelay(Throwable failure) {
-    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+    for (Throwable cause : Causes.of(failure)) {
       if (cause instanceof TryAgainException again) {
         return again.delay();
       }
@@ -147,7 +147,7 @@ public final class FailureClassifier {
   }
 
   private static Stream<SQLException> sqlCauses(Throwable failure) {
-    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+    return Causes.of(failure).stream()
         .filter(SQLException.class::isInstance)
         .map(SQLException.class::cast);
   }

@@ -1,5 +1,6 @@
 package dev.lanekeeper.worker.failure;
 
+import dev.lanekeeper.program.Causes;
 import java.sql.SQLException;
 import java.util.Set;
 
@@ -32,7 +33,7 @@ public final class UnusableTablesException extends RuntimeException {
     if (new FailureClassifier().classify(failure) != FailureClassifier.Kind.FAILED) {
       return failure;
     }
-    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+    for (Throwable cause : Causes.of(failure)) {
       if (cause instanceof SQLException sql
           && sql.getSQLState() != null
           && sql.getSQLState().length() == 5

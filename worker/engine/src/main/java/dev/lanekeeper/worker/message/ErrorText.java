@@ -2,6 +2,7 @@ package dev.lanekeeper.worker.message;
 
 import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.api.TryAgainException;
+import dev.lanekeeper.program.Causes;
 import java.net.UnknownHostException;
 import java.nio.file.NoSuchFileException;
 import java.util.LinkedHashSet;
@@ -32,7 +33,7 @@ public final class ErrorText {
    */
   public static String of(Throwable error) {
     Set<String> messages = new LinkedHashSet<>();
-    for (Throwable cause = error; cause != null; cause = cause.getCause()) {
+    for (Throwable cause : Causes.of(error)) {
       String message = messageOf(cause);
       if (!message.isBlank()) {
         messages.add(message);

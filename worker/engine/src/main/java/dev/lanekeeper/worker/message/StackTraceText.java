@@ -1,13 +1,12 @@
 package dev.lanekeeper.worker.message;
 
+import dev.lanekeeper.program.Causes;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Shortens a stack trace to fit into an error column. Of each cause, it keeps the frame that threw
@@ -31,8 +30,7 @@ final class StackTraceText {
 
   /** Returns the classes and frames of an exception and its causes, without their messages. */
   static String of(Throwable error) {
-    List<Throwable> causes =
-        Stream.iterate(error, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES).toList();
+    List<Throwable> causes = Causes.of(error).stream().limit(MAX_CAUSES).toList();
     Set<StackTraceElement> seen = new HashSet<>();
     StringJoiner text = new StringJoiner("\ncaused by ");
     for (Throwable cause : causes) {

@@ -1,15 +1,13 @@
 package dev.lanekeeper.worker.observe;
 
+import dev.lanekeeper.program.Causes;
 import dev.lanekeeper.program.output.CountText;
 import dev.lanekeeper.worker.receive.ReceiveListener;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 
 /** Logs why receive calls fail, at most once a minute. Thread-safe. */
 public final class ReceiveLog implements ReceiveListener {
-  private static final int MAX_CAUSES = 20;
   private static final String NATIVE_LIBRARY_ADVICE =
       ". A ZSTD body needs a native library: set -Djava.io.tmpdir to a writable folder that is not"
           + " mounted noexec, and restart";
@@ -36,8 +34,7 @@ public final class ReceiveLog implements ReceiveListener {
   }
 
   private static String describe(Throwable failure) {
-    List<Throwable> causes =
-        Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES).toList();
+    List<Throwable> causes = Causes.of(failure);
     String rootCause = causes.get(causes.size() - 1).toString().lines().findFirst().orElse("");
     boolean needsLibrary =
         causes.stream()

@@ -12,6 +12,7 @@ import dev.lanekeeper.worker.store.HeldMessages;
 import dev.lanekeeper.worker.store.MessageGroups;
 import dev.lanekeeper.worker.store.Reason;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -59,8 +60,8 @@ public final class GapTimeout {
    * messages.
    */
   public void resumeClosedGaps() {
-    jdbi.withHandle(handle -> closedGaps.find(handle, rules.consumerGroup()))
-        .forEach(key -> unlessLocked(key, this::resume));
+    changeEach(
+        jdbi.withHandle(handle -> closedGaps.find(handle, rules.consumerGroup())), this::resume);
   }
 
   private void resume(GroupKey key) {
@@ -78,7 +79,7 @@ public final class GapTimeout {
 
   /** Parks every group that has waited longer than the timeout. */
   public void parkOverdue() {
-    jdbi.withHandle(this::overdue).forEach(key -> unlessLocked(key, this::park));
+    changeEach(jdbi.withHandle(this::overdue), this::park);
   }
 
   private List<GroupKey> overdue(Handle handle) {
@@ -92,17 +93,28 @@ public final class GapTimeout {
   }
 
   /**
-   * Runs {@code change} for a group. If the group's row is locked, skips the group until the next
-   * check, so that it does not delay other groups.
+   * Runs {@code change} for each group. A group whose row is locked is skipped until the next
+   * check. Any other failure of one group is thrown after the remaining groups, unless it is an
+   * outage.
    */
-  private void unlessLocked(GroupKey key, Consumer<GroupKey> change) {
-    try {
-      change.accept(key);
-    } catch (RuntimeException failure) {
-      if (classifier.isOutage(failure)) {
-        throw failure;
+  private void changeEach(List<GroupKey> keys, Consumer<GroupKey> change) {
+    List<RuntimeException> failures = new ArrayList<>();
+    for (GroupKey key : keys) {
+      try {
+        change.accept(key);
+      } catch (RuntimeException failure) {
+        if (classifier.isOutage(failure)) {
+          throw failure;
+        }
+        if (classifier.classify(failure) == FailureClassifier.Kind.ENVIRONMENT) {
+          log.debug("{} is locked; its gap is checked later", key, failure);
+        } else {
+          failures.add(failure);
+        }
       }
-      log.debug("{} is locked; its gap is checked later", key, failure);
+    }
+    if (!failures.isEmpty()) {
+      throw failures.get(0);
     }
   }
 

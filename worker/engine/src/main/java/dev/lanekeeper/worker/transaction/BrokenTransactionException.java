@@ -1,5 +1,6 @@
 package dev.lanekeeper.worker.transaction;
 
+import dev.lanekeeper.program.Causes;
 import dev.lanekeeper.worker.message.ErrorText;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +49,7 @@ public final class BrokenTransactionException extends RuntimeException {
    * other failures unchanged.
    */
   static Exception explain(Exception failure) {
-    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+    for (Throwable cause : Causes.of(failure)) {
       if (cause instanceof SQLException sql) {
         if (IN_FAILED_TRANSACTION.equals(sql.getSQLState())) {
           return after(sql.getCause() instanceof SQLException first ? first : sql);

@@ -1,5 +1,6 @@
 package dev.lanekeeper.program.database;
 
+import dev.lanekeeper.program.Causes;
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.jdbc.DatabaseProduct;
@@ -16,7 +17,7 @@ public final class DatabaseFailure {
 
   static ProgramException explain(
       DatabaseProduct product, DatabaseSettings settings, Throwable failure) {
-    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+    for (Throwable cause : Causes.of(failure)) {
       if (cause instanceof SQLException refusal) {
         return Connector.of(product)
             .explain(settings, refusal)

@@ -1,5 +1,6 @@
 package dev.lanekeeper.worker.cli.top;
 
+import dev.lanekeeper.program.Causes;
 import dev.lanekeeper.worker.message.ErrorText;
 import dev.lanekeeper.worker.observe.HeadOfLine;
 import java.io.IOException;
@@ -80,7 +81,7 @@ final class WorkerPoller {
 
   /** Describes a failure. The HTTP client's exception has no message if the port is closed. */
   private static String reason(Exception failure) {
-    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+    for (Throwable cause : Causes.of(failure)) {
       if (cause instanceof UnresolvedAddressException) {
         return "unknown host";
       }
