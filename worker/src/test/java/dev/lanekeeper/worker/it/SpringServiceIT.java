@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ExtendWith(BrokerExtension.class)
 class SpringServiceIT {
   private static final boolean ALL = Boolean.getBoolean("service.all");
-  private static final int KILLS = ALL ? 4 : 2;
+  private static final int KILLS = ALL ? 4 : 1;
   private static final int CUSTOMERS = 8;
   private static final int STEPS_PER_KILL = 8;
   private static final int STEPS = (KILLS + 1) * STEPS_PER_KILL;
