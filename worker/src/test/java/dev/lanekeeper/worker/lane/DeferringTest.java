@@ -10,8 +10,10 @@ import dev.lanekeeper.api.EnvironmentException;
 import dev.lanekeeper.api.TryAgainException;
 import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.message.RawMessage;
+import dev.lanekeeper.worker.process.Deferrals;
 import dev.lanekeeper.worker.process.OnExhausted;
 import dev.lanekeeper.worker.process.Outcome;
+import dev.lanekeeper.worker.process.ProcessingState;
 import dev.lanekeeper.worker.store.DeferredClaims;
 import dev.lanekeeper.worker.store.FirstSequence;
 import dev.lanekeeper.worker.testing.EachDatabase;
@@ -23,7 +25,10 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.jdbi.v3.core.statement.SqlLogger;
+import org.jdbi.v3.core.statement.StatementContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -82,6 +87,44 @@ class DeferringTest {
     assertThat(fixture.effects("A")).endsWith("slow", "2", "3", "4").hasSize(fixture.runs());
     assertThat(fixture.failures()).as("lock timeouts").isEmpty();
     assertThat(fixture.process(unsequenced("A", "5"))).isInstanceOf(Outcome.Applied.class);
+  }
+
+  @Test
+  void groupsThatCatchUpTogetherReleaseTheirClaimsTogether() throws Exception {
+    List<String> groups = List.of("B", "C", "D");
+    AtomicInteger releases = new AtomicInteger();
+    fixture.setSqlLogger(
+        new SqlLogger() {
+          @Override
+          public void logAfterExecution(StatementContext context) {
+            if (String.valueOf(context.getRawSql()).startsWith("delete from deferred_claim")) {
+              releases.incrementAndGet();
+            }
+          }
+        });
+    blockOnSlow();
+    try (LaneWorker worker = new LaneWorker(fixture, 1)) {
+      for (String group : groups) {
+        Deferrals.Request request =
+            new Deferrals.Request(
+                ProcessingFixture.key(group),
+                unsequenced(group, group + "1"),
+                new ProcessingState(false),
+                Duration.ZERO);
+        worker.processing.deferrals().store(List.of(request), LaneWorker.MAX_DEFERRED);
+      }
+      worker.submit(unsequenced("A", "slow"));
+      started.await();
+      groups.forEach(group -> worker.submit(unsequenced(group, group + "2")));
+      release.countDown();
+      worker.awaitIdle();
+    }
+
+    assertThat(groups)
+        .allSatisfy(
+            group -> assertThat(fixture.effects(group)).containsExactly(group + "1", group + "2"));
+    assertThat(fixture.query("select message_group from deferred_claim")).isEmpty();
+    assertThat(releases).hasValue(1);
   }
 
   @Test

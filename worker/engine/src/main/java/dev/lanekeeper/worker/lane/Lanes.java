@@ -42,6 +42,9 @@ final class Lanes {
    */
   private static final Duration MAX_READY_TIME = Duration.ofSeconds(1);
 
+  /** The most lanes that look for further deferred messages with the same statements. */
+  private static final int MAX_SHARED_LOADS = 32;
+
   /** The leading tasks of a lane, which one thread has taken. */
   record Turn(GroupKey key, List<? extends LaneTask> tasks) {}
 
@@ -138,11 +141,15 @@ final class Lanes {
   }
 
   /**
-   * Takes the next ready task, or several messages that may share a transaction, and returns one
-   * turn per lane. The caller owns each lane until it calls {@link #end}, {@link #loaded}, {@link
-   * #sleep} or {@link #putBack} for that lane.
+   * Takes the next ready task, several messages that may share a transaction, or several {@link
+   * LaneTask.LoadDeferred} tasks of one topic, and returns one turn per lane. The caller owns each
+   * lane until it calls {@link #end}, {@link #loaded}, {@link #sleep} or {@link #putBack} for that
+   * lane.
    */
   synchronized List<Turn> take(int maxShared) {
+    if (!ready.isEmpty() && ready.getFirst().head() instanceof LaneTask.LoadDeferred) {
+      return takeLoads(ready.getFirst().key().topic());
+    }
     List<Lane> taken = new ArrayList<>();
     while (!ready.isEmpty()
         && taken.size() < maxShared
@@ -159,6 +166,18 @@ final class Lanes {
       turns.add(new Turn(lane.key(), tasks));
     }
     return turns;
+  }
+
+  private List<Turn> takeLoads(String topic) {
+    List<Lane> taken =
+        ready.stream()
+            .filter(lane -> lane.head() instanceof LaneTask.LoadDeferred)
+            .filter(lane -> lane.key().topic().equals(topic))
+            .limit(MAX_SHARED_LOADS)
+            .toList();
+    ready.removeAll(taken);
+    taken.forEach(lane -> lane.run(1, nanoTime.getAsLong()));
+    return taken.stream().map(lane -> new Turn(lane.key(), List.of(lane.head()))).toList();
   }
 
   private static boolean mayShare(Lane lane) {

@@ -10,8 +10,11 @@ import dev.lanekeeper.worker.process.SharedTransaction;
 import dev.lanekeeper.worker.store.DeferredMessages;
 import dev.lanekeeper.worker.store.GroupKey;
 import dev.lanekeeper.worker.trace.DeliveryTrace;
+import io.github.resilience4j.core.IntervalFunction;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -23,7 +26,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Takes the next ready lane, runs one turn, and reports the result to {@link Lanes}. A turn makes
  * one attempt on the lane's next message, applies several messages in one shared transaction, or
- * loads the group's deferred messages. Thread-safe.
+ * loads the deferred messages of one or more groups. Thread-safe.
  */
 final class TurnRunner {
 
@@ -36,7 +39,13 @@ final class TurnRunner {
   private static final Duration CLAIM_POLL_INTERVAL = Duration.ofMillis(50);
 
   private static final Duration STORE_POLL_INTERVAL = Duration.ofMillis(5);
-  private static final Duration LOAD_RETRY_INTERVAL = Duration.ofMillis(500);
+
+  /**
+   * The delay after a failed load. It is random, so that groups that failed together because of one
+   * locked row try again separately.
+   */
+  private static final IntervalFunction LOAD_RETRY_INTERVAL =
+      IntervalFunction.ofRandomized(Duration.ofMillis(500));
 
   /**
    * If a turn takes longer than this, shared transactions are disabled for a while, because a slow
@@ -75,12 +84,14 @@ final class TurnRunner {
     boolean mayShare = start - sharingResumesAt >= 0 && !throttle.isEnabled() && !lanes.isHalted();
     List<Lanes.Turn> turns = lanes.take(mayShare ? processing.shared().maxMessages() : 1);
     if (turns.isEmpty()) {
-      return; // Another thread has already taken the ready lane into a shared transaction.
+      return; // Another thread has already taken the ready lane into a shared turn.
     }
     slot.onAbandon(() -> putBack(turns));
     Lanes.Turn first = turns.get(0);
     LaneTask task = first.tasks().get(0);
-    if (turns.size() > 1 || first.tasks().size() > 1) {
+    if (task instanceof LaneTask.LoadDeferred) {
+      loadDeferred(turns);
+    } else if (turns.size() > 1 || first.tasks().size() > 1) {
       runShared(turns, slot);
     } else if (task instanceof MessageTask message) {
       attempt(
@@ -97,8 +108,6 @@ final class TurnRunner {
           held.state(),
           slot,
           () -> processing.heldMessages().drainNext(first.key(), held.state()));
-    } else {
-      loadDeferred(first.key());
     }
     long end = nanoTime.getAsLong();
     if (end - start > SLOW_TURN_THRESHOLD.toNanos()) {
@@ -146,15 +155,35 @@ final class TurnRunner {
     turns.forEach(turn -> lanes.putBack(turn.key()));
   }
 
-  private void loadDeferred(GroupKey key) {
-    if (lanes.isHalted()) {
-      lanes.loaded(key, List.of());
-    } else {
-      lanes
-          .toLoad(key)
-          .ifPresentOrElse(
-              request -> load(key, request), () -> loadLater(key, STORE_POLL_INTERVAL));
+  private void loadDeferred(List<Lanes.Turn> turns) {
+    Map<GroupKey, Lanes.LoadRequest> requests = new LinkedHashMap<>();
+    for (Lanes.Turn turn : turns) {
+      GroupKey key = turn.key();
+      if (lanes.isHalted()) {
+        lanes.loaded(key, List.of());
+      } else {
+        lanes
+            .toLoad(key)
+            .ifPresentOrElse(
+                request -> requests.put(key, request), () -> loadLater(key, STORE_POLL_INTERVAL));
+      }
     }
+    if (requests.isEmpty()) {
+      return;
+    }
+    // Most groups have caught up, so find and release those together.
+    List<GroupKey> caughtUp;
+    try {
+      caughtUp = processing.deferrals().releaseEmpty(List.copyOf(requests.keySet()));
+    } catch (RuntimeException failure) {
+      requests.keySet().forEach(key -> loadFailed(key, failure));
+      return;
+    }
+    for (GroupKey key : caughtUp) {
+      requests.remove(key);
+      lanes.loaded(key, List.of());
+    }
+    requests.forEach(this::load);
   }
 
   private void load(GroupKey key, Lanes.LoadRequest request) {
@@ -162,8 +191,7 @@ final class TurnRunner {
     try {
       page = processing.deferrals().load(key, request.settled());
     } catch (RuntimeException failure) {
-      log.debug("cannot read the deferred messages of {}", key, failure);
-      loadLater(key, LOAD_RETRY_INTERVAL);
+      loadFailed(key, failure);
       return;
     }
     List<DeferredMessages.Row> rows = page.orElse(List.of());
@@ -179,6 +207,11 @@ final class TurnRunner {
   private MessageTask task(GroupKey key, DeferredMessages.Row row, boolean isTakenOver) {
     return new MessageTask(
         key, row.message().raw(), crashDetection.begin(row, isTakenOver), DeliveryTrace.NONE);
+  }
+
+  private void loadFailed(GroupKey key, RuntimeException failure) {
+    log.debug("cannot read the deferred messages of {}", key, failure);
+    loadLater(key, Duration.ofMillis(LOAD_RETRY_INTERVAL.apply(1)));
   }
 
   private void loadLater(GroupKey key, Duration delay) {

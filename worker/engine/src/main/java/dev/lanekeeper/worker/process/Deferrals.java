@@ -119,9 +119,9 @@ public final class Deferrals {
 
   private boolean insert(Handle handle, List<Request> requests, int maxPerGroup) {
     List<GroupKey> keys = requests.stream().map(Request::key).distinct().toList();
-    Optional<GroupKey> full = messages.findFull(handle, keys, maxPerGroup);
-    if (full.isPresent()) {
-      return refuse(full.get(), "the group has reached --max-deferred");
+    List<GroupKey> full = messages.withAtLeast(handle, keys, maxPerGroup);
+    if (!full.isEmpty()) {
+      return refuse(full.get(0), "the group has reached --max-deferred");
     }
     claims.add(handle, keys);
     List<DeferredCopy> copies =
@@ -158,7 +158,7 @@ public final class Deferrals {
    * @return empty if another worker has claimed the group
    */
   public Optional<List<DeferredMessages.Row>> load(GroupKey key, Set<DeferredCopy> settled) {
-    while (!releaseIfEmpty(key)) {
+    do {
       Optional<List<DeferredMessages.Row>> page =
           MessageTransaction.call(
               jdbi, transaction -> readPage(transaction.handle(), key, settled));
@@ -169,22 +169,31 @@ public final class Deferrals {
         faults.passed(Step.DEFERRED_LOADED);
         return page;
       }
-    }
+    } while (releaseEmpty(List.of(key)).isEmpty());
     return Optional.of(List.of());
   }
 
-  /** Releases the claim on a group and returns true, unless the group has deferred messages. */
-  private boolean releaseIfEmpty(GroupKey key) {
+  /**
+   * Releases the claims on those of the given groups that have no deferred messages, and returns
+   * these groups. All groups must belong to one topic.
+   */
+  public List<GroupKey> releaseEmpty(List<GroupKey> keys) {
     return jdbi.withHandle(
         handle -> {
-          if (messages.count(handle, key) > 0) {
-            return false;
+          List<GroupKey> empty = withoutMessages(handle, keys);
+          if (empty.isEmpty()) {
+            return empty;
           }
-          claims.release(handle, List.of(key));
-          // Count again: another worker may have deferred messages just before the release, and
+          claims.release(handle, empty);
+          // Check again: another worker may have deferred messages just before the release, and
           // relied on this worker's claim to process them.
-          return messages.count(handle, key) == 0;
+          return withoutMessages(handle, empty);
         });
+  }
+
+  private List<GroupKey> withoutMessages(Handle handle, List<GroupKey> keys) {
+    List<GroupKey> withMessages = messages.withAtLeast(handle, keys, 1);
+    return keys.stream().filter(key -> !withMessages.contains(key)).toList();
   }
 
   private Optional<List<DeferredMessages.Row>> readPage(

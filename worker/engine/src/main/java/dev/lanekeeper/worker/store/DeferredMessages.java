@@ -75,13 +75,13 @@ public final class DeferredMessages {
       """
           + OF_COPY;
 
-  private static final String FULL_GROUPS =
+  private static final String GROUPS_WITH_AT_LEAST =
       """
       select message_group
         from deferred_message
        where consumer_group = :consumer_group and topic = :topic and message_group in (<names>)
        group by message_group
-      having count(*) >= :max_messages
+      having count(*) >= :min_messages
       """;
 
   private static final String GROUPS =
@@ -158,20 +158,20 @@ public final class DeferredMessages {
   }
 
   /**
-   * Returns one of the given groups that has at least {@code maxMessages} deferred messages, if
-   * there is any.
+   * Returns those of the given groups that have at least {@code minMessages} deferred messages. The
+   * groups must belong to one topic.
    */
-  public Optional<GroupKey> findFull(Handle handle, List<GroupKey> keys, int maxMessages) {
+  public List<GroupKey> withAtLeast(Handle handle, List<GroupKey> keys, int minMessages) {
     GroupKey first = keys.get(0);
     return handle
-        .createQuery(FULL_GROUPS)
+        .createQuery(GROUPS_WITH_AT_LEAST)
         .bind("consumer_group", first.consumerGroup())
         .bind("topic", first.topic())
         .bindList("names", keys.stream().map(GroupKey::name).toList())
-        .bind("max_messages", maxMessages)
+        .bind("min_messages", minMessages)
         .mapTo(String.class)
-        .findFirst()
-        .map(name -> new GroupKey(first.consumerGroup(), first.topic(), name));
+        .map(name -> new GroupKey(first.consumerGroup(), first.topic(), name))
+        .list();
   }
 
   public int count(Handle handle, GroupKey key) {
