@@ -116,7 +116,8 @@ class LayersTest {
           .resideInAPackage("dev.lanekeeper.program.jdbc")
           .should()
           .dependOnClassesThat()
-          .haveNameMatching("dev\\.lanekeeper\\.(?!program\\.(jdbc\\.|settings\\.Passwords$)).*");
+          .haveNameMatching(
+              "dev\\.lanekeeper\\.(?!program\\.(jdbc\\.|Causes$|settings\\.Passwords$)).*");
 
   /** Workers load neither the console nor its libraries. */
   @ArchTest
