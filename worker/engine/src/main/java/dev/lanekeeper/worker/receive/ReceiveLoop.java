@@ -20,7 +20,7 @@ final class ReceiveLoop implements Runnable {
       IntervalFunction.ofExponentialRandomBackoff(
           Duration.ofMillis(200), 2, 0.5, Duration.ofSeconds(10));
 
-  /** How often an inactive loop checks whether the topic has got more queues. */
+  /** How often an inactive loop checks whether queues were added to the topic. */
   private static final Duration INACTIVE_INTERVAL = Duration.ofSeconds(1);
 
   private final int index;
