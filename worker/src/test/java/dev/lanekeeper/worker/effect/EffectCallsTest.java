@@ -25,6 +25,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jdbi.v3.core.statement.SqlLogger;
+import org.jdbi.v3.core.statement.StatementContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -65,6 +67,25 @@ class EffectCallsTest {
     assertThat(effects.states()).containsExactly("done 1");
     assertThat(fixture.query("select result from inbox")).containsExactly("settled: called 1");
     assertThat(fixture.effectOutcomes()).containsExactly(EffectOutcome.HAPPENED);
+  }
+
+  @Test
+  void newEffectIsClaimedWithTwoStatementsAndRecordedWithOne() {
+    List<String> verbs = new ArrayList<>();
+    fixture.setSqlLogger(
+        new SqlLogger() {
+          @Override
+          public void logBeforeExecution(StatementContext context) {
+            String sql = String.valueOf(context.getRawSql());
+            if (sql.matches("(?s).*\\b(from|into|update) effect\\b.*")) {
+              verbs.add(sql.substring(0, sql.indexOf(' ')));
+            }
+          }
+        });
+
+    fixture.process(sequenced("A", 1));
+
+    assertThat(verbs).containsExactly("insert", "update", "update");
   }
 
   @Test

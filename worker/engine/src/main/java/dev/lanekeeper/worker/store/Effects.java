@@ -42,6 +42,10 @@ public final class Effects {
 
   private static final String LOCK = FIND + "   for update\n";
 
+  /**
+   * Matches an effect that has the expected epoch and state. {@code coalesce} keeps PostgreSQL from
+   * searching the index on the state instead of the primary key.
+   */
   private static final String IF_UNCHANGED =
       """
        where consumer_group = :consumer_group
@@ -49,7 +53,7 @@ public final class Effects {
          and event_id = :event_id
          and name = :name
          and epoch = :epoch
-         and state = :from
+         and coalesce(state, '') = :from
       """;
 
   private static final String CLAIM =
