@@ -19,6 +19,7 @@ import dev.lanekeeper.worker.store.FirstSequence;
 import dev.lanekeeper.worker.testing.EachDatabase;
 import dev.lanekeeper.worker.testing.Messages;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +28,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.SqlLogger;
 import org.jdbi.v3.core.statement.StatementContext;
 import org.junit.jupiter.api.AfterEach;
@@ -104,15 +106,7 @@ class DeferringTest {
         });
     blockOnSlow();
     try (LaneWorker worker = new LaneWorker(fixture, 1)) {
-      for (String group : groups) {
-        Deferrals.Request request =
-            new Deferrals.Request(
-                ProcessingFixture.key(group),
-                unsequenced(group, group + "1"),
-                new ProcessingState(false),
-                Duration.ZERO);
-        worker.processing.deferrals().store(List.of(request), LaneWorker.MAX_DEFERRED);
-      }
+      groups.forEach(group -> storeDeferred(worker, unsequenced(group, group + "1")));
       worker.submit(unsequenced("A", "slow"));
       started.await();
       groups.forEach(group -> worker.submit(unsequenced(group, group + "2")));
@@ -125,6 +119,42 @@ class DeferringTest {
             group -> assertThat(fixture.effects(group)).containsExactly(group + "1", group + "2"));
     assertThat(fixture.query("select message_group from deferred_claim")).isEmpty();
     assertThat(releases).hasValue(1);
+  }
+
+  @Test
+  void claimThatAFrozenWorkerHasLockedDelaysNoOtherGroup() {
+    blockOnSlow();
+    storeDeferred(second, unsequenced("locked", "1"));
+    storeDeferred(second, unsequenced("other", "2"));
+    execute("update deferred_claim set renewed_at = timestamp '2020-01-01 00:00:00'");
+    AtomicInteger lockTimeouts = new AtomicInteger();
+    fixture.setSqlLogger(
+        new SqlLogger() {
+          @Override
+          public void logException(StatementContext context, SQLException failure) {
+            lockTimeouts.incrementAndGet();
+          }
+        });
+    // Occupy both handlers, so that one turn takes both groups afterwards.
+    first.submit(unsequenced("A", "slow"), unsequenced("B", "slow"));
+    await().atMost(LaneWorker.TIMEOUT).until(() -> first.lanes.busy() == 2);
+
+    try (Handle frozen = fixture.database().jdbi().open()) {
+      frozen.begin();
+      try {
+        new DeferredClaims(ProcessingFixture.CONSUMER_GROUP, "frozen")
+            .renew(frozen, List.of(ProcessingFixture.key("locked")));
+        first.lanes.continueDeferred();
+        release.countDown();
+        await().atMost(LaneWorker.TIMEOUT).until(() -> !fixture.effects("other").isEmpty());
+        assertThat(lockTimeouts).hasValue(0);
+      } finally {
+        frozen.rollback();
+      }
+    }
+
+    awaitCaughtUp();
+    assertThat(fixture.effects("locked")).containsExactly("1");
   }
 
   @Test
@@ -374,6 +404,18 @@ class DeferringTest {
     }
 
     assertThat(fixture.shared()).isEmpty();
+  }
+
+  /** Stores a deferred message without giving it to a lane. */
+  private static void storeDeferred(LaneWorker worker, RawMessage message) {
+    Deferrals.Request request =
+        new Deferrals.Request(
+            ProcessingFixture.key(message.messageGroup()),
+            message,
+            new ProcessingState(false),
+            Duration.ZERO);
+    assertThat(worker.processing.deferrals().store(List.of(request), LaneWorker.MAX_DEFERRED))
+        .isTrue();
   }
 
   private void blockOnSlow() {

@@ -79,6 +79,7 @@ public final class LaneScheduler {
     this.runner =
         new TurnRunner(
             lanes,
+            workerPool,
             processing,
             crashDetection,
             new Throttle(settings.maxRate(), lanes, capacity, nanoTime),

@@ -12,12 +12,12 @@ import dev.lanekeeper.worker.store.GroupKey;
 import dev.lanekeeper.worker.trace.DeliveryTrace;
 import io.github.resilience4j.core.IntervalFunction;
 import java.time.Duration;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -56,6 +56,7 @@ final class TurnRunner {
   private static final Duration SHARING_SUSPENSION = Duration.ofSeconds(10);
 
   private final Lanes lanes;
+  private final WorkerPool pool;
   private final Processing processing;
   private final CrashDetection crashDetection;
   private final Throttle throttle;
@@ -65,12 +66,14 @@ final class TurnRunner {
 
   TurnRunner(
       Lanes lanes,
+      WorkerPool pool,
       Processing processing,
       CrashDetection crashDetection,
       Throttle throttle,
       ScheduledExecutorService timer,
       LongSupplier nanoTime) {
     this.lanes = lanes;
+    this.pool = pool;
     this.processing = processing;
     this.crashDetection = crashDetection;
     this.throttle = throttle;
@@ -156,34 +159,36 @@ final class TurnRunner {
   }
 
   private void loadDeferred(List<Lanes.Turn> turns) {
-    Map<GroupKey, Lanes.LoadRequest> requests = new LinkedHashMap<>();
-    for (Lanes.Turn turn : turns) {
-      GroupKey key = turn.key();
-      if (lanes.isHalted()) {
-        lanes.loaded(key, List.of());
-      } else {
-        lanes
-            .toLoad(key)
-            .ifPresentOrElse(
-                request -> requests.put(key, request), () -> loadLater(key, STORE_POLL_INTERVAL));
-      }
-    }
-    if (requests.isEmpty()) {
+    List<GroupKey> keys = new ArrayList<>();
+    turns.forEach(turn -> ifLoadable(turn.key(), request -> keys.add(turn.key())));
+    if (keys.isEmpty()) {
       return;
     }
     // Most groups have caught up, so find and release those together.
     List<GroupKey> caughtUp;
     try {
-      caughtUp = processing.deferrals().releaseEmpty(List.copyOf(requests.keySet()));
+      caughtUp = processing.deferrals().releaseEmpty(keys);
     } catch (RuntimeException failure) {
-      requests.keySet().forEach(key -> loadFailed(key, failure));
+      keys.forEach(key -> loadFailed(key, failure));
       return;
     }
-    for (GroupKey key : caughtUp) {
-      requests.remove(key);
-      lanes.loaded(key, List.of());
+    for (GroupKey key : keys) {
+      if (caughtUp.contains(key) || lanes.isHalted()) {
+        lanes.loaded(key, List.of());
+      } else {
+        // A load can wait for a claim that a frozen worker has locked, so each is a separate task.
+        pool.execute(slot -> ifLoadable(key, request -> load(key, request)));
+      }
     }
-    requests.forEach(this::load);
+  }
+
+  /** Runs the action if the group may be loaded now. Otherwise ends the group's turn. */
+  private void ifLoadable(GroupKey key, Consumer<Lanes.LoadRequest> action) {
+    if (lanes.isHalted()) {
+      lanes.loaded(key, List.of());
+    } else {
+      lanes.toLoad(key).ifPresentOrElse(action, () -> loadLater(key, STORE_POLL_INTERVAL));
+    }
   }
 
   private void load(GroupKey key, Lanes.LoadRequest request) {
