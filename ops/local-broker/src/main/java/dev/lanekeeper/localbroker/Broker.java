@@ -1,12 +1,13 @@
 package dev.lanekeeper.localbroker;
 
 import java.io.Closeable;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.remoting.protocol.subscription.SubscriptionGroupConfig;
 
-/** The running broker. */
+/** A running broker. */
 final class Broker implements Closeable {
   private static final Duration REGISTRATION_TIMEOUT = Duration.ofSeconds(20);
   private final BrokerController controller;
@@ -15,15 +16,17 @@ final class Broker implements Closeable {
     this.controller = controller;
   }
 
-  static Broker start(DataFolder folder, Ports ports, NameServer nameServer, ServerOptions options)
+  static Broker start(
+      BrokerNode node, DataFolder folder, Ports ports, NameServer nameServer, ServerOptions options)
       throws Exception {
+    Path store = node.store(folder);
     BrokerController controller =
         new BrokerController(
-            BrokerSettings.broker(ports, options.deadClientTimeout()),
-            Network.server(ports.broker()),
+            BrokerSettings.broker(node, ports, options.deadClientTimeout()),
+            Network.server(node.port()),
             Network.client(),
-            BrokerSettings.store(folder),
-            BrokerSettings.auth(folder, options.credentials()));
+            BrokerSettings.store(store),
+            BrokerSettings.auth(node, store, options.credentials()));
     if (!controller.initialize()) {
       throw new RefusedException(
           ExitStatus.IO,
@@ -31,7 +34,7 @@ final class Broker implements Closeable {
               Locale.ROOT,
               "the broker cannot load the data in %s; see %s, or delete the folder to start"
                   + " without data",
-              folder.store(),
+              store,
               folder.logs()));
     }
     DiskFullOverride.install(controller.getMessageStore());
@@ -57,14 +60,15 @@ final class Broker implements Closeable {
    */
   private static void register(BrokerController controller, NameServer nameServer)
       throws RefusedException, InterruptedException {
+    String name = controller.getBrokerConfig().getBrokerName();
     boolean registered =
         Poll.until(
             REGISTRATION_TIMEOUT,
             () -> {
-              if (!nameServer.hasRoute(BrokerSettings.CLUSTER_NAME)) {
+              if (!nameServer.hasRoute(name)) {
                 controller.registerBrokerAll(true, false, true);
               }
-              return nameServer.hasRoute(BrokerSettings.CLUSTER_NAME);
+              return nameServer.hasRoute(name);
             });
     if (!registered) {
       throw new RefusedException(

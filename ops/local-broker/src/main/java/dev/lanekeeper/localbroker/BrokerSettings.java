@@ -1,5 +1,6 @@
 package dev.lanekeeper.localbroker;
 
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.apache.rocketmq.auth.config.AuthConfig;
@@ -18,13 +19,13 @@ final class BrokerSettings {
 
   private BrokerSettings() {}
 
-  static BrokerConfig broker(Ports ports, DeadClientTimeout deadClientTimeout) {
+  static BrokerConfig broker(BrokerNode node, Ports ports, DeadClientTimeout deadClientTimeout) {
     BrokerConfig config = new BrokerConfig();
-    config.setBrokerName(BROKER_NAME);
+    config.setBrokerName(node.name());
     config.setBrokerClusterName(CLUSTER_NAME);
     config.setBrokerIP1(Ports.LOOPBACK);
     config.setBrokerIP2(Ports.LOOPBACK);
-    config.setListenPort(ports.broker());
+    config.setListenPort(node.port());
     config.setNamesrvAddr(ports.namesrvAddress());
     config.setAutoCreateTopicEnable(false);
     config.setAutoCreateSubscriptionGroup(false);
@@ -57,9 +58,9 @@ final class BrokerSettings {
     config.setRecoverThreadPoolNums(2);
   }
 
-  static MessageStoreConfig store(DataFolder folder) {
+  static MessageStoreConfig store(Path store) {
     MessageStoreConfig config = new MessageStoreConfig();
-    config.setStorePathRootDir(folder.store().toString());
+    config.setStorePathRootDir(store.toString());
     config.setMappedFileSizeCommitLog(16 * MEBIBYTE);
     config.setMappedFileSizeConsumeQueue(20 * 1_000);
     config.setMappedFileSizeTimerLog(MEBIBYTE);
@@ -74,13 +75,13 @@ final class BrokerSettings {
     return config;
   }
 
-  static AuthConfig auth(DataFolder folder, Optional<Credentials> credentials) {
+  static AuthConfig auth(BrokerNode node, Path store, Optional<Credentials> credentials) {
     AuthConfig config = new AuthConfig();
     // The name of the broker's authentication configuration must differ from the proxy's, because
     // RocketMQ caches its providers of user accounts by this name.
-    config.setConfigName(BROKER_NAME + "-broker");
+    config.setConfigName(node.name() + "-broker");
     config.setClusterName(CLUSTER_NAME);
-    config.setAuthConfigPath(folder.store().resolve("config").toString());
+    config.setAuthConfigPath(store.resolve("config").toString());
     credentials.ifPresent(user -> enableAuthentication(config, user));
     return config;
   }

@@ -1,6 +1,7 @@
 package dev.lanekeeper.localbroker;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.OptionalInt;
 import org.apache.rocketmq.broker.BrokerController;
@@ -11,8 +12,9 @@ import org.apache.rocketmq.remoting.protocol.subscription.GroupRetryPolicyType;
 import org.apache.rocketmq.remoting.protocol.subscription.SubscriptionGroupConfig;
 
 /**
- * The broker's topics and consumer groups. A method that changes them returns only when the change
- * is visible through the proxy, so that a client can be started at once.
+ * The topics and consumer groups, which are the same on all brokers. A method that changes them
+ * returns only when the change is visible through the proxy, so that a client can be started at
+ * once.
  */
 final class Catalog {
   /**
@@ -23,17 +25,19 @@ final class Catalog {
   private static final long[] BACK_OFF_MILLIS = {1_000, 2_000, 5_000};
 
   private static final String MESSAGE_TYPE = "message.type";
-  private final BrokerController broker;
+  private final List<BrokerController> brokers;
+  private final BrokerController first;
   private final ProxyRouteWaiter servedRoutes;
 
-  Catalog(BrokerController broker, ProxyRouteWaiter servedRoutes) {
-    this.broker = broker;
+  Catalog(List<BrokerController> brokers, ProxyRouteWaiter servedRoutes) {
+    this.brokers = brokers;
+    this.first = brokers.get(0);
     this.servedRoutes = servedRoutes;
   }
 
   /** Creates a topic, or verifies that the existing one matches. */
   TopicSpec create(TopicSpec topic) throws RefusedException, InterruptedException {
-    TopicConfig existing = broker.getTopicConfigManager().selectTopicConfig(topic.name());
+    TopicConfig existing = first.getTopicConfigManager().selectTopicConfig(topic.name());
     if (existing == null) {
       put(topic);
     } else if (!topic.equals(describe(existing))) {
@@ -53,7 +57,7 @@ final class Catalog {
   }
 
   OptionalInt queues(String topic) {
-    TopicConfig existing = broker.getTopicConfigManager().selectTopicConfig(topic);
+    TopicConfig existing = first.getTopicConfigManager().selectTopicConfig(topic);
     return existing == null ? OptionalInt.empty() : OptionalInt.of(existing.getWriteQueueNums());
   }
 
@@ -66,15 +70,17 @@ final class Catalog {
   }
 
   private void put(TopicSpec topic) {
-    TopicConfig config = new TopicConfig(topic.name(), topic.queues(), topic.queues());
-    config.setAttributes(new HashMap<>());
-    config.getAttributes().put("+" + MESSAGE_TYPE, topic.type().name());
-    broker.getTopicConfigManager().updateTopicConfig(config);
-    broker.registerIncrementBrokerData(config, broker.getTopicConfigManager().getDataVersion());
+    for (BrokerController broker : brokers) {
+      TopicConfig config = new TopicConfig(topic.name(), topic.queues(), topic.queues());
+      config.setAttributes(new HashMap<>());
+      config.getAttributes().put("+" + MESSAGE_TYPE, topic.type().name());
+      broker.getTopicConfigManager().updateTopicConfig(config);
+      broker.registerIncrementBrokerData(config, broker.getTopicConfigManager().getDataVersion());
+    }
   }
 
   private TopicConfig require(String name) throws RefusedException {
-    TopicConfig config = broker.getTopicConfigManager().selectTopicConfig(name);
+    TopicConfig config = first.getTopicConfigManager().selectTopicConfig(name);
     if (config == null) {
       throw new RefusedException(
           ExitStatus.USAGE,
@@ -102,7 +108,9 @@ final class Catalog {
     policy.setType(GroupRetryPolicyType.CUSTOMIZED);
     policy.setCustomizedRetryPolicy(new CustomizedRetryPolicy(BACK_OFF_MILLIS));
     config.setGroupRetryPolicy(policy);
-    broker.getSubscriptionGroupManager().updateSubscriptionGroupConfig(config);
+    for (BrokerController broker : brokers) {
+      broker.getSubscriptionGroupManager().updateSubscriptionGroupConfig(config);
+    }
     servedRoutes.await(group);
     return group;
   }
@@ -111,7 +119,7 @@ final class Catalog {
    * Returns the number of unacknowledged messages, including those that consumers are processing.
    */
   long lag(String group, String topic) throws Exception {
-    if (broker.getSubscriptionGroupManager().getSubscriptionGroupTable().get(group) == null) {
+    if (first.getSubscriptionGroupManager().getSubscriptionGroupTable().get(group) == null) {
       throw new RefusedException(
           ExitStatus.USAGE,
           String.format(
@@ -119,23 +127,25 @@ final class Catalog {
     }
     int queues = require(topic).getReadQueueNums();
     long lag = 0;
-    for (int queue = 0; queue < queues; queue++) {
-      long sent = Math.max(0, broker.getMessageStore().getMaxOffsetInQueue(topic, queue));
-      long acknowledged =
-          Math.max(0, broker.getConsumerOffsetManager().queryOffset(group, topic, queue));
-      lag += sent - acknowledged;
+    for (BrokerController broker : brokers) {
+      for (int queue = 0; queue < queues; queue++) {
+        long sent = Math.max(0, broker.getMessageStore().getMaxOffsetInQueue(topic, queue));
+        long acknowledged =
+            Math.max(0, broker.getConsumerOffsetManager().queryOffset(group, topic, queue));
+        lag += sent - acknowledged;
+      }
     }
     return lag;
   }
 
   /**
-   * Registers a different local port for the broker with the NameServer, so that a fault-injecting
-   * TCP proxy can sit between RocketMQ's proxies and the broker. The broker keeps listening on its
-   * original port.
+   * Registers a different local port for the first broker with the NameServer, so that a
+   * fault-injecting TCP proxy can sit between RocketMQ's proxies and the broker. The broker keeps
+   * listening on its original port.
    */
   int announce(int port) {
-    broker.getNettyServerConfig().setListenPort(port);
-    broker.registerBrokerAll(true, false, true);
+    first.getNettyServerConfig().setListenPort(port);
+    first.registerBrokerAll(true, false, true);
     return port;
   }
 }

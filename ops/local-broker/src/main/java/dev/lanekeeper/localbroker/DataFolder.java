@@ -76,10 +76,6 @@ final class DataFolder implements Closeable {
     return path;
   }
 
-  Path store() {
-    return path.resolve("store");
-  }
-
   Path logs() {
     return path.resolve("logs");
   }

@@ -2,7 +2,7 @@ package dev.lanekeeper.localbroker;
 
 import java.net.BindException;
 import java.util.Locale;
-import java.util.stream.Stream;
+import org.apache.commons.lang3.exception.ExceptionUtils;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
@@ -15,7 +15,7 @@ final class Failures {
       System.err.println("local-broker: " + refused.getMessage());
       return refused.exitStatus();
     }
-    if (causes(failure).anyMatch(BindException.class::isInstance)) {
+    if (ExceptionUtils.indexOfType(failure, BindException.class) >= 0) {
       System.err.println(
           String.format(
               Locale.ROOT,
@@ -37,9 +37,5 @@ final class Failures {
     System.err.println(
         "local-broker: " + failure.getMessage() + hint + " (--help lists the flags)");
     return ExitStatus.USAGE;
-  }
-
-  private static Stream<Throwable> causes(Throwable failure) {
-    return Stream.iterate(failure, cause -> cause != null, Throwable::getCause);
   }
 }

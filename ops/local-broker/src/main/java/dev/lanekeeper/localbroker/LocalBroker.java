@@ -5,6 +5,7 @@ import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.IntStream;
 import org.apache.rocketmq.remoting.common.TlsMode;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -35,6 +37,7 @@ import picocli.CommandLine.Option;
           + " replication, no access control except with --credentials-file."
     })
 public final class LocalBroker implements Callable<Integer> {
+  private static final int MAX_BROKERS = 4;
   private static final String NOTE =
       "local-broker: for development, demos and tests only: one copy of every message, no"
           + " replication";
@@ -66,8 +69,19 @@ public final class LocalBroker implements Callable<Integer> {
       paramLabel = "PORT",
       defaultValue = "0",
       description =
-          "The broker's port, which takes the one two below it too; 0 picks free ones. Default: ${DEFAULT-VALUE}")
+          "The first broker's port, which takes the one two below it too; 0 picks free ones. Default: ${DEFAULT-VALUE}")
   private int brokerPort;
+
+  @Option(
+      names = "--brokers",
+      paramLabel = "N",
+      defaultValue = "1",
+      description =
+          "The number of brokers, from 1 to "
+              + MAX_BROKERS
+              + ". Each has the queues of every topic. Default:"
+              + " ${DEFAULT-VALUE}")
+  private int brokerCount;
 
   @Option(
       names = "--topic",
@@ -171,8 +185,10 @@ public final class LocalBroker implements Callable<Integer> {
   public Integer call() throws Exception {
     Optional<Credentials> credentials =
         credentialsFile == null ? Optional.empty() : Optional.of(Credentials.read(credentialsFile));
-    Ports ports = PortAllocator.of(port, namesrvPort, brokerPort);
+    validateBrokerCount();
+    Ports ports = PortAllocator.of(port, namesrvPort, brokerPort, brokerCount);
     DataFolder folder = DataFolder.open(data);
+    requireSameBrokerCount(folder);
     System.err.println(NOTE + (credentials.isPresent() ? "" : ", no access control"));
     SystemProperties.set(folder, logLevel);
     GrpcLogging.suppressInfoLogs();
@@ -194,6 +210,36 @@ public final class LocalBroker implements Callable<Integer> {
     replies.flush();
     serve(new Commands(catalog));
     return ExitStatus.DONE;
+  }
+
+  private void validateBrokerCount() throws RefusedException {
+    if (brokerCount < 1 || brokerCount > MAX_BROKERS) {
+      throw new RefusedException(
+          ExitStatus.USAGE,
+          "--brokers " + brokerCount + ": write a number from 1 to " + MAX_BROKERS);
+    }
+    if (brokerCount > 1 && proxyMode == ProxyMode.LOCAL) {
+      throw new RefusedException(
+          ExitStatus.USAGE, "a local proxy serves only one broker; use --proxy-mode cluster");
+    }
+  }
+
+  /** Fewer brokers than before would hide messages, and additional ones would lack the topics. */
+  private void requireSameBrokerCount(DataFolder folder) throws RefusedException {
+    long stored =
+        IntStream.rangeClosed(1, MAX_BROKERS)
+            .filter(number -> Files.exists(BrokerNode.store(folder, number)))
+            .count();
+    if (stored > 0 && stored != brokerCount) {
+      throw new RefusedException(
+          ExitStatus.USAGE,
+          String.format(
+              Locale.ROOT,
+              "data folder %s was created with --brokers %d; use that, or choose another folder"
+                  + " with --data",
+              folder.path(),
+              stored));
+    }
   }
 
   /**

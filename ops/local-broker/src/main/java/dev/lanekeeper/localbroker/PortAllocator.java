@@ -2,7 +2,9 @@ package dev.lanekeeper.localbroker;
 
 import java.io.IOException;
 import java.net.ServerSocket;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
@@ -25,14 +27,19 @@ final class PortAllocator {
 
   private PortAllocator() {}
 
-  static Ports of(int grpc, int namesrv, int broker) throws RefusedException {
+  /** Allocates all ports. The requested broker port is for the first broker. */
+  static Ports of(int grpc, int namesrv, int broker, int brokerCount) throws RefusedException {
     PortAllocator allocator = new PortAllocator();
     allocator.reserveIfRequested("--port", grpc, grpc);
     allocator.reserveIfRequested("--namesrv-port", namesrv, namesrv);
     allocator.reserveIfRequested("--broker-port", broker, broker);
     allocator.reserveIfRequested("--broker-port", broker, broker - FAST_PORT_OFFSET);
+    List<BrokerNode> brokers = new ArrayList<>();
+    for (int number = 1; number <= brokerCount; number++) {
+      brokers.add(new BrokerNode(number, allocator.pickIfZero(number == 1 ? broker : 0)));
+    }
     return new Ports(
-        allocator.pickIfZero(grpc), allocator.pickIfZero(namesrv), allocator.pickIfZero(broker));
+        allocator.pickIfZero(grpc), allocator.pickIfZero(namesrv), List.copyOf(brokers));
   }
 
   private void reserveIfRequested(String flag, int requested, int port) throws RefusedException {

@@ -3,6 +3,7 @@ package dev.lanekeeper.localbroker;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.util.List;
 import java.util.Locale;
 
 /**
@@ -10,9 +11,9 @@ import java.util.Locale;
  *
  * @param grpc the proxy's port, the only one that clients need
  * @param namesrv the NameServer's port, for mqadmin
- * @param broker the broker's port; RocketMQ also listens on {@code broker - 2}
+ * @param brokers the brokers with their ports
  */
-record Ports(int grpc, int namesrv, int broker) {
+record Ports(int grpc, int namesrv, List<BrokerNode> brokers) {
   static final String LOOPBACK = "127.0.0.1";
   private static final int MAX_PORT = 65_535;
 
@@ -46,7 +47,8 @@ record Ports(int grpc, int namesrv, int broker) {
     return LOOPBACK + ":" + namesrv;
   }
 
+  /** Returns the address of the first broker. */
   String brokerAddress() {
-    return LOOPBACK + ":" + broker;
+    return brokers.get(0).address();
   }
 }

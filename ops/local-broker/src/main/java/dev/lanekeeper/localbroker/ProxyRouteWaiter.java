@@ -41,9 +41,12 @@ final class ProxyRouteWaiter {
                 List.of(new Address(HostAndPort.fromString(ports.endpoints()))),
                 topic.name())
             .getQueueDatas();
-    return queues.size() == 1
-        && queues.get(0).getReadQueueNums() == topic.queues()
-        && queues.get(0).getWriteQueueNums() == topic.queues()
+    return queues.size() == ports.brokers().size()
+        && queues.stream()
+            .allMatch(
+                broker ->
+                    broker.getReadQueueNums() == topic.queues()
+                        && broker.getWriteQueueNums() == topic.queues())
         && proxy
             .getMetadataService()
             .getTopicMessageType(context, topic.name())

@@ -3,15 +3,17 @@ package dev.lanekeeper.localbroker;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
 import org.apache.rocketmq.common.MQVersion;
 import org.apache.rocketmq.remoting.common.TlsMode;
 import org.apache.rocketmq.remoting.netty.TlsSystemConfig;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 
 /**
- * Starts NameServer, broker and proxy in dependency order, and closes them in reverse order. {@link
- * #close} is idempotent, and another thread may call it during startup.
+ * Starts NameServer, brokers and proxy in dependency order, and closes them in reverse order.
+ * {@link #close} is idempotent, and another thread may call it during startup.
  */
 final class Servers implements Closeable {
   private final Deque<Closeable> started = new ArrayDeque<>();
@@ -24,12 +26,17 @@ final class Servers implements Closeable {
     // NameServer and broker need no TLS on loopback, and generating certificates is slow.
     TlsSystemConfig.tlsMode = TlsMode.DISABLED;
     NameServer nameServer = NameServer.start(ports);
-    Broker broker = add(Broker.start(folder, ports, nameServer, options));
+    List<Broker> brokers = new ArrayList<>();
+    for (BrokerNode node : ports.brokers()) {
+      brokers.add(add(Broker.start(node, folder, ports, nameServer, options)));
+    }
     // The proxy needs the configured TLS mode, because its clients use TLS by default. It reads
     // this global setting for each new connection.
     TlsSystemConfig.tlsMode = options.tls();
-    Proxy proxy = add(Proxy.start(folder, ports, broker, options));
-    return new Catalog(broker.controller(), new ProxyRouteWaiter(proxy.processor(), ports));
+    Proxy proxy = add(Proxy.start(folder, ports, brokers.get(0), options));
+    return new Catalog(
+        brokers.stream().map(Broker::controller).toList(),
+        new ProxyRouteWaiter(proxy.processor(), ports));
   }
 
   /**

@@ -59,6 +59,9 @@ class BrokerStartupErrorsIT {
     assertThat(usageComplaint("--port", "70000")).contains("--port").contains("65535");
     assertThat(usageComplaint("--dead-client-timeout", "5s")).contains("at least 20 s");
     assertThat(usageComplaint("--dead-client-timeout", "soon")).contains("30s or 2m");
+    assertThat(usageComplaint("--brokers", "0")).contains("from 1 to 4");
+    assertThat(usageComplaint("--brokers", "2", "--proxy-mode", "local"))
+        .contains("--proxy-mode cluster");
     assertThat(usageComplaint("--prot", "1")).contains("--prot", "did you mean --proxy-mode");
   }
 
