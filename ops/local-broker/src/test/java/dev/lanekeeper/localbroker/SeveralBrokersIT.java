@@ -10,14 +10,16 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("long")
 class SeveralBrokersIT {
+  /** The hashes of these message groups select queues of both brokers. */
+  private static final List<String> GROUPS = List.of("a", "b", "c", "d", "e", "f");
+
   @TempDir Path data;
 
   @Test
   void bothBrokersServeATopicAndKeepTheirMessages() throws Exception {
     try (BrokerProcess broker = launch(2)) {
       ReadyLine ready = broker.ready();
-      // These two message groups hash to different queues, and each broker has one queue.
-      for (String messageGroup : List.of("order-1", "order-2")) {
+      for (String messageGroup : GROUPS) {
         new Client(ready).send("ledger", messageGroup, messageGroup);
       }
       assertThat(ListeningSockets.of(ready.pid()))
@@ -35,9 +37,9 @@ class SeveralBrokersIT {
     }
     try (BrokerProcess broker = launch(2)) {
       ReadyLine ready = broker.ready();
-      assertThat(broker.ask("lag worker ledger")).isEqualTo("lag worker ledger 2");
-      assertThat(new Client(ready).receive("worker", "ledger", 2))
-          .containsExactlyInAnyOrder("order-1", "order-2");
+      assertThat(broker.ask("lag worker ledger")).isEqualTo("lag worker ledger " + GROUPS.size());
+      assertThat(new Client(ready).receive("worker", "ledger", GROUPS.size()))
+          .containsExactlyInAnyOrderElementsOf(GROUPS);
     }
   }
 
