@@ -106,15 +106,6 @@
                 <lanekeeper.jar.benchmark>${project.build.directory}/benchmark.jar</lanekeeper.jar.benchmark>
                 <lanekeeper.jar.local-broker>${project.basedir}/../local-broker/target/local-broker.jar</lanekeeper.jar.local-broker>
               </systemPropertyVariables>
-              <properties>
-                <configurationParameters>
-                  junit.jupiter.execution.parallel.enabled = true
-                  junit.jupiter.execution.parallel.mode.default = concurrent
-                  junit.jupiter.execution.parallel.config.executor-service = worker_thread_pool
-                  junit.jupiter.execution.parallel.config.strategy = fixed
-                  junit.jupiter.execution.parallel.config.fixed.parallelism = 2
-                </configurationParameters>
-              </properties>
             </configuration>
           </execution>
         </executions>

@@ -6,6 +6,7 @@ import dev.lanekeeper.benchmark.environment.BenchmarkEnvironment;
 import dev.lanekeeper.benchmark.environment.CompilerPriority;
 import dev.lanekeeper.benchmark.environment.Distribution;
 import dev.lanekeeper.program.jdbc.DatabaseProduct;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,6 +15,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import org.apache.rocketmq.client.apis.ClientException;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -37,6 +40,7 @@ import picocli.CommandLine.Spec;
     description = "Compares Lanekeeper with hand-written consumers on this machine.")
 public final class BenchmarkCommand implements Callable<Integer> {
   private static final int MIN_MESSAGES = 100;
+  private static final int EXIT_MISSED_GOAL = 1;
 
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private Workload workload = new Workload();
@@ -141,6 +145,29 @@ public final class BenchmarkCommand implements Callable<Integer> {
   private boolean http;
 
   @Option(
+      names = "--two-brokers",
+      description =
+          "Measures the delay of one busy group on two brokers and on one. Takes --databases"
+              + " (postgresql, mariadb), --variants (d, e), --workers, --steady-seconds, --rounds,"
+              + " --warm-up.")
+  private boolean twoBrokers;
+
+  @Option(
+      names = "--baseline",
+      paramLabel = "JAR",
+      description =
+          "Measures only the throughput of this build against that of another checkout's"
+              + " ops/benchmark/target/benchmark.jar. Takes --databases, --pauses, --distributions,"
+              + " --variants (d, e, f, g), --rounds, --warm-up.")
+  private @Nullable Path baseline;
+
+  @Option(
+      names = "--check",
+      description =
+          "Exits with 1 if --isolation, --http, --two-brokers or --baseline misses a goal.")
+  private boolean check;
+
+  @Option(
       names = "--scenarios",
       split = ",",
       defaultValue = "healthy,flaky,slow,hot,poison",
@@ -151,7 +178,7 @@ public final class BenchmarkCommand implements Callable<Integer> {
       names = "--workers",
       split = ",",
       defaultValue = "1,2",
-      description = "The numbers of Lanekeeper workers for --isolation and --http.")
+      description = "The numbers of Lanekeeper workers for --isolation, --http and --two-brokers.")
   private List<Integer> workerCounts = List.of();
 
   @Option(names = "--batch-ack", description = "Sets enableBatchAck=true at the proxy.")
@@ -182,27 +209,22 @@ public final class BenchmarkCommand implements Callable<Integer> {
       return 0;
     }
     validate();
-    Map<String, String> settings = inbox.isEmpty() ? Map.of() : InboxSeries.POSTGRES_SETTINGS;
-    CompilerPriority priority = isolation ? CompilerPriority.NORMAL : CompilerPriority.HIGH;
-    try (BenchmarkEnvironment environment =
-        new BenchmarkEnvironment(
-            brokerJar, batchAck, priority, settings, spec.commandLine().getErr())) {
+    Goals goals = new Goals();
+    try (BenchmarkEnvironment environment = startEnvironment(/* brokers= */ 1)) {
       if (!inbox.isEmpty()) {
         report(new InboxSeries(environment, workload, inbox).run());
       } else if (!growth.isEmpty()) {
         report(new GrowthSeries(environment, workload, growth).run());
       } else if (producer) {
         report(new ProducerSeries(environment, workload, producerJar).run());
-      } else if (isolation || http) {
-        if (isolation) {
-          List<Disturbance> inOrder = List.copyOf(EnumSet.copyOf(disturbances));
-          report(new IsolationSeries(environment, workload, inOrder).run(deployments(), out));
-        }
-        if (http) {
-          report(new HttpSeries(environment, workload).run(deployments()));
-        }
+      } else if (measuresDeployments()) {
+        measureDeployments(environment, goals);
       } else if (scaling) {
         report(new ScalingSeries(environment, workload).run());
+      } else if (baseline != null) {
+        report(
+            new BaselineSeries(environment, workload, baseline, goals)
+                .run(scenarios(), lanekeeperSubjects()));
       } else {
         ResultFiles files = new ResultFiles(out);
         List<Subject> inOrder = List.copyOf(EnumSet.copyOf(subjects));
@@ -210,7 +232,39 @@ public final class BenchmarkCommand implements Callable<Integer> {
         report(files.tables(scenarios()));
       }
     }
-    return 0;
+    goals.misses().forEach(spec.commandLine().getErr()::println);
+    return check && !goals.misses().isEmpty() ? EXIT_MISSED_GOAL : 0;
+  }
+
+  private BenchmarkEnvironment startEnvironment(int brokers) throws IOException, ClientException {
+    return new BenchmarkEnvironment(
+        brokerJar,
+        List.of("--brokers=" + brokers, "--batch-ack=" + batchAck),
+        isolation || twoBrokers ? CompilerPriority.NORMAL : CompilerPriority.HIGH,
+        inbox.isEmpty() ? Map.of() : InboxSeries.POSTGRES_SETTINGS,
+        spec.commandLine().getErr());
+  }
+
+  private boolean measuresDeployments() {
+    return isolation || http || twoBrokers;
+  }
+
+  private void measureDeployments(BenchmarkEnvironment environment, Goals goals)
+      throws IOException, ClientException, InterruptedException {
+    if (isolation) {
+      List<Disturbance> inOrder = List.copyOf(EnumSet.copyOf(disturbances));
+      report(new IsolationSeries(environment, workload, inOrder).run(deployments(), out, goals));
+    }
+    if (http) {
+      report(new HttpSeries(environment, workload, goals).run(lanekeeperDeployments()));
+    }
+    if (twoBrokers) {
+      try (BenchmarkEnvironment second = startEnvironment(/* brokers= */ 2)) {
+        report(
+            new TwoBrokersSeries(environment, second, workload, goals)
+                .run(lanekeeperDeployments()));
+      }
+    }
   }
 
   private void report(String table) {
@@ -247,6 +301,14 @@ public final class BenchmarkCommand implements Callable<Integer> {
     return deployments.stream().distinct().toList();
   }
 
+  private List<Deployment> lanekeeperDeployments() {
+    return deployments().stream().filter(each -> each.subject().isLanekeeper()).toList();
+  }
+
+  private List<Subject> lanekeeperSubjects() {
+    return subjects.stream().filter(Subject::isLanekeeper).distinct().toList();
+  }
+
   /** Returns the values of an option, or all supported values if the option was not given. */
   private <T> List<T> selection(String option, List<T> values, List<T> supported) {
     if (!spec.commandLine().getParseResult().hasMatchedOption(option)) {
@@ -270,10 +332,14 @@ public final class BenchmarkCommand implements Callable<Integer> {
     require(inbox.stream().allMatch(rows -> rows >= 0), "--inbox: give rows from 0");
     require(pauses.stream().allMatch(pause -> pause >= 0), "--pauses: give milliseconds from 0");
     require(workerCounts.stream().allMatch(workers -> workers >= 1), "--workers: give at least 1");
-    if (isolation || http) {
-      boolean includesLanekeeper =
-          deployments().stream().anyMatch(each -> each.subject().isLanekeeper());
+    if (measuresDeployments()) {
+      boolean includesLanekeeper = !lanekeeperDeployments().isEmpty();
       require(includesLanekeeper || !http, "--variants: --http needs d or e");
+      require(includesLanekeeper || !twoBrokers, "--variants: --two-brokers needs d or e");
+    }
+    if (baseline != null) {
+      require(!lanekeeperSubjects().isEmpty(), "--variants: --baseline needs d, e, f or g");
+      requireJar("--baseline", baseline);
     }
     requireJar("--broker-jar", brokerJar);
     if (producer) {

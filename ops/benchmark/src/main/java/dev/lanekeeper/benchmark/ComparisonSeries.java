@@ -6,10 +6,8 @@ import static java.util.stream.Collectors.toList;
 import dev.lanekeeper.benchmark.consumer.Subject;
 import dev.lanekeeper.benchmark.environment.BenchmarkEnvironment;
 import dev.lanekeeper.benchmark.environment.DatabaseServer;
-import dev.lanekeeper.benchmark.environment.Distribution;
 import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -29,7 +27,6 @@ import org.jspecify.annotations.Nullable;
  */
 record ComparisonSeries(
     BenchmarkEnvironment environment, Workload workload, List<Subject> subjects) {
-  private static final int COUNTED_MESSAGES = 200;
 
   /**
    * A subject whose process has been started.
@@ -104,17 +101,8 @@ record ComparisonSeries(
         scenarios.stream()
             .mapToInt(each -> workload.messages(each) + workload.steadyMessages())
             .sum();
-    workers.startWarm(1, COUNTED_MESSAGES + workload.rounds * perRound);
-    if (!workers.server().equals(Optional.of(environment.postgres()))) {
-      return new RunningSubject(subject, workers, null);
-    }
-    int before = workers.committed();
-    environment.postgres().startCounting();
-    workers.send(Distribution.UNIFORM, Duration.ZERO, COUNTED_MESSAGES);
-    workers.await(before + COUNTED_MESSAGES);
-    double statements =
-        environment.postgres().stopCounting(workers.name(), COUNTED_MESSAGES).number();
-    return new RunningSubject(subject, workers, statements);
+    workers.startWarm(1, WorkerSet.COUNTED_MESSAGES + workload.rounds * perRound);
+    return new RunningSubject(subject, workers, workers.countStatements().orElse(null));
   }
 
   private Measurement measure(Scenario scenario, RunningSubject running)

@@ -12,9 +12,10 @@ import java.util.stream.Stream;
 import org.apache.commons.math3.stat.descriptive.DescriptiveStatistics;
 
 /** Measures how many calls the HTTP handler makes at once while it drains a backlog. */
-record HttpSeries(BenchmarkEnvironment environment, Workload workload) {
+record HttpSeries(BenchmarkEnvironment environment, Workload workload, Goals goals) {
   private static final int QUEUES = 4;
   private static final int CONCURRENCY = 200;
+  private static final int MIN_CALLS_PER_WORKER = 180;
   private static final int CONNECTIONS = 20;
   private static final String HEAP = "256m";
   private static final Duration RESPONSE_TIME = Duration.ofMillis(1200);
@@ -27,16 +28,11 @@ record HttpSeries(BenchmarkEnvironment environment, Workload workload) {
    */
   private static final Duration WARM_UP_RESPONSE_TIME = Duration.ofMillis(200);
 
-  /**
-   * Measures those of the given consumer setups that use Lanekeeper, and returns the results as a
-   * Markdown table.
-   */
+  /** Measures the deployments, and returns the results as a Markdown table. */
   String run(List<Deployment> deployments) throws IOException, InterruptedException {
     Table table = new Table(" | calls at once, mean | median | maximum | calls/s | repeated calls");
     for (Deployment deployment : deployments) {
-      if (deployment.subject().isLanekeeper()) {
-        measure(deployment, table);
-      }
+      measure(deployment, table);
     }
     return table.below(
         format(
@@ -97,6 +93,10 @@ record HttpSeries(BenchmarkEnvironment environment, Workload workload) {
           format("%.0f", calls.getMax()),
           (endpoint.distinctEvents() - before) / workload.steadySeconds,
           endpoint.repeatedCalls());
+      goals.atLeast(
+          MIN_CALLS_PER_WORKER,
+          calls.getMean() / deployment.workers(),
+          deployment + ": calls at once per worker");
       environment.report("%s: %.0f calls at once", deployment, calls.getMean());
     }
   }

@@ -15,6 +15,9 @@ import java.util.stream.Collectors;
  * setup and scenario. Not thread-safe.
  */
 final class IsolationResult {
+  private static final double MAX_RATIO_TO_LISTENER = 0.1;
+  private static final double MAX_RATIO_TO_HEALTHY = 5;
+
   private record Cell(Deployment deployment, Disturbance scenario) {}
 
   private final Map<Cell, Double> p99Millis = new HashMap<>();
@@ -47,6 +50,22 @@ final class IsolationResult {
     return p99(deployment, scenario).map(millis -> format("%,.0f ms", millis)).orElse("stops");
   }
 
+  /** Checks Lanekeeper's latency in each scenario with slow or failing groups. */
+  void check(Goals goals) {
+    for (Deployment deployment : deployments) {
+      for (Disturbance scenario : scenarios) {
+        if (deployment.subject().isLanekeeper() && scenario != Disturbance.HEALTHY) {
+          String figure = deployment + ", " + scenario.label() + ": p99 ÷ ";
+          ratioToListener(deployment, scenario)
+              .ifPresent(ratio -> goals.atMost(MAX_RATIO_TO_LISTENER, ratio, figure + "listener"));
+          ratioToHealthy(deployment, scenario)
+              .ifPresent(
+                  ratio -> goals.atMost(MAX_RATIO_TO_HEALTHY, ratio, figure + "all healthy"));
+        }
+      }
+    }
+  }
+
   Table table() {
     Table table =
         new Table(
@@ -64,17 +83,23 @@ final class IsolationResult {
     if (!deployment.subject().isLanekeeper()) {
       return p99Text(deployment, scenario);
     }
-    Optional<Double> p99 = p99(deployment, scenario);
     return format(
         "%s (%s; %s)",
         p99Text(deployment, scenario),
-        ratio("%.3f", p99, p99(Deployment.listener(deployment.product()), scenario)),
-        ratio("%.1f", p99, p99(deployment, Disturbance.HEALTHY)));
+        ratioToListener(deployment, scenario).map(ratio -> format("%.3f", ratio)).orElse("n/a"),
+        ratioToHealthy(deployment, scenario).map(ratio -> format("%.1f", ratio)).orElse("n/a"));
   }
 
-  private static String ratio(String pattern, Optional<Double> value, Optional<Double> baseline) {
-    return value.isPresent() && baseline.isPresent()
-        ? format(pattern, value.get() / baseline.get())
-        : "n/a";
+  private Optional<Double> ratioToListener(Deployment deployment, Disturbance scenario) {
+    return ratio(
+        p99(deployment, scenario), p99(Deployment.listener(deployment.product()), scenario));
+  }
+
+  private Optional<Double> ratioToHealthy(Deployment deployment, Disturbance scenario) {
+    return ratio(p99(deployment, scenario), p99(deployment, Disturbance.HEALTHY));
+  }
+
+  private static Optional<Double> ratio(Optional<Double> value, Optional<Double> baseline) {
+    return value.flatMap(dividend -> baseline.map(divisor -> dividend / divisor));
   }
 }

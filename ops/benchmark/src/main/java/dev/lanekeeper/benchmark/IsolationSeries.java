@@ -13,8 +13,6 @@ import java.util.OptionalDouble;
 import org.apache.commons.math3.stat.descriptive.rank.Percentile;
 import org.apache.commons.math3.stat.descriptive.rank.Percentile.EstimationType;
 import org.apache.rocketmq.client.apis.ClientException;
-import org.jdbi.v3.core.Handle;
-import org.jdbi.v3.core.Jdbi;
 
 /**
  * Measures the latency of healthy message groups while other groups are slow or fail. One
@@ -40,7 +38,7 @@ record IsolationSeries(
    * Measures the deployments, writes {@code isolation.svg}, and returns the results as a Markdown
    * table.
    */
-  String run(List<Deployment> deployments, Path folder)
+  String run(List<Deployment> deployments, Path folder, Goals goals)
       throws IOException, ClientException, InterruptedException {
     IsolationResult result = new IsolationResult(deployments, scenarios);
     for (Deployment deployment : deployments) {
@@ -52,8 +50,8 @@ record IsolationSeries(
                   deployment.product(),
                   QUEUES,
                   workload.groups);
-          Handle database = Jdbi.open(workers.databaseUrl())) {
-        Trial trial = new Trial(deployment, workers, database);
+          AppliedEvents applied = new AppliedEvents(workers.databaseUrl())) {
+        Trial trial = new Trial(deployment, workers, applied);
         trial.startWarm();
         for (Disturbance scenario : scenarios) {
           trial.measure(scenario).ifPresent(p99 -> result.put(deployment, scenario, p99));
@@ -62,6 +60,7 @@ record IsolationSeries(
         }
       }
     }
+    result.check(goals);
     Files.createDirectories(folder);
     Files.writeString(folder.resolve("isolation.svg"), IsolationChart.of(result));
     return result
@@ -84,16 +83,15 @@ record IsolationSeries(
     private final Path delaySwitch = environment.file("delays-enabled");
     private final Deployment deployment;
     private final WorkerSet workers;
-    private final Handle database;
+    private final AppliedEvents applied;
 
-    Trial(Deployment deployment, WorkerSet workers, Handle database) {
+    Trial(Deployment deployment, WorkerSet workers, AppliedEvents applied) {
       this.deployment = deployment;
       this.workers = workers;
-      this.database = database;
+      this.applied = applied;
     }
 
     void startWarm() throws IOException, ClientException, InterruptedException {
-      database.execute("create table applied (id serial, event_number integer, healthy boolean)");
       int backlog = workload.warmUp * deployment.workers();
       workers.start(
           deployment.workers(),
@@ -108,7 +106,7 @@ record IsolationSeries(
       // Failing events also warm up the code for retries.
       send(Disturbance.FLAKY, STEADY_WARM_UP_SECONDS, WARM_UP_MESSAGES_PER_SECOND);
       workers.await(events.count(Disturbance.HEALTHY));
-      workers.await(this::appliedEvents, events.applicable());
+      workers.await(applied::count, events.applicable());
       if (!workers.allHaveCommitted()) {
         throw new IllegalStateException(deployment + ": a worker received no message");
       }
@@ -127,15 +125,9 @@ record IsolationSeries(
       // The measurement is over. Turn the handler's delays off, so that slow groups catch up.
       Files.delete(delaySwitch);
       if (completed) {
-        workers.await(this::appliedEvents, events.applicable());
+        workers.await(applied::count, events.applicable());
       }
-      events
-          .firstViolation(
-              database
-                  .select("select event_number from applied order by id")
-                  .mapTo(Integer.class)
-                  .list())
-          .ifPresent(this::reportViolation);
+      events.firstViolation(applied.inOrder()).ifPresent(this::reportViolation);
       return completed
           ? OptionalDouble.of(
               new Percentile(99)
@@ -147,12 +139,12 @@ record IsolationSeries(
     private boolean awaitHealthyEvents(Disturbance scenario) throws InterruptedException {
       int healthy = events.count(Disturbance.HEALTHY);
       if (scenario == Disturbance.POISON && !deployment.subject().isLanekeeper()) {
-        return workers.reaches(this::appliedHealthyEvents, healthy, LISTENER_STALL_TIMEOUT);
+        return workers.reaches(applied::countHealthy, healthy, LISTENER_STALL_TIMEOUT);
       }
       // Poll the consumers' log files of commits first, which puts no load on the database. They
       // also count duplicate commits, so confirm the count in the handler's table afterwards.
       workers.await(healthy);
-      workers.await(this::appliedHealthyEvents, healthy);
+      workers.await(applied::countHealthy, healthy);
       return true;
     }
 
@@ -178,20 +170,6 @@ record IsolationSeries(
         throw new IllegalStateException(deployment + ": " + violation);
       }
       environment.report("%s: %s", deployment, violation);
-    }
-
-    private int appliedHealthyEvents() {
-      return database
-          .select("select count(distinct event_number) from applied where healthy")
-          .mapTo(Integer.class)
-          .one();
-    }
-
-    private int appliedEvents() {
-      return database
-          .select("select count(distinct event_number) from applied")
-          .mapTo(Integer.class)
-          .one();
     }
   }
 }

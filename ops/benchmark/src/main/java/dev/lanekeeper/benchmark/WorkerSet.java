@@ -27,12 +27,16 @@ import org.apache.rocketmq.client.apis.ClientException;
  * other sets are measured. Not thread-safe.
  */
 final class WorkerSet implements AutoCloseable {
+  /** The number of messages that {@link #countStatements} sends. */
+  static final int COUNTED_MESSAGES = 200;
+
   private static final Duration STALL_TIMEOUT = Duration.ofSeconds(60);
 
   private final BenchmarkEnvironment environment;
   private final Workload workload;
   private final Subject subject;
   private final DatabaseProduct product;
+  private final Optional<Path> otherBuild;
   private final String name;
   private final String databaseUrl;
   private final Operations operations;
@@ -48,12 +52,35 @@ final class WorkerSet implements AutoCloseable {
       int queues,
       int groups)
       throws IOException {
+    this(environment, workload, subject, product, queues, groups, Optional.empty());
+  }
+
+  /**
+   * Creates the topic and the database, but starts no process yet.
+   *
+   * @param otherBuild the benchmark.jar of another build, whose workers run instead of this
+   *     build's. They create their own tables, because their schema may differ
+   */
+  WorkerSet(
+      BenchmarkEnvironment environment,
+      Workload workload,
+      Subject subject,
+      DatabaseProduct product,
+      int queues,
+      int groups,
+      Optional<Path> otherBuild)
+      throws IOException {
+    this.otherBuild = otherBuild;
     this.environment = environment;
     this.workload = workload;
     this.subject = subject;
     this.product = product;
     this.name = environment.createTopic(queues);
-    this.databaseUrl = subject.usesDatabase() ? environment.createDatabase(product, name) : "";
+    if (otherBuild.isPresent()) {
+      this.databaseUrl = environment.createEmptyDatabase(product, name);
+    } else {
+      this.databaseUrl = subject.usesDatabase() ? environment.createDatabase(product, name) : "";
+    }
     this.operations = new Operations(groups);
   }
 
@@ -87,6 +114,10 @@ final class WorkerSet implements AutoCloseable {
    * that delays some events while that file exists.
    */
   void start(int workers, int messages, Optional<Path> delaySwitch) throws IOException {
+    List<String> workerOptions = new ArrayList<>(workload.workerOptions);
+    if (otherBuild.isPresent()) {
+      workerOptions.add("--migrate");
+    }
     for (int number = 1; number <= workers; number++) {
       Path log = environment.file(name + "-" + number + ".commits");
       logs.add(CommitLog.create(log, 2 * messages));
@@ -98,7 +129,7 @@ final class WorkerSet implements AutoCloseable {
               databaseUrl,
               workload.concurrency,
               log,
-              workload.workerOptions,
+              workerOptions,
               delaySwitch);
       processes.add(
           JavaProcess.start(
@@ -110,7 +141,7 @@ final class WorkerSet implements AutoCloseable {
                   "-Drocketmq.logback.configurationFile="
                       + System.getProperty("rocketmq.logback.configurationFile"),
                   "-cp",
-                  System.getProperty("java.class.path"),
+                  otherBuild.map(Path::toString).orElse(System.getProperty("java.class.path")),
                   ConsumerMain.class.getName(),
                   settings.toArgument())));
     }
@@ -152,6 +183,21 @@ final class WorkerSet implements AutoCloseable {
             .max()
             .orElseThrow();
     return messages * 1e6 / (end - begin);
+  }
+
+  /**
+   * Sends some messages, and returns the number of Lanekeeper's SQL statements per message. Returns
+   * empty unless the database is PostgreSQL.
+   */
+  Optional<Double> countStatements() throws InterruptedException {
+    if (!server().equals(Optional.of(environment.postgres()))) {
+      return Optional.empty();
+    }
+    int before = committed();
+    environment.postgres().startCounting();
+    send(Distribution.UNIFORM, Duration.ZERO, COUNTED_MESSAGES);
+    await(before + COUNTED_MESSAGES);
+    return Optional.of(environment.postgres().stopCounting(name, COUNTED_MESSAGES).number());
   }
 
   /** Sends messages at a steady rate and returns their latencies in milliseconds. */

@@ -32,6 +32,9 @@ class BenchmarkCommandTest {
           --workers 0            | --workers: give at least 1
           --http --databases h2  | --databases: this series supports only [postgresql, mariadb]
           --http --variants b    | --http needs d or e
+          --two-brokers --variants b | --two-brokers needs d or e
+          --baseline none.jar    | --baseline: none.jar does not exist
+          --baseline a.jar --variants b | --baseline needs d, e, f or g
           --speed 9              | Unknown option
           """)
   void invalidOptionExitsWith64AndNamesTheValidValues(String arguments, String problem) {

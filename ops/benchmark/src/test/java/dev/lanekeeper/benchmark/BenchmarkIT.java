@@ -1,19 +1,26 @@
 package dev.lanekeeper.benchmark;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import dev.lanekeeper.benchmark.environment.JavaProcess;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Runs the packaged benchmark with a minimal number of messages, as a smoke test. */
+/**
+ * Runs the packaged benchmark with few messages. Checks only those goals whose margin is wide
+ * enough for such a short run.
+ */
 @EnabledOnOs(OS.LINUX)
 @Timeout(300)
 @Tag("long")
@@ -49,6 +56,63 @@ class BenchmarkIT {
   void inboxIsMeasuredWithAndWithoutOldRows() throws Exception {
     assertThat(run("--inbox=0,100000", "--groups=100", "--concurrency=2"))
         .contains("\n| 0 |", "\n| 100,000 |");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"d", "e"})
+  void secondBrokerAtMostDoublesTheDelayOfABusyGroup(String variant) throws Exception {
+    assertThat(
+            run(
+                "--two-brokers",
+                "--check",
+                "--databases=postgresql",
+                "--variants=" + variant,
+                "--workers=1",
+                "--warm-up=1000",
+                "--rounds=4",
+                "--steady-seconds=2"))
+        .contains("| PostgreSQL, Lanekeeper");
+  }
+
+  @Test
+  void hotGroupDelaysOthersFarLessThanWithTheListener() throws Exception {
+    assertThat(run(hotGroup())).contains("| PostgreSQL, Lanekeeper");
+  }
+
+  @Test
+  void checkFailsIfMessagesAreNotDeferred() {
+    assertThatIllegalStateException()
+        .isThrownBy(() -> run(hotGroup("--worker-options=--defer-after=off")))
+        .withMessageContaining("the goal is at most 0.1");
+  }
+
+  @Test
+  void baselineRunsTheWorkersOfTheGivenJar() throws Exception {
+    assertThat(
+            run(
+                "--baseline=" + System.getProperty("lanekeeper.jar.benchmark"),
+                "--databases=postgresql",
+                "--pauses=0",
+                "--distributions=uniform",
+                "--variants=e",
+                "--warm-up=100",
+                "--rounds=1"))
+        .containsPattern("simple \\| \\d\\.\\d\\d \\| \\d\\.\\d\\d \\(\\d\\.\\d\\d\\) \\|");
+  }
+
+  private static String[] hotGroup(String... options) {
+    return Stream.concat(
+            Stream.of(
+                "--isolation",
+                "--check",
+                "--scenarios=hot",
+                "--databases=postgresql",
+                "--variants=b,e",
+                "--workers=1",
+                "--warm-up=1000",
+                "--steady-seconds=10"),
+            Stream.of(options))
+        .toArray(String[]::new);
   }
 
   private String run(String... arguments) throws Exception {

@@ -18,6 +18,22 @@ class IsolationResultTest {
   }
 
   @Test
+  void goalsAreMissedOnlyAboveTheirLimits() {
+    IsolationResult result = result();
+    Goals goals = new Goals();
+    result.check(goals);
+    assertThat(goals.misses()).isEmpty();
+
+    result.put(new Deployment(DatabaseProduct.MARIADB, Subject.E, 2), Disturbance.SLOW, 202);
+    result.check(goals);
+
+    assertThat(goals.misses())
+        .satisfiesExactly(
+            miss -> assertThat(miss).endsWith("÷ listener is 0.101; the goal is at most 0.1"),
+            miss -> assertThat(miss).endsWith("÷ all healthy is 10.100; the goal is at most 5.0"));
+  }
+
+  @Test
   void barsAreProportionalToLatency() {
     assertThat(IsolationChart.of(result()))
         .containsPattern("\"other\".* width=\"460\"")

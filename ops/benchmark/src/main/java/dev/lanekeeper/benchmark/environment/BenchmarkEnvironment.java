@@ -33,20 +33,20 @@ public final class BenchmarkEnvironment implements AutoCloseable {
    * Starts the broker, PostgreSQL and the sender.
    *
    * @param brokerJar the path of local-broker.jar
-   * @param batchAck whether the RocketMQ proxy forwards acknowledgements in batches
+   * @param brokerOptions additional options of local-broker.jar
    * @param postgresSettings additional settings, as in postgresql.conf
    * @param progress receives progress messages
    */
   public BenchmarkEnvironment(
       Path brokerJar,
-      boolean batchAck,
+      List<String> brokerOptions,
       CompilerPriority compilerPriority,
       Map<String, String> postgresSettings,
       PrintWriter progress)
       throws IOException, ClientException {
     this.progress = progress;
     this.compilerPriority = compilerPriority;
-    this.broker = new LocalBroker(brokerJar, batchAck, compilerPriority, folder);
+    this.broker = new LocalBroker(brokerJar, brokerOptions, compilerPriority, folder);
     this.postgres = PostgresServer.start(folder.resolve("postgres"), postgresSettings);
     this.sender = new Sender(broker.endpoints());
     // PostgreSQL runs as a daemon, so it must be listed separately for CPU accounting. All other
@@ -95,12 +95,16 @@ public final class BenchmarkEnvironment implements AutoCloseable {
 
   /** Creates a database with Lanekeeper's tables and returns its JDBC URL. */
   public String createDatabase(DatabaseProduct product, String name) {
-    String url =
-        server(product)
-            .map(server -> server.create(name))
-            .orElseGet(() -> "jdbc:h2:file:" + file(name));
+    String url = createEmptyDatabase(product, name);
     LedgerDatabase.createTables(url);
     return url;
+  }
+
+  /** Creates a database without tables and returns its JDBC URL. */
+  public String createEmptyDatabase(DatabaseProduct product, String name) {
+    return server(product)
+        .map(server -> server.create(name))
+        .orElseGet(() -> "jdbc:h2:file:" + file(name));
   }
 
   /** Returns the path of a file in the temporary folder, which {@link #close} deletes. */

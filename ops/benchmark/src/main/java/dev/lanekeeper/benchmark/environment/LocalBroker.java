@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -29,24 +30,15 @@ final class LocalBroker implements AutoCloseable {
    * @param jar the path of local-broker.jar
    * @param folder the folder for the broker's data and log
    */
-  LocalBroker(Path jar, boolean batchAck, CompilerPriority priority, Path folder)
+  LocalBroker(Path jar, List<String> options, CompilerPriority priority, Path folder)
       throws IOException {
     String data = folder.resolve("broker").toString();
+    List<String> arguments =
+        new ArrayList<>(
+            List.of("-Xmx1g", "-jar", jar.toString(), "--data", data, "--port=0", "--with-parent"));
+    arguments.addAll(options);
     this.process =
-        JavaProcess.start(
-            folder.resolve("broker.log"),
-            Redirect.PIPE,
-            priority,
-            List.of(
-                "-Xmx1g",
-                "-jar",
-                jar.toString(),
-                "--data",
-                data,
-                "--port",
-                "0",
-                "--with-parent",
-                "--batch-ack=" + batchAck));
+        JavaProcess.start(folder.resolve("broker.log"), Redirect.PIPE, priority, arguments);
     this.commands = new PrintWriter(process.process().outputWriter(UTF_8), true);
     this.responses = process.process().inputReader(UTF_8);
     String response = responses.readLine();
