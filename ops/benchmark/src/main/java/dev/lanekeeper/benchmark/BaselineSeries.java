@@ -26,7 +26,7 @@ record BaselineSeries(
     BenchmarkEnvironment environment, Workload workload, Path baseline, Goals goals) {
   private static final double MIN_RATIO = 0.95;
 
-  /** Allows for background tasks, whose statements cannot all be told from those of messages. */
+  /** A tolerance, because the count includes some statements of background tasks. */
   private static final double MAX_ADDITIONAL_STATEMENTS = 0.5;
 
   /** Measures each subject in each scenario, and returns the results as a Markdown table. */

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Takes the next ready lane, runs one turn, and reports the result to {@link Lanes}. A turn makes
  * one attempt on the lane's next message, applies several messages in one shared transaction, or
- * loads the deferred messages of one or more groups. Thread-safe.
+ * starts to load the deferred messages of one or more groups. Thread-safe.
  */
 final class TurnRunner {
 
