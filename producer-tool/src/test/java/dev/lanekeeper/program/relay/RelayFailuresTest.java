@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lanekeeper.producer.RecordingSender;
 import dev.lanekeeper.program.jdbc.DatabaseProduct;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -164,6 +165,23 @@ class RelayFailuresTest {
     running.get(20, TimeUnit.SECONDS);
 
     assertThat(relay.counts().blockedGroups()).isEqualTo(1);
+  }
+
+  @Test
+  void relayReadsTheOutboxAgainBeforeTheIdleExit() throws Exception {
+    Duration idleTime = Duration.ofHours(1);
+
+    fixture
+        .relayUntilIdle(idleTime)
+        .run(
+            (time, unit) -> {
+              if (sender.sent().isEmpty()) {
+                fixture.write("A", 2);
+              }
+              fixture.skip(idleTime);
+            });
+
+    assertThat(sender.sequences()).isEqualTo(Map.of("A", List.of(1L, 2L)));
   }
 
   @Test

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** An outbox with its relays and sender. Closed at the end of a test. */
 final class RelayFixture implements AutoCloseable {
@@ -25,6 +26,7 @@ final class RelayFixture implements AutoCloseable {
   private final TestOutbox outbox;
   private final RecordingSender sender = new RecordingSender();
   private final ExecutorService threads = Executors.newCachedThreadPool();
+  private final AtomicLong skippedNanos = new AtomicLong();
 
   RelayFixture(DatabaseProduct product) {
     outbox = new TestOutbox(product);
@@ -66,6 +68,15 @@ final class RelayFixture implements AutoCloseable {
   }
 
   Relay relay(String holder, int page, BlockedGroups blocked) {
+    return relay(holder, page, blocked, QUIET);
+  }
+
+  /** Returns a relay that ends when it has had nothing to do for the given time. */
+  Relay relayUntilIdle(Duration idleTime) {
+    return relay("r", 10, new BlockedGroups(System::nanoTime), idleTime);
+  }
+
+  private Relay relay(String holder, int page, BlockedGroups blocked, Duration idleTime) {
     RelaySettings settings =
         new RelaySettings(
             TOPIC,
@@ -73,7 +84,7 @@ final class RelayFixture implements AutoCloseable {
             Duration.ofMillis(20),
             Duration.ofSeconds(30),
             Optional.of(Duration.ofDays(7)),
-            Optional.of(QUIET));
+            Optional.of(idleTime));
     return new Relay(
         new ReconnectingOutbox(outbox.settings(1)),
         new PageSender(
@@ -87,7 +98,12 @@ final class RelayFixture implements AutoCloseable {
         holder,
         new StopSignal(),
         blocked,
-        System::nanoTime);
+        () -> System.nanoTime() + skippedNanos.get());
+  }
+
+  /** Advances the relays' clock, as if their process had been suspended. */
+  void skip(Duration duration) {
+    skippedNanos.addAndGet(duration.toNanos());
   }
 
   /** Runs a relay in a thread of its own. */

@@ -42,10 +42,6 @@ final class Leadership {
     }
     if (result instanceof RelayLease.HeldByAnother) {
       standBy();
-    } else {
-      // Another transaction has locked the lease row, so this relay does not read the outbox.
-      // Unsent rows may exist, so this period must not count as idle time.
-      idleTimer.restart();
     }
     return false;
   }

@@ -34,6 +34,7 @@ public final class Relay {
   private final BlockedGroups blocked;
   private final OutboxMaintenance maintenance;
   private long sent;
+  private boolean idle;
 
   /**
    * @param start translates broker failures into errors for the user
@@ -99,7 +100,7 @@ public final class Relay {
 
   void run(IdlePause idlePause) throws InterruptedException {
     try {
-      while (!stop.isRequested() && !isIdle()) {
+      while (!stop.isRequested() && !idle) {
         relayPageOrWait(idlePause);
       }
       maintenance.finish();
@@ -112,7 +113,7 @@ public final class Relay {
     try {
       boolean busy = relayPage();
       databaseBackoff.reset();
-      if (!busy) {
+      if (!busy && !idle) {
         IdlePause pause = leadership.isActive() ? idlePause : stop::await;
         pause.await(settings.pollInterval().toMillis(), TimeUnit.MILLISECONDS);
       }
@@ -129,18 +130,17 @@ public final class Relay {
     idleTimer.restart(); // A database outage does not count as idle time.
   }
 
-  private boolean isIdle() {
-    return leadership.isActive() && idleTimer.hasExpired();
-  }
-
   /** Relays one page, and returns whether to continue without a pause. */
   private boolean relayPage() throws InterruptedException, UnreachableException {
     if (!leadership.acquire()) {
       return false;
     }
+    // Checked before the read, so that the relay cannot exit on an outdated result.
+    boolean idleTimeElapsed = idleTimer.hasExpired();
     List<OutboxRow> readyRows = nextReadyRows();
     if (readyRows.isEmpty()) {
       maintenance.run();
+      idle = idleTimeElapsed;
       return false;
     }
     PageSender.Result result = pageSender.send(readyRows);
@@ -155,7 +155,6 @@ public final class Relay {
     // so it could otherwise expire during the backoff.
     if (cause.isPresent() && leadership.acquire()) {
       brokerBackoff.awaitRetry(cause.get());
-      idleTimer.restart(); // The backoff is not idle time, because rows remain.
     }
     return true;
   }
@@ -177,15 +176,11 @@ public final class Relay {
   }
 
   private void record(PageSender.Result result) {
-    int blockedBefore = blocked.count();
     result.confirmed().forEach(blocked::unblock);
     sent += result.confirmed().size();
-    if (!result.confirmed().isEmpty() || transientFailure(result).isPresent()) {
-      // Retries of unsendable rows, which block their groups, do not count as activity.
-      idleTimer.restart();
-    }
     result.unsendable().forEach(row -> blocked.block(row.row(), row.problem()));
     if (!result.confirmed().isEmpty()) {
+      idleTimer.restart();
       brokerBackoff.reset();
     }
     for (PageSender.FailedRow failed : result.failures()) {
@@ -195,11 +190,6 @@ public final class Relay {
       } else if (!kind.isTransient()) {
         throw start.explain(failed.cause());
       }
-    }
-    if (blocked.count() > blockedBefore) {
-      // An unsendable row has just blocked its group. The relay is not idle yet, because other
-      // groups may have unsent rows after that row.
-      idleTimer.restart();
     }
   }
 
