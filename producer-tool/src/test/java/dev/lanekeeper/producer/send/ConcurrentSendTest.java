@@ -10,6 +10,7 @@ import dev.lanekeeper.program.send.SendPolicy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -17,10 +18,13 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.rocketmq.client.java.exception.InternalErrorException;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,10 +37,13 @@ class ConcurrentSendTest {
   @TempDir private Path folder = Path.of("");
   private final Set<Long> confirmed = new HashSet<>();
 
+  @AutoClose("shutdownNow")
+  private final ScheduledExecutorService responses = Executors.newSingleThreadScheduledExecutor();
+
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 8, 64})
   void inFlightMessagesAreLimitedToOnePerOrderAndInTotal(int inFlight) throws IOException {
-    LateSender sender = new LateSender(new Random(inFlight), 0.1);
+    LateSender sender = new LateSender(new Random(inFlight), 0.1, Math.min(inFlight, 30));
 
     SendResult result = send(ledger(30, 20), sender, inFlight);
 
@@ -55,7 +62,7 @@ class ConcurrentSendTest {
 
   @Test
   void failedRecordHoldsBackItsOrderAndStopsTheRun() throws IOException {
-    LateSender sender = new LateSender(new Random(1), 0);
+    LateSender sender = new LateSender(new Random(1), 0, 8);
     sender.broken = "O-3";
 
     SendResult result = send(ledger(30, 20), sender, 8);
@@ -101,19 +108,26 @@ class ConcurrentSendTest {
     return folder.resolve("l.csv");
   }
 
-  /** Responds out of order from other threads, and loses some responses for stored messages. */
-  private static final class LateSender implements MessageSender {
+  /** Responds out of order from another thread, and loses some responses for stored messages. */
+  private final class LateSender implements MessageSender {
+    /** Fewer than the attempts of the send policy, so that every message is confirmed. */
+    private static final int MAX_LOST_PER_MESSAGE = 3;
+
     private final Random random;
     private final double lost;
+    private final int expectedUnderWay;
+    private final List<Runnable> withheld = new ArrayList<>();
     private final Set<String> underWay = new HashSet<>();
     private final Map<String, List<Long>> stored = new HashMap<>();
     private final Set<Thread> threads = new HashSet<>();
     private String broken = "";
     private int mostUnderWay;
 
-    LateSender(Random random, double lost) {
+    /** Creates a sender that starts to respond once the expected number of messages is sent. */
+    LateSender(Random random, double lost, int expectedUnderWay) {
       this.random = random;
       this.lost = lost;
+      this.expectedUnderWay = expectedUnderWay;
     }
 
     @Override
@@ -123,8 +137,13 @@ class ConcurrentSendTest {
       assertThat(underWay.add(group)).as("one message of %s at a time", group).isTrue();
       mostUnderWay = Math.max(mostUnderWay, underWay.size());
       CompletableFuture<Receipt.Stored> answer = new CompletableFuture<>();
-      CompletableFuture.delayedExecutor(random.nextInt(3), TimeUnit.MILLISECONDS)
-          .execute(() -> answer(message, answer));
+      withheld.add(() -> answer(message, answer));
+      if (mostUnderWay >= expectedUnderWay) {
+        for (Runnable response : withheld) {
+          var unused = responses.schedule(response, random.nextInt(3), TimeUnit.MILLISECONDS);
+        }
+        withheld.clear();
+      }
       return answer;
     }
 
@@ -133,16 +152,21 @@ class ConcurrentSendTest {
       synchronized (this) {
         String group = message.messageGroup();
         underWay.remove(group);
-        fails = group.equals(broken) || random.nextDouble() < lost;
-        if (!group.equals(broken)) {
-          stored.computeIfAbsent(group, name -> new ArrayList<>()).add(message.sequence());
-        }
+        fails = group.equals(broken) || storeAndLoseResponse(message);
       }
       if (fails) {
         answer.completeExceptionally(new InternalErrorException(50001, "r", "lost"));
       } else {
         answer.complete(new Receipt.Stored("id", 0, 0));
       }
+    }
+
+    private boolean storeAndLoseResponse(EventMessage message) {
+      List<Long> sequences =
+          stored.computeIfAbsent(message.messageGroup(), name -> new ArrayList<>());
+      sequences.add(message.sequence());
+      return Collections.frequency(sequences, message.sequence()) <= MAX_LOST_PER_MESSAGE
+          && random.nextDouble() < lost;
     }
 
     @Override
