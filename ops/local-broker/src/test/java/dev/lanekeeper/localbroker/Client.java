@@ -8,8 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
+import org.apache.rocketmq.client.apis.ClientConfigurationBuilder;
 import org.apache.rocketmq.client.apis.ClientException;
 import org.apache.rocketmq.client.apis.ClientServiceProvider;
+import org.apache.rocketmq.client.apis.StaticSessionCredentialsProvider;
 import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 import org.apache.rocketmq.client.apis.consumer.SimpleConsumer;
 import org.apache.rocketmq.client.apis.message.MessageView;
@@ -30,21 +32,28 @@ final class Client {
   private final ClientConfiguration configuration;
 
   Client(ReadyLine broker) {
-    this(broker, false);
+    this(broker, ClientConfiguration.newBuilder().enableSsl(false));
   }
 
-  private Client(ReadyLine broker, boolean encrypted) {
+  private Client(ReadyLine broker, ClientConfigurationBuilder builder) {
     configuration =
-        ClientConfiguration.newBuilder()
+        builder
             .setEndpoints(broker.endpoints())
-            .enableSsl(encrypted)
             .setRequestTimeout(ANSWER)
             .setMaxStartupAttempts(1)
             .build();
   }
 
   static Client encrypted(ReadyLine broker) {
-    return new Client(broker, true);
+    return new Client(broker, ClientConfiguration.newBuilder().enableSsl(true));
+  }
+
+  static Client signed(ReadyLine broker, String accessKey, String secretKey) {
+    return new Client(
+        broker,
+        ClientConfiguration.newBuilder()
+            .enableSsl(false)
+            .setCredentialProvider(new StaticSessionCredentialsProvider(accessKey, secretKey)));
   }
 
   Producer producer(String topic) throws ClientException {

@@ -1,8 +1,12 @@
 package dev.lanekeeper.localbroker;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,8 +47,36 @@ class SeveralBrokersIT {
     }
   }
 
-  private BrokerProcess launch(int brokers) throws Exception {
-    return BrokerProcess.launch(
-        "--data=" + data, "--port=0", "--brokers=" + brokers, "--topic=ledger:1", "--group=worker");
+  @Test
+  void bothBrokersServeOnlyClientsWithCredentials(@TempDir Path folder) throws Exception {
+    Path credentials =
+        Files.writeString(folder.resolve("credentials"), "accessKey: tester\nsecretKey: secret\n");
+
+    try (BrokerProcess broker = launch(2, "--credentials-file=" + credentials)) {
+      ReadyLine ready = broker.ready();
+      Client client = Client.signed(ready, "tester", "secret");
+      for (String messageGroup : GROUPS) {
+        client.send("ledger", messageGroup, messageGroup);
+      }
+
+      assertThat(client.receive("worker", "ledger", GROUPS.size()))
+          .containsExactlyInAnyOrderElementsOf(GROUPS);
+      assertThatThrownBy(() -> new Client(ready).send("ledger", "a", "unsigned"))
+          .hasStackTraceContaining("UnauthorizedException");
+    }
+    assertThat(data.resolve("store/consumequeue/ledger")).exists();
+    assertThat(data.resolve("store-2/consumequeue/ledger")).exists();
+  }
+
+  private BrokerProcess launch(int brokers, String... options) throws Exception {
+    List<String> arguments = new ArrayList<>(List.of(options));
+    Collections.addAll(
+        arguments,
+        "--data=" + data,
+        "--port=0",
+        "--brokers=" + brokers,
+        "--topic=ledger:1",
+        "--group=worker");
+    return BrokerProcess.launch(arguments.toArray(String[]::new));
   }
 }
