@@ -149,7 +149,9 @@ public record CrashCell(Step step, Mode mode, DatabaseProduct product) {
     int occurrence =
         switch (step) {
           case LEASE_EXTENDED, PARKED, DEFERRING, DEFERRED, DEFERRED_LOADED -> 1;
-          case RECEIVED, HELD, DRAINED, REDRIVEN -> 2;
+          // Push mode receives the whole ledger in one call.
+          case RECEIVED -> isPush() ? 1 : 2;
+          case HELD, DRAINED, REDRIVEN -> 2;
           // In the middle of a shared transaction.
           case INBOX_WRITTEN, HANDLER_RAN -> mode == Mode.SHARED ? 2 : 3;
           case DECODED,
