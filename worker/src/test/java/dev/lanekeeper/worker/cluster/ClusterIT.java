@@ -69,7 +69,15 @@ class ClusterIT {
           orders.awaitMissingBrokers(1);
           orders.simple.awaitMetric("lanekeeper_backlog{", value -> value.isNaN());
           orders.push.awaitLog("broker broker-b of topic orders is missing");
-          orders.push.doctor().assertFinding("warning", "brokers", "broker-b is missing");
+          // The doctor may ask the other proxy, whose cached route expires at another time.
+          await()
+              .atMost(TIMEOUT)
+              .untilAsserted(
+                  () ->
+                      orders
+                          .push
+                          .doctor()
+                          .assertFinding("warning", "brokers", "broker-b is missing"));
           assertThat(replay.await(TIMEOUT).exitCode()).as(replay.stderr()).isZero();
           assertThat(replay.stderr()).contains("the broker at " + Node.B.address());
           load.awaitRounds(3);
