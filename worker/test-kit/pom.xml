@@ -13,6 +13,8 @@
 
   <properties>
     <jackson.version>${jackson.libraries.version}</jackson.version>
+    <!-- Applications manage this version, so the engine must work with any. The tests run without it. -->
+    <maven.test.dependency.excludes>com.fasterxml.jackson.core:jackson-annotations</maven.test.dependency.excludes>
   </properties>
 
   <dependencies>

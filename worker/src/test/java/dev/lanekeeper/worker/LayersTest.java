@@ -1,14 +1,23 @@
 package dev.lanekeeper.worker;
 
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
+import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.lanekeeper.api.internal.JsonTrees;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Enforces the package order described in worker/design.md, "Packages". */
 @AnalyzeClasses(packages = "dev.lanekeeper", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -118,6 +127,27 @@ class LayersTest {
           .dependOnClassesThat()
           .haveNameMatching(
               "dev\\.lanekeeper\\.(?!program\\.(jdbc\\.|Causes$|settings\\.Passwords$)).*");
+
+  /** The reason is at {@link JsonTrees}. */
+  @ArchTest
+  static final ArchRule librariesNeedNoJacksonMapper =
+      noClasses()
+          .that(describe("are in a library", LayersTest::isInLibrary))
+          .should()
+          .dependOnClassesThat()
+          .areAssignableTo(ObjectMapper.class)
+          .orShould()
+          .accessTargetWhere(
+              target(owner(assignableTo(JsonNode.class)))
+                  .and(target(nameMatching("toString|toPrettyString"))));
+
+  private static boolean isInLibrary(JavaClass type) {
+    return type.getSource()
+        .orElseThrow()
+        .getUri()
+        .toString()
+        .matches(".*[/-](api|common|engine)(/target/|-\\d).*");
+  }
 
   /** Workers load neither the console nor its libraries. */
   @ArchTest

@@ -10,11 +10,9 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.io.JsonStringEncoder;
+import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.json.JsonWriteFeature;
-import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.cfg.JsonNodeFeature;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Reads JSON without loss, and writes it in one canonical form: sorted members, no white space,
@@ -25,21 +23,16 @@ import tools.jackson.databind.json.JsonMapper;
  * (worker/design.md, "The message contract").
  */
 public final class CanonicalJson {
-  private static final JsonMapper MAPPER =
-      JsonMapper.builder()
-          .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-          .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-          .enable(DeserializationFeature.FAIL_ON_READING_DUP_TREE_KEY)
-          .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
-          .build();
+  private static final JsonTrees STRICT =
+      new JsonTrees(
+          JsonFactory.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build());
 
   /**
    * Escapes everything except ASCII. A lone surrogate cannot be encoded in UTF-8, but it can be
    * escaped.
    */
-  private static final JsonMapper ASCII =
-      MAPPER.rebuild().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
+  private static final JsonTrees ASCII =
+      new JsonTrees(JsonFactory.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build());
 
   private CanonicalJson() {}
 
@@ -64,7 +57,7 @@ public final class CanonicalJson {
    * @throws JacksonException if the bytes are not exactly one valid value
    */
   public static JsonNode read(byte[] json) {
-    JsonNode node = MAPPER.readTree(json);
+    JsonNode node = STRICT.read(json);
     if (node.isMissingNode()) {
       throw new EmptyJsonException();
     }
@@ -76,7 +69,7 @@ public final class CanonicalJson {
    * zeros. Use it only for numbers with small exponents, because it writes out every zero.
    */
   public static byte[] write(JsonNode node) {
-    return write(MAPPER, node, CanonicalJson::plain).getBytes(StandardCharsets.UTF_8);
+    return write(STRICT, node, CanonicalJson::plain).getBytes(StandardCharsets.UTF_8);
   }
 
   /**
@@ -87,20 +80,20 @@ public final class CanonicalJson {
     return write(ASCII, node, CanonicalJson::scientific);
   }
 
-  private static String write(JsonMapper mapper, JsonNode node, NumberSpelling spelling) {
+  private static String write(JsonTrees trees, JsonNode node, NumberSpelling spelling) {
     StringBuilder out = new StringBuilder(256);
-    write(out, mapper, node, spelling);
+    write(out, trees, node, spelling);
     return out.toString();
   }
 
   private static void write(
-      StringBuilder out, JsonMapper mapper, JsonNode node, NumberSpelling spelling) {
+      StringBuilder out, JsonTrees trees, JsonNode node, NumberSpelling spelling) {
     if (node.isObject()) {
       String before = "";
       out.append('{');
       for (Map.Entry<String, JsonNode> member : sorted(node.properties())) {
-        write(out.append(before), mapper, member.getKey());
-        write(out.append(':'), mapper, member.getValue(), spelling);
+        write(out.append(before), trees, member.getKey());
+        write(out.append(':'), trees, member.getValue(), spelling);
         before = ",";
       }
       out.append('}');
@@ -108,28 +101,28 @@ public final class CanonicalJson {
       String before = "";
       out.append('[');
       for (JsonNode value : node.values()) {
-        write(out.append(before), mapper, value, spelling);
+        write(out.append(before), trees, value, spelling);
         before = ",";
       }
       out.append(']');
     } else if (node.isNumber()) {
       out.append(spelling.of(node.decimalValue()));
     } else if (node.isString()) {
-      write(out, mapper, node.stringValue());
+      write(out, trees, node.stringValue());
     } else {
-      out.append(mapper.writeValueAsString(node));
+      out.append(trees.text(node));
     }
   }
 
-  private static void write(StringBuilder out, JsonMapper mapper, String text) {
+  private static void write(StringBuilder out, JsonTrees trees, String text) {
     if (isPlain(text)) {
       out.append('"').append(text).append('"');
-    } else if (mapper == MAPPER) {
-      out.append('"'); // Escapes like Jackson's mapper, without the cost of creating a generator.
+    } else if (trees == STRICT) {
+      out.append('"'); // Escapes like Jackson's generator, without the cost of creating one.
       JsonStringEncoder.getInstance().quoteAsString(text, out);
       out.append('"');
     } else {
-      out.append(mapper.writeValueAsString(text));
+      out.append(trees.quoted(text));
     }
   }
 

@@ -2,6 +2,7 @@ package dev.lanekeeper.worker.backlog;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.lanekeeper.api.internal.JsonTrees;
 import dev.lanekeeper.program.broker.Endpoints;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -21,9 +22,10 @@ import javax.crypto.spec.SecretKeySpec;
 import org.apache.rocketmq.client.apis.SessionCredentials;
 import org.apache.rocketmq.client.apis.SessionCredentialsProvider;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.json.JsonReadFeature;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
  * A connection to a NameServer or broker over RocketMQ's remoting protocol, which has the
@@ -38,8 +40,9 @@ final class RemotingConnection implements AutoCloseable {
   private static final String SIGNATURE_ALGORITHM = "HmacSHA1";
 
   /** Accepts unquoted JSON keys, because NameServers write numeric map keys without quotes. */
-  private static final JsonMapper JSON =
-      JsonMapper.builder().enable(JsonReadFeature.ALLOW_UNQUOTED_PROPERTY_NAMES).build();
+  private static final JsonTrees JSON =
+      new JsonTrees(
+          JsonFactory.builder().enable(JsonReadFeature.ALLOW_UNQUOTED_PROPERTY_NAMES).build());
 
   private final Socket socket = new Socket();
   private final Optional<SessionCredentialsProvider> credentials;
@@ -85,23 +88,18 @@ final class RemotingConnection implements AutoCloseable {
   /** Sends a request and waits for its response. */
   Response request(int code, Map<String, String> fields) throws IOException {
     requestId++;
+    Map<String, String> signed =
+        credentials.map(provider -> sign(fields, provider.getSessionCredentials())).orElse(fields);
     byte[] header =
-        JSON.writeValueAsBytes(
-            Map.of(
-                "code",
-                code,
-                "language",
-                "OTHER",
-                "version",
-                0,
-                "opaque",
-                requestId,
-                "flag",
-                0,
-                "extFields",
-                credentials
-                    .map(provider -> sign(fields, provider.getSessionCredentials()))
-                    .orElse(fields)));
+        JSON.bytes(
+            JsonNodeFactory.instance
+                .objectNode()
+                .put("code", code)
+                .put("language", "OTHER")
+                .put("version", 0)
+                .put("opaque", requestId)
+                .put("flag", 0)
+                .set("extFields", JsonTrees.object(signed)));
     DataOutputStream out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
     out.writeInt(4 + header.length);
     out.writeInt(header.length);
@@ -155,7 +153,7 @@ final class RemotingConnection implements AutoCloseable {
 
   private static JsonNode parse(byte[] json) throws IOException {
     try {
-      return JSON.readTree(json);
+      return JSON.read(json);
     } catch (JacksonException malformed) {
       throw new IOException("no JSON in the answer: " + new String(json, UTF_8), malformed);
     }

@@ -1,9 +1,9 @@
 package dev.lanekeeper.worker.consumer;
 
+import dev.lanekeeper.api.internal.JsonTrees;
 import java.util.List;
 import java.util.OptionalLong;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -26,11 +26,11 @@ public record WorkerHealth(List<Condition> conditions, OptionalLong backlog) {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.putArray("conditions").addAll(conditions.stream().map(Condition::toJson).toList());
     backlog.ifPresent(messages -> json.put("backlog", messages));
-    return json.toString();
+    return JsonTrees.STANDARD.text(json);
   }
 
   static WorkerHealth fromJson(String text) {
-    JsonNode json = JsonMapper.shared().readTree(text);
+    JsonNode json = JsonTrees.STANDARD.read(text);
     return new WorkerHealth(
         json.path("conditions").valueStream().map(Condition::fromJson).toList(),
         json.path("backlog").longValueOpt());

@@ -2,6 +2,7 @@ package dev.lanekeeper.worker.message;
 
 import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.api.TryAgainException;
+import dev.lanekeeper.api.internal.JsonTrees;
 import dev.lanekeeper.program.Causes;
 import java.net.UnknownHostException;
 import java.nio.file.NoSuchFileException;
@@ -9,7 +10,6 @@ import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Formats errors for operators: the messages of the exceptions, without their class names. */
 public final class ErrorText {
@@ -108,10 +108,9 @@ public final class ErrorText {
 
   /** Quotes a value from a message. The result is short and has one line. */
   static String quoted(String value) {
-    return JsonMapper.shared()
-        .writeValueAsString(
-            value.length() <= MAX_QUOTED_LENGTH
-                ? value
-                : value.substring(0, MAX_QUOTED_LENGTH) + "...");
+    return JsonTrees.STANDARD.quoted(
+        value.length() <= MAX_QUOTED_LENGTH
+            ? value
+            : value.substring(0, MAX_QUOTED_LENGTH) + "...");
   }
 }

@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.lanekeeper.api.Fingerprint;
 import dev.lanekeeper.api.internal.CanonicalJson;
+import dev.lanekeeper.api.internal.JsonTrees;
 import java.lang.ref.SoftReference;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
@@ -32,7 +32,7 @@ public final class MessageBody {
 
   /** Serializes a JSON tree as a body, and caches the tree so that it need not be parsed again. */
   static MessageBody of(JsonNode value) {
-    MessageBody body = new MessageBody(JsonMapper.shared().writeValueAsBytes(value));
+    MessageBody body = new MessageBody(JsonTrees.STANDARD.bytes(value));
     body.tree = new SoftReference<>(value);
     return body;
   }

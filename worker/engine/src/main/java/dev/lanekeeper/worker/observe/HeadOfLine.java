@@ -1,5 +1,6 @@
 package dev.lanekeeper.worker.observe;
 
+import dev.lanekeeper.api.internal.JsonTrees;
 import dev.lanekeeper.worker.lane.LaneView;
 import dev.lanekeeper.worker.operate.LongestBlockedGroup;
 import dev.lanekeeper.worker.store.DeferredGroup;
@@ -14,7 +15,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -139,7 +139,7 @@ public record HeadOfLine(List<Head> heads) {
   /** Parses the output of {@link #json}. */
   public static HeadOfLine read(String json) {
     List<Head> heads = new ArrayList<>();
-    for (JsonNode group : JsonMapper.shared().readTree(json).path("groups")) {
+    for (JsonNode group : JsonTrees.STANDARD.read(json).path("groups")) {
       heads.add(
           new Head(
               group.path("topic").asString(),
@@ -175,6 +175,6 @@ public record HeadOfLine(List<Head> heads) {
       group.put("behind", head.behind());
       group.put("deferred", head.deferred());
     }
-    return root + "\n";
+    return JsonTrees.STANDARD.text(root) + "\n";
   }
 }

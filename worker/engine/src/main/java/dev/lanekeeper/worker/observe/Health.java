@@ -1,5 +1,6 @@
 package dev.lanekeeper.worker.observe;
 
+import dev.lanekeeper.api.internal.JsonTrees;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
@@ -132,6 +133,6 @@ public final class Health {
     detail.put(
         "seconds_since_beat",
         Duration.ofNanos(nanoTime.getAsLong() - lastBeat.get()).toMillis() / 1000.0);
-    return detail + "\n";
+    return JsonTrees.STANDARD.text(detail) + "\n";
   }
 }

@@ -2,6 +2,7 @@ package dev.lanekeeper.worker.store;
 
 import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.api.Message;
+import dev.lanekeeper.api.internal.JsonTrees;
 import dev.lanekeeper.worker.message.QueueOffset;
 import dev.lanekeeper.worker.message.RawMessage;
 import java.sql.ResultSet;
@@ -9,11 +10,15 @@ import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.util.OptionalLong;
 import org.jdbi.v3.core.statement.SqlStatement;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Binds parameters that are named like their columns, and reads nullable columns. */
 public final class Columns {
   private Columns() {}
+
+  /** Returns the user properties of a message as their column stores them. */
+  static String properties(RawMessage raw) {
+    return JsonTrees.STANDARD.text(JsonTrees.object(raw.properties()));
+  }
 
   /** Reads a nullable number. */
   public static OptionalLong optionalLong(ResultSet row, String column) throws SQLException {
@@ -81,7 +86,7 @@ public final class Columns {
         .bind("fingerprint", message.fingerprint())
         .bind("tag", raw.tag())
         .bind("message_keys", raw.keys())
-        .bind("properties", JsonMapper.shared().writeValueAsString(raw.properties()))
+        .bind("properties", properties(raw))
         .bind("body", raw.body())
         .bind("message_id", raw.messageId())
         .bind("delivery_attempt", raw.deliveryAttempt())

@@ -13,7 +13,6 @@ import java.util.stream.IntStream;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.PreparedBatch;
 import org.jdbi.v3.core.statement.SqlStatement;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Reads and writes the table of deferred messages. No statement uses the group's row in {@code
@@ -114,7 +113,7 @@ public final class DeferredMessages {
           .bind("message_group", raw.messageGroup())
           .bind("tag", raw.tag())
           .bind("message_keys", raw.keys())
-          .bind("properties", JsonMapper.shared().writeValueAsString(raw.properties()))
+          .bind("properties", Columns.properties(raw))
           .bind("body", raw.body())
           .bind("body_size", raw.body().length)
           .bind("message_id", raw.messageId())

@@ -1,6 +1,7 @@
 package dev.lanekeeper.worker.store;
 
 import dev.lanekeeper.api.DedupKey;
+import dev.lanekeeper.api.internal.JsonTrees;
 import dev.lanekeeper.worker.message.MessageFormat;
 import dev.lanekeeper.worker.message.RawMessage;
 import dev.lanekeeper.worker.message.StoredKeys;
@@ -8,11 +9,8 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.time.Instant;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import tools.jackson.core.type.TypeReference;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A held message with its place among the rows of its group. Immutable.
@@ -24,7 +22,6 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public record HeldRow(
     long position, HeldMessage message, Instant receivedAt, AttemptOwner attemptOwner) {
-  private static final TypeReference<Map<String, String>> PROPERTIES = new TypeReference<>() {};
 
   /**
    * Returns whether this row has the same message and content as {@code before}, and no other
@@ -95,7 +92,7 @@ public record HeldRow(
         row.getString("message_group"),
         row.getString("tag"),
         row.getString("message_keys"),
-        JsonMapper.shared().readValue(row.getString("properties"), PROPERTIES),
+        JsonTrees.strings(JsonTrees.STANDARD.read(row.getString("properties"))),
         row.getBytes("body"),
         row.getString("message_id"),
         row.getInt("delivery_attempt"),

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Locale;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.Update;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Stores the messages that the broker delivered without ordering, until they can be applied in
@@ -70,7 +69,7 @@ public record UnorderedMessages(String consumerGroup, String topic) {
         .bind("message_group", message.messageGroup())
         .bind("tag", message.tag())
         .bind("message_keys", message.keys())
-        .bind("properties", JsonMapper.shared().writeValueAsString(message.properties()))
+        .bind("properties", Columns.properties(message))
         .bind("body", message.body())
         .bind("delivery_attempt", message.deliveryAttempt())
         .bind("born_at", Timestamp.from(message.bornAt()))
