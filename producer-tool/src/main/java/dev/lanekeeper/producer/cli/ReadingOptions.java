@@ -39,6 +39,14 @@ final class ReadingOptions {
   private Charset encoding = StandardCharsets.UTF_8;
 
   @Option(
+      names = "--quoting",
+      negatable = true,
+      fallbackValue = "true",
+      description =
+          "Double quotes enclose CSV fields. With --no-quoting, they are ordinary characters, as in many tab-separated reports. Without either, they enclose fields, with a warning if a field seems to contain whole rows.")
+  private @Nullable Boolean quoting;
+
+  @Option(
       names = "--number-format",
       paramLabel = "NUMBER_FORMAT",
       defaultValue = "dot",
@@ -122,6 +130,7 @@ final class ReadingOptions {
     return new ReadingRules(
         encoding,
         Optional.ofNullable(format),
+        Optional.ofNullable(quoting),
         new ValueRules(
             numbers,
             new TimeRules(Optional.ofNullable(zone), Optional.ofNullable(dates)),

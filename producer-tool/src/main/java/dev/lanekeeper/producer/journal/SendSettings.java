@@ -60,6 +60,9 @@ public record SendSettings(SortedMap<String, String> values) {
     valueRules.idSpaces().ifPresent(action -> values.put("--id-spaces", action.toString()));
     valueRules.backticks().ifPresent(action -> values.put("--backticks", action.toString()));
     valueRules.nulls().ifPresent(action -> values.put("--nulls", action.toString()));
+    if (!rules.quoting().orElse(true)) {
+      values.put("--no-quoting", "true");
+    }
     if (rules.newestFirst().orElse(false)) {
       values.put("--newest-first", "true");
     }

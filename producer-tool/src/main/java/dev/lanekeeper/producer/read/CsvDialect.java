@@ -17,20 +17,31 @@ import java.util.regex.Pattern;
  * @param linesAbove the number of lines above the header
  * @param separator the field separator
  * @param spaced whether a space follows each separator, also in the header
+ * @param quoting whether double quotes enclose fields
  */
-record CsvDialect(int linesAbove, char separator, boolean spaced) {
+record CsvDialect(int linesAbove, char separator, boolean spaced, boolean quoting) {
   /** The number of lines that are searched for the header. */
   static final int MAX_HEADER_LINE = 200;
+
+  static final String NO_QUOTING_ADVICE =
+      "if quotes are ordinary characters in this file, add --no-quoting";
+
+  /**
+   * The quote character that turns quoting off, for which FastCSV has no setting. A quote only
+   * counts at the start of a field, and decoded text never has a low surrogate there.
+   */
+  private static final char NO_QUOTE = Character.MIN_LOW_SURROGATE;
 
   private static final char COMMA = ',';
   private static final List<Character> SEPARATORS = List.of(COMMA, ';', '\t', '|');
   private static final Pattern DECLARATION = Pattern.compile("\"?sep=([^\"\\w])\"?[,;\t| ]*");
 
   /** Detects the dialect from the first lines of a file. */
-  static CsvDialect detect(PreviewReader text, CsvRowParser parser) throws IOException {
+  static CsvDialect detect(PreviewReader text, CsvRowParser parser, boolean quoting)
+      throws IOException {
     List<Character> separators = SEPARATORS;
     List<String> lines = text.previewLines(MAX_HEADER_LINE);
-    CsvDialect bestMatch = new CsvDialect(0, COMMA, false);
+    CsvDialect bestMatch = new CsvDialect(0, COMMA, false, quoting);
     long bestScore = 0;
     for (int i = 0; i < lines.size(); i++) {
       Matcher declaration = DECLARATION.matcher(lines.get(i));
@@ -38,8 +49,8 @@ record CsvDialect(int linesAbove, char separator, boolean spaced) {
         separators = List.of(declaration.group(1).charAt(0));
       }
       for (char separator : separators) {
-        List<String> names = split(lines.get(i), separator);
-        CsvDialect dialect = new CsvDialect(i, separator, isSpaced(names, parser));
+        List<String> names = split(lines.get(i), separator, quoting);
+        CsvDialect dialect = new CsvDialect(i, separator, isSpaced(names, parser), quoting);
         if (parser.isHeader(names)) {
           return dialect;
         }
@@ -53,12 +64,12 @@ record CsvDialect(int linesAbove, char separator, boolean spaced) {
     return bestMatch; // No valid header. CsvRowParser later reports the missing columns.
   }
 
-  private static List<String> split(String line, char separator) {
+  private static List<String> split(String line, char separator, boolean quoting) {
     try {
       return line.isEmpty()
           ? List.of()
-          : CsvReader.builder()
-              .fieldSeparator(separator)
+          : new CsvDialect(0, separator, false, quoting)
+              .builder()
               .allowExtraCharsAfterClosingQuote(true)
               .allowUnclosedQuote(true)
               .ofSingleCsvRecord(line)
@@ -77,7 +88,27 @@ record CsvDialect(int linesAbove, char separator, boolean spaced) {
   }
 
   CsvReaderBuilder builder() {
-    return CsvReader.builder().fieldSeparator(separator).trimWhitespacesAroundQuotes(spaced);
+    return CsvReader.builder()
+        .fieldSeparator(separator)
+        .quoteCharacter(quoting ? '"' : NO_QUOTE)
+        .trimWhitespacesAroundQuotes(spaced);
+  }
+
+  /** Returns whether files with this separator are often written without quoting. */
+  boolean oftenLacksQuoting() {
+    return separator != COMMA;
+  }
+
+  /**
+   * Returns how many of a row's lines would have the given number of fields if each were a row of
+   * its own.
+   */
+  long countLinesOfWidth(CsvRow row, int fields) {
+    return String.join(String.valueOf(separator), row.values())
+        .lines()
+        .filter(
+            line -> line.chars().filter(character -> character == separator).count() == fields - 1)
+        .count();
   }
 
   String separatorName() {

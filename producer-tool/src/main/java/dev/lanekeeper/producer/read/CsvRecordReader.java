@@ -25,6 +25,7 @@ final class CsvRecordReader implements RecordReader {
   private final Path file;
   private final Notes notes;
   private final boolean genericData;
+  private final Optional<Boolean> quoting;
   private final PreviewReader text;
   private final CsvRowParser parser;
   private final Queue<ParsedRecord> headerProblems = new ArrayDeque<>();
@@ -40,6 +41,7 @@ final class CsvRecordReader implements RecordReader {
     this.file = context.name();
     this.notes = context.notes();
     this.genericData = context.rules().genericData().isPresent();
+    this.quoting = context.rules().quoting();
     this.text = new PreviewReader(reader);
     this.parser = parser;
   }
@@ -62,7 +64,7 @@ final class CsvRecordReader implements RecordReader {
   }
 
   private void readHeader() throws IOException {
-    CsvDialect dialect = CsvDialect.detect(text, parser);
+    CsvDialect dialect = CsvDialect.detect(text, parser, quoting.orElse(true));
     CsvRowReader rows = new CsvRowReader(text, dialect);
     CsvRow header = rows.next().orElse(null);
     if (header == null) {
@@ -90,6 +92,7 @@ final class CsvRecordReader implements RecordReader {
     if (row.firstFilledColumn() < 0) {
       return new ParsedRecord.Blank(line);
     }
+    warnAboutSwallowedRows(table, row, line);
     if (repeatsHeader(row, table.header())) {
       notes.addSpelling(line, "header", () -> "the header again, skipped");
       return new ParsedRecord.HeaderOrFooter(line);
@@ -106,9 +109,35 @@ final class CsvRecordReader implements RecordReader {
         table, row, onePerLine ? line : new Position(file, row.line(), OptionalLong.of(records)));
   }
 
+  /**
+   * Warns if a row consists of lines that look like rows themselves. In a file without quoting, a
+   * value that starts with a quote swallows all rows up to the next quote.
+   */
+  private void warnAboutSwallowedRows(Table table, CsvRow row, Position position) {
+    if (quoting.isPresent() || !row.spansLines()) {
+      return;
+    }
+    long rows = table.dialect().countLinesOfWidth(row, table.header().size());
+    if (rows > 1) {
+      notes.addWarning(
+          position,
+          "quoting",
+          () ->
+              "a quoted field joins "
+                  + rows
+                  + " lines that look like whole rows into one record; "
+                  + CsvDialect.NO_QUOTING_ADVICE
+                  + ", otherwise --quoting");
+    }
+  }
+
   private ParsedRecord parse(Table table, CsvRow row, Position position) {
     if (row.size() != table.header().size()) {
-      return new ParsedRecord.Invalid(position, describeWrongWidth(table, row));
+      String advice =
+          row.spansLines() && table.dialect().oftenLacksQuoting()
+              ? "; " + CsvDialect.NO_QUOTING_ADVICE
+              : "";
+      return new ParsedRecord.Invalid(position, describeWrongWidth(table, row) + advice);
     }
     if (row.unevenlySpaced()) {
       return new ParsedRecord.Invalid(
@@ -159,7 +188,10 @@ final class CsvRecordReader implements RecordReader {
     String problem = row.size() + " fields where the header has " + table.header().size() + "; ";
     String separator = table.dialect().separatorName();
     if (row.size() > table.header().size()) {
-      return problem + "quote a field that holds a " + separator;
+      return problem
+          + (table.dialect().quoting()
+              ? "quote a field that holds a " + separator
+              : "with --no-quoting, no field may hold a " + separator);
     }
     // A row with too few fields may be a footer. Suggest padding it with separators only for ledger
     // files, where a padded footer still fails validation. In other files, a padded footer could be

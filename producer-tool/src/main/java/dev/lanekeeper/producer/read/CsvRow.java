@@ -19,6 +19,16 @@ record CsvRow(long line, List<String> values, boolean unevenlySpaced) {
     return values.size();
   }
 
+  /** Returns whether a value contains a line break. */
+  boolean spansLines() {
+    for (String value : values) {
+      if (value.indexOf('\n') >= 0 || value.indexOf('\r') >= 0) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** Returns the first column that is not blank, or -1 if the row is blank. */
   int firstFilledColumn() {
     for (int column = 0; column < size(); column++) {

@@ -28,6 +28,7 @@ final class CsvRowReader {
 
   private final PreviewReader text;
   private final int linesAbove;
+  private final String quotingAdvice;
   private final SeparatorSpaces spaces = new SeparatorSpaces();
   private final Iterator<CsvRecord> records;
   private Optional<CsvRow> lookahead = Optional.empty();
@@ -36,6 +37,7 @@ final class CsvRowReader {
   CsvRowReader(PreviewReader text, CsvDialect dialect) throws IOException {
     this.text = text;
     this.linesAbove = dialect.linesAbove();
+    this.quotingAdvice = dialect.oftenLacksQuoting() ? "; " + CsvDialect.NO_QUOTING_ADVICE : "";
     text.skipLines(linesAbove);
     var handler =
         CsvRecordHandler.builder()
@@ -90,13 +92,14 @@ final class CsvRowReader {
    */
   private String describe(String message) {
     if (message.contains("Unexpected character")) {
-      return "text after a closing quote; write a quote within a field twice";
+      return "text after a closing quote; write a quote within a field twice" + quotingAdvice;
     }
     if (message.contains("maximum limit of")) {
       return "the row has more than " + MAX_COLUMNS + " fields; write one record per line";
     }
     if (message.contains("Unclosed quote")) {
-      return "a quote opens here and never closes; close it, or write it twice within a field";
+      return "a quote opens here and never closes; close it, or write it twice within a field"
+          + quotingAdvice;
     }
     // If FastCSV's buffer overflowed although no line is long, a field spans many lines, which is
     // only possible after an opening quote.
@@ -106,6 +109,7 @@ final class CsvRowReader {
         ? "a quote opens here and does not close within "
             + MAX_ROW_LENGTH
             + " characters; close it, or write it twice within a field"
+            + quotingAdvice
         : "the row has more than " + MAX_ROW_LENGTH + " characters; shorten it";
   }
 }

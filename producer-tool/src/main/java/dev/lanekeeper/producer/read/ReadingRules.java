@@ -13,6 +13,8 @@ import java.util.Optional;
  *
  * @param encoding the encoding of files without a byte order mark
  * @param format the format of all files; empty to use their extensions
+ * @param quoting whether double quotes enclose CSV fields; empty to assume so, and to warn about
+ *     fields that seem to contain whole rows
  * @param values the rules for ambiguous values
  * @param genericData the field mapping for generic (non-ledger) data; empty for ledgers
  * @param newestFirst whether to read files backwards; empty to refuse files that begin with the
@@ -23,6 +25,7 @@ import java.util.Optional;
 public record ReadingRules(
     Charset encoding,
     Optional<InputFormat> format,
+    Optional<Boolean> quoting,
     ValueRules values,
     Optional<FieldMapping> genericData,
     Optional<Boolean> newestFirst,
@@ -46,12 +49,27 @@ public record ReadingRules(
       Optional<InputFormat> format,
       NumberFormat numbers,
       Optional<FieldMapping> genericData) {
-    this(encoding, format, ValueRules.of(numbers), genericData, Optional.empty(), false, Map.of());
+    this(
+        encoding,
+        format,
+        Optional.empty(),
+        ValueRules.of(numbers),
+        genericData,
+        Optional.empty(),
+        false,
+        Map.of());
   }
 
   /** Returns a copy with another number format. */
   ReadingRules with(NumberFormat numbers) {
     return new ReadingRules(
-        encoding, format, values.with(numbers), genericData, newestFirst, strict, earlierSequences);
+        encoding,
+        format,
+        quoting,
+        values.with(numbers),
+        genericData,
+        newestFirst,
+        strict,
+        earlierSequences);
   }
 }
