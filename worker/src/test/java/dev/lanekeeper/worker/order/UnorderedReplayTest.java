@@ -18,6 +18,7 @@ import dev.lanekeeper.worker.store.FirstSequence;
 import dev.lanekeeper.worker.store.QueueKey;
 import dev.lanekeeper.worker.store.SequencePolicy;
 import dev.lanekeeper.worker.store.UnorderedMessages.Entry;
+import dev.lanekeeper.worker.testing.DeferredRows;
 import dev.lanekeeper.worker.testing.EachDatabase;
 import dev.lanekeeper.worker.testing.Messages;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
@@ -133,6 +134,23 @@ class UnorderedReplayTest {
 
       assertThat(workers.pauses()).singleElement().asString().contains("retry topic");
       assertThat(workers.applied()).isEmpty();
+    }
+  }
+
+  @ParameterizedTest
+  @EachDatabase
+  void duplicateOfADeferredMessageIsNotOutOfOrder(DatabaseProduct product) throws Exception {
+    try (Workers workers = new Workers(product)) {
+      assertThat(workers.second.admit(ordered(0))).isEmpty();
+      DeferredRows.add(workers.fixture, message(0));
+      workers.second.settled(handle(0, true));
+
+      workers.first.store(unordered(0));
+      workers.exceedGapTimeout();
+      workers.drain();
+
+      assertThat(workers.pauses()).isEmpty();
+      assertThat(workers.applied()).containsExactly("0");
     }
   }
 

@@ -3,6 +3,7 @@ package dev.lanekeeper.worker.order;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.worker.message.Decoder;
 import dev.lanekeeper.worker.message.RawMessage;
+import dev.lanekeeper.worker.store.DeferredMessages;
 import dev.lanekeeper.worker.store.FirstSequence;
 import dev.lanekeeper.worker.store.GroupKey;
 import dev.lanekeeper.worker.store.HeldMessages;
@@ -19,6 +20,7 @@ public final class OffsetExemption {
   private final SequencePolicy sequences;
   private final Inbox inbox = new Inbox();
   private final HeldMessages heldMessages = new HeldMessages();
+  private final DeferredMessages deferred = new DeferredMessages();
 
   public OffsetExemption(Decoder decoder, SequencePolicy sequences) {
     this.decoder = decoder;
@@ -32,10 +34,12 @@ public final class OffsetExemption {
     RawMessage raw = decoder.grouped(delivered);
     Message message = decoder.decode(raw).message();
     GroupKey group = new GroupKey(message.consumerGroup(), raw.topic(), raw.messageGroup());
+    // The tables are read in the order in which a message passes them, so none can be missed.
     return raw.isUngrouped()
         || (message.sequence().isPresent()
             && sequences.isConsecutive()
             && sequences.first() != FirstSequence.ANY)
+        || deferred.contains(handle, group, message.dedupKey())
         || !heldMessages.find(handle, group, message.dedupKey()).isEmpty()
         || inbox.find(handle, message.consumerGroup(), message.dedupKey()).isPresent();
   }

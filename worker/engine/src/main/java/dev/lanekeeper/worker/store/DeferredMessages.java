@@ -44,6 +44,11 @@ public final class DeferredMessages {
   private static final String OF_COPY =
       OF_GROUP + "   and position = :position and message_id = :message_id";
 
+  private static final String FIND_BY_KEY =
+      "select 1 from deferred_message"
+          + OF_GROUP
+          + "   and source = :source and event_id = :event_id fetch first 1 row only";
+
   private static final String INSERT =
       """
       insert into deferred_message
@@ -182,6 +187,15 @@ public final class DeferredMessages {
 
   public boolean contains(Handle handle, GroupKey key, DeferredCopy copy) {
     return bind(handle.createQuery("select 1 from deferred_message" + OF_COPY), key, copy)
+        .mapTo(Integer.class)
+        .findOne()
+        .isPresent();
+  }
+
+  public boolean contains(Handle handle, GroupKey key, DedupKey dedupKey) {
+    return Columns.bindGroup(handle.createQuery(FIND_BY_KEY), key)
+        .bind("source", dedupKey.source())
+        .bind("event_id", dedupKey.id())
         .mapTo(Integer.class)
         .findOne()
         .isPresent();
