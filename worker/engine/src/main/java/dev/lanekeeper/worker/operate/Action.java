@@ -12,6 +12,7 @@ public enum Action {
   REVERT_HEAD,
   ACCEPT_HEAD,
   REOPEN,
+  RESTART,
   REPLAY,
   DISCARD,
   RESOLVE_EFFECT,

@@ -68,7 +68,10 @@ public final class Explanation {
                   "The last message of its sequence, "
                       + group.lastSequence()
                       + ", was applied. Later messages are refused and become dead letters.")
-              .option("To accept messages again:", commands.group("groups reopen", key));
+              .option("To accept messages again:", commands.group("groups reopen", key))
+              .option(
+                  "Or, if its numbers have started again, to apply the refused messages:",
+                  restart());
       case PARKED -> withRevert(parked());
     };
   }
@@ -225,11 +228,19 @@ public final class Explanation {
           .option("To continue with the new content:", acceptHead())
           .option("Or, to keep the old content:", skipHead());
     }
-    return new Advice(situation + "Nothing was overwritten. " + heldMessages())
-        .option(
-            "Find out which one is right. If the old one is wrong, send the correction as a new"
-                + " message. To continue without this one:",
-            skipHead());
+    Advice advice = new Advice(situation + "Nothing was overwritten. " + heldMessages());
+    if (detail
+        .head()
+        .flatMap(HeldSummary::sequence)
+        .filter(number -> number <= group.lastSequence())
+        .isPresent()) {
+      advice.option(
+          "If the group's numbers have started again, to apply the held messages:", restart());
+    }
+    return advice.option(
+        "Find out which one is right. If the old one is wrong, send the correction as a new"
+            + " message. To continue without this one:",
+        skipHead());
   }
 
   private Advice withOtherContent(Advice advice) {
@@ -260,6 +271,10 @@ public final class Explanation {
 
   private ShellCommand skipHead() {
     return commands.group(SKIP_HEAD, key).option("--reason", "TEXT");
+  }
+
+  private ShellCommand restart() {
+    return commands.group("groups restart", key).option("--reason", "TEXT");
   }
 
   private ShellCommand acceptHead() {

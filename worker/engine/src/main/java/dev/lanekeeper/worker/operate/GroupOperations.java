@@ -1,5 +1,6 @@
 package dev.lanekeeper.worker.operate;
 
+import dev.lanekeeper.program.output.CountText;
 import dev.lanekeeper.program.output.ShellCommand;
 import dev.lanekeeper.worker.store.Fate;
 import dev.lanekeeper.worker.store.GroupKey;
@@ -13,6 +14,7 @@ import dev.lanekeeper.worker.store.MessageGroup;
 import dev.lanekeeper.worker.store.MessageGroups;
 import dev.lanekeeper.worker.store.OriginalPayloads;
 import dev.lanekeeper.worker.store.Reason;
+import dev.lanekeeper.worker.store.RestartedSequence;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
@@ -101,6 +103,37 @@ public final class GroupOperations {
   }
 
   /**
+   * Starts the sequence numbers of a group again. Workers then apply the messages that the group
+   * has kept, in the order of their numbers.
+   *
+   * @return the number of kept messages
+   * @throws NotPossibleException if the group is neither parked nor ended, or has kept no message
+   *     with a number that it had already used
+   */
+  public int restart(GroupKey key, Operator operator) {
+    return jdbi.inTransaction(
+        handle -> {
+          MessageGroup group = ParkedGroup.lockKnown(handle, key);
+          NotPossibleException.unless(
+              group.state() == GroupState.PARKED || group.state() == GroupState.ENDED,
+              key + " is " + group.state().label() + "; only a parked or ended group can restart");
+          RestartedSequence messages = new RestartedSequence(handle, key);
+          int held =
+              group.heldCount() + (group.state() == GroupState.ENDED ? messages.holdRefused() : 0);
+          OptionalLong lowest = messages.releaseUpTo(group.lastSequence());
+          NotPossibleException.unless(
+              lowest.isPresent(),
+              key
+                  + " has kept no message with a number that it had already used; see: "
+                  + commands.group("groups explain", key));
+          groups.start(handle, key, Math.min(group.firstSequence().orElse(1), lowest.getAsLong()));
+          groups.change(handle, key, GroupState.WAITING, held, Optional.empty(), operator.author());
+          actions.record(handle, key, Action.RESTART, operator, held);
+          return held;
+        });
+  }
+
+  /**
    * Turns the head of a parked group into a dead letter, or skips the missing messages of a gap.
    * Workers then process the remaining held messages.
    *
@@ -117,6 +150,29 @@ public final class GroupOperations {
     return parked.isForGap()
         ? skipGap(handle, key, parked.group(), parked.head(), operator)
         : skip(handle, key, parked.group(), parked.head(), operator);
+  }
+
+  /**
+   * Turns all conflicts of a parked group into dead letters, such as old events that were sent
+   * again.
+   *
+   * @return a description of the skipped messages
+   * @throws NotPossibleException if the group is not parked for a conflict
+   */
+  public String skipConflicts(GroupKey key, Operator operator) {
+    return jdbi.inTransaction(handle -> skipConflicts(handle, key, operator));
+  }
+
+  String skipConflicts(Handle handle, GroupKey key, Operator operator) {
+    MessageGroup group = ParkedGroup.lock(handle, key, commands).group();
+    NotPossibleException.unless(
+        group.reason().equals(Optional.of(Reason.CONFLICT.label())),
+        key + " is not parked for a conflict");
+    int skipped = heldMessages.deadLetterConflicts(handle, key);
+    int left = group.heldCount() - skipped;
+    groups.change(handle, key, unblockedState(left), left, Optional.empty(), operator.author());
+    actions.record(handle, key, Action.SKIP_HEAD, operator, skipped);
+    return "turned " + CountText.of(skipped, "conflict") + " into dead letters";
   }
 
   private String skipGap(
@@ -169,7 +225,8 @@ public final class GroupOperations {
       groups.advance(
           handle,
           key,
-          Math.max(group.lastSequence(), message.sequence().orElse(group.lastSequence())));
+          Math.max(group.lastSequence(), message.sequence().orElse(group.lastSequence())),
+          message.raw().bornAt());
     }
     if (ofThisGroup && message.isLast()) {
       heldMessages

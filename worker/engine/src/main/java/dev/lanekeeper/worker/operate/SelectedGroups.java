@@ -49,6 +49,11 @@ public final class SelectedGroups {
     return change(selected, (handle, key) -> operations.skipHead(handle, key, operator));
   }
 
+  /** Applies {@link GroupOperations#skipConflicts} to each group. */
+  public List<Result> skipConflicts(List<BlockedGroup> selected, Operator operator) {
+    return change(selected, (handle, key) -> operations.skipConflicts(handle, key, operator));
+  }
+
   /** Applies {@link GroupOperations#pause} to each group. */
   public List<Result> pause(List<BlockedGroup> selected, Operator operator) {
     return change(

@@ -42,6 +42,7 @@ final class InboxTransaction {
   private final MessageGroups groupRows = new MessageGroups();
   private final LockedGroups groups;
   private final FailurePolicy policy;
+  private final ParkPolicy park;
   private final DeadLetterPolicy deadLetter;
   private final ReorderCheck reorderCheck;
   private final Processing.Rules rules;
@@ -50,12 +51,14 @@ final class InboxTransaction {
 
   /**
    * @param policy settles messages that cannot be applied
+   * @param park keeps messages whose sequence number was used before, regardless of the policy
    * @param deadLetter settles messages that arrive after their group has ended or moved past them,
    *     regardless of the policy
    */
   InboxTransaction(
       LockedGroups groups,
       FailurePolicy policy,
+      ParkPolicy park,
       DeadLetterPolicy deadLetter,
       ReorderCheck reorderCheck,
       Processing.Rules rules,
@@ -63,6 +66,7 @@ final class InboxTransaction {
       FaultPoints faults) {
     this.groups = groups;
     this.policy = policy;
+    this.park = park;
     this.deadLetter = deadLetter;
     this.reorderCheck = reorderCheck;
     this.rules = rules;
@@ -95,6 +99,7 @@ final class InboxTransaction {
           ignoreIfUnwanted(handle, message, group)
               .or(() -> reorderCheck.parkIfOvertaken(handle, message, group));
       case STALE -> Optional.of(stale(handle, message, group));
+      case REUSED -> Optional.of(keepReused(handle, message, group));
       case DUPLICATE -> Optional.of(duplicate(handle, message, decision.known(), false));
       case DUPLICATE_IN_ORDER ->
           Optional.of(
@@ -110,8 +115,8 @@ final class InboxTransaction {
 
   /**
    * Settles the next held message without the handler in three cases: the group has already passed
-   * its sequence number (it is stale), its type is ignored, or it has no sequence number and a
-   * message that was sent after it has already been applied.
+   * its sequence number (it is stale or reused), its type is ignored, or it has no sequence number
+   * and a message that was sent after it has already been applied.
    *
    * @param mayBeLate whether an operator has decided to apply it out of order
    * @return empty if its handler has to run
@@ -119,6 +124,9 @@ final class InboxTransaction {
   Optional<Outcome> skipHeld(
       Handle handle, IncomingMessage message, MessageGroup row, boolean mayBeLate) {
     MessageGroup group = startSequence(handle, message, row);
+    if (rules.sequences().isReused(group, message)) {
+      return Optional.of(keepReused(handle, message, group));
+    }
     OptionalLong sequence = message.message().sequence();
     return sequence.isPresent() && rules.sequences().isStale(group, sequence.getAsLong())
         ? Optional.of(stale(handle, message, group))
@@ -170,6 +178,17 @@ final class InboxTransaction {
     recordSkipped(handle, message, fate);
     return new Outcome.Skipped(
         fate, message.isHeld() && groups.updateAfterSettlement(handle, message, group));
+  }
+
+  /** Keeps a message as a conflict, and parks its group so that later numbers are not applied. */
+  private Outcome keepReused(Handle handle, IncomingMessage message, MessageGroup group) {
+    return park.conflict(
+        handle,
+        message,
+        group,
+        "its group has already used its sequence number, but the inbox no longer shows for which"
+            + " event. It was sent after the group's last message, so the numbers may have started"
+            + " again");
   }
 
   private void recordSkipped(Handle handle, IncomingMessage message, Fate fate) {
@@ -226,7 +245,7 @@ final class InboxTransaction {
     return switch (group.state()) {
       case OPEN, WAITING -> groups.advancePast(handle, message, group);
       case PARKED, PAUSED -> {
-        groups.advance(handle, message.key(), message.message().sequence().orElseThrow());
+        groups.advance(handle, message, group);
         yield false;
       }
       case ENDED -> false;

@@ -77,9 +77,18 @@ final class LockedGroups {
     return lock(handle, message);
   }
 
-  /** Sets the group's highest sequence number whose message is settled (has a final result). */
-  void advance(Handle handle, GroupKey key, long lastSequence) {
-    groups.advance(handle, key, lastSequence);
+  /** Moves the group's sequence past a message that is settled (has a final result). */
+  void advance(Handle handle, IncomingMessage message, MessageGroup group) {
+    message
+        .message()
+        .sequence()
+        .ifPresent(
+            sequence ->
+                groups.advance(
+                    handle,
+                    message.key(),
+                    Math.max(group.lastSequence(), sequence),
+                    message.raw().bornAt()));
   }
 
   /**
@@ -91,11 +100,7 @@ final class LockedGroups {
    */
   boolean advancePast(Handle handle, IncomingMessage message, MessageGroup group) {
     GroupKey key = message.key();
-    message
-        .message()
-        .sequence()
-        .ifPresent(
-            sequence -> groups.advance(handle, key, Math.max(group.lastSequence(), sequence)));
+    advance(handle, message, group);
     if (message.endsGroup()) {
       // This message ends the group, so the remaining held messages become dead letters.
       heldMessages

@@ -30,6 +30,10 @@ record OrderDecision(Order order, Optional<KnownMessage> known, Optional<Reason>
     DUPLICATE_IN_ORDER,
     /** The dedup key or sequence number is already recorded with different content. */
     CONFLICT,
+    /**
+     * The group has used the sequence number, and nothing shows that the message is a duplicate.
+     */
+    REUSED,
     /** The message is a new event, but its group is already past its sequence number. */
     STALE,
     /** The message must wait for earlier messages of its group. */
@@ -73,10 +77,13 @@ record OrderDecision(Order order, Optional<KnownMessage> known, Optional<Reason>
     if (!held.isEmpty()) {
       return known(Order.CONFLICT, held.get(0));
     }
+    if (sequences.isReused(group, message)) {
+      return new OrderDecision(Order.REUSED, Optional.empty(), Optional.empty());
+    }
     if (sequence.isPresent() && sequence.getAsLong() <= group.lastSequence()) {
       // The group is past this number, but the inbox has no row for it. If the group has processed
-      // a message with this number, the row was purged and the message is a duplicate. Otherwise
-      // it is stale.
+      // a message with this number, the row was purged. This message is at least as old as the
+      // group's last one, so it is a duplicate. Otherwise it is stale.
       Order order = sequences.isStale(group, sequence.getAsLong()) ? Order.STALE : Order.DUPLICATE;
       return new OrderDecision(order, Optional.empty(), Optional.empty());
     }

@@ -113,6 +113,7 @@ final class PartialCommits {
               GroupState.OPEN,
               group.firstSequence(),
               group.lastSequence(),
+              group.sentMillis(),
               group.heldCount(),
               Optional.empty(),
               group.origin());

@@ -114,6 +114,7 @@ public record Processing(
         new InboxTransaction(
             groups,
             policy,
+            park,
             deadLetter,
             new ReorderCheck(rules.onReordered(), park, listeners),
             rules,

@@ -57,6 +57,7 @@ public final class Columns {
         .bind("topic", message.topic())
         .bind("message_group", message.messageGroup())
         .bind("sequence", message.sequence())
+        .bind("sent_millis", incoming.sentMillis())
         .bind("fingerprint", incoming.fingerprint())
         .bind("json_fingerprint", incoming.storedJsonFingerprint().orElse(null))
         .bind("message_keys", incoming.searchableKeys().orElse(null))

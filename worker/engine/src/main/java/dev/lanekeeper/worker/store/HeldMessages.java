@@ -91,6 +91,13 @@ public final class HeldMessages {
   private static final String REFUSE =
       "update held_message set status = 'dead', why = 'ended'\n" + OTHERS_HELD;
 
+  private static final String REFUSE_CONFLICTS =
+      """
+      update held_message set status = 'dead'
+       where consumer_group = :consumer_group and topic = :topic and message_group = :message_group
+         and status = 'held' and why = 'conflict'
+      """;
+
   private static final String MARK_OVERTAKEN =
       "update held_message set why = 'reordered'\n"
           + OTHERS_HELD
@@ -208,6 +215,13 @@ public final class HeldMessages {
         .bind("position", exceptPosition.orElse(0))
         .execute();
     return positions;
+  }
+
+  /**
+   * Turns the conflicts among a group's held messages into dead letters, and returns their number.
+   */
+  public int deadLetterConflicts(Handle handle, GroupKey key) {
+    return Columns.bindGroup(handle.createUpdate(REFUSE_CONFLICTS), key).execute();
   }
 
   /**

@@ -115,6 +115,11 @@ public record IncomingMessage(
         : raw().queue().map(queue -> new Origin(queue, raw().bornAt().toEpochMilli()));
   }
 
+  /** Returns the send time that the group's row records; 0 without a sequence number. */
+  long sentMillis() {
+    return message().sequence().isPresent() ? raw().bornAt().toEpochMilli() : 0;
+  }
+
   public GroupKey key() {
     return GroupKey.of(message());
   }

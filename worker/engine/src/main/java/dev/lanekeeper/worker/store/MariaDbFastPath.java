@@ -91,6 +91,7 @@ final class MariaDbFastPath implements FastPath {
         Map.entry("event_id", text(message.dedupKey().id())),
         Map.entry("type", text(incoming.decoded().recordedType())),
         Map.entry("sequence", sequence.isPresent() ? "" + sequence.getAsLong() : "null"),
+        Map.entry("sent_millis", Long.toString(incoming.sentMillis())),
         Map.entry("fingerprint", text(incoming.fingerprint())),
         Map.entry("json_fingerprint", text(incoming.storedJsonFingerprint().orElse(null))),
         Map.entry("deferred_position", Long.toString(incoming.deferredPosition())),

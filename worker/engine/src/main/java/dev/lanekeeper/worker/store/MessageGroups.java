@@ -27,7 +27,8 @@ public final class MessageGroups {
 
   private static final String READ =
       """
-      select state, first_sequence, last_sequence, held_count, reason, origin_queue, origin_millis
+      select state, first_sequence, last_sequence, sent_millis, held_count, reason, origin_queue,
+             origin_millis
         from message_group
        where consumer_group = :consumer_group and topic = :topic and name = :message_group
       """;
@@ -38,7 +39,7 @@ public final class MessageGroups {
   private static final String ADVANCE =
       """
       update message_group
-         set last_sequence = :last_sequence
+         set last_sequence = :last_sequence, sent_millis = greatest(sent_millis, :sent_millis)
        where consumer_group = :consumer_group and topic = :topic and name = :message_group
       """;
 
@@ -165,8 +166,14 @@ public final class MessageGroups {
 
   /** Sets the group's highest sequence number that has a final result. */
   public void advance(Handle handle, GroupKey key, long lastSequence) {
+    advance(handle, key, lastSequence, Instant.EPOCH);
+  }
+
+  /** Advances a group past a message that was sent at the given time. */
+  public void advance(Handle handle, GroupKey key, long lastSequence, Instant sentAt) {
     Columns.bindGroup(handle.createUpdate(ADVANCE), key)
         .bind("last_sequence", lastSequence)
+        .bind("sent_millis", sentAt.toEpochMilli())
         .execute();
   }
 
@@ -242,6 +249,7 @@ public final class MessageGroups {
                     GroupState.ofLabel(row.getString("state")),
                     Columns.optionalLong(row, "first_sequence"),
                     row.getLong("last_sequence"),
+                    row.getLong("sent_millis"),
                     row.getInt("held_count"),
                     Optional.ofNullable(row.getString("reason")),
                     Origin.read(row)))

@@ -34,6 +34,7 @@ final class PlainFastPath implements FastPath {
       update message_group
          set changed_at = case when state = :state then changed_at else current_timestamp end,
              last_sequence = coalesce(:sequence, last_sequence),
+             sent_millis = greatest(sent_millis, :sent_millis),
              origin_queue = coalesce(:origin_queue, origin_queue),
              origin_millis = coalesce(:origin_millis, origin_millis),
              state = :state
@@ -51,9 +52,9 @@ final class PlainFastPath implements FastPath {
       """
       insert into message_group
         (consumer_group, topic, name, state, last_sequence, held_count, changed_by, changed_at,
-         first_sequence, origin_queue, origin_millis)
+         first_sequence, sent_millis, origin_queue, origin_millis)
       select :consumer_group, :topic, :message_group, :state, :last_sequence, 0, 'worker',
-             current_timestamp, :sequence, :origin_queue, :origin_millis
+             current_timestamp, :sequence, :sent_millis, :origin_queue, :origin_millis
        where
       """
           + DeferredMessages.NONE_AHEAD;

@@ -81,6 +81,19 @@ public record SequencePolicy(SequenceRule rule, FirstSequence first) {
   }
 
   /**
+   * Returns whether a message that has no inbox row may start its group's numbers again. The group
+   * has processed a message with its number, but this one was sent after all that the group has
+   * settled.
+   */
+  public boolean isReused(MessageGroup group, IncomingMessage message) {
+    OptionalLong sequence = message.message().sequence();
+    return sequence.isPresent()
+        && sequence.getAsLong() <= group.lastSequence()
+        && !isStale(group, sequence.getAsLong())
+        && message.sentMillis() > group.sentMillis();
+  }
+
+  /**
    * Returns whether the number is too low to be accepted, although the group may never have
    * processed it. This applies to any number up to the last one of a rising sequence, and to
    * numbers before the start of a consecutive sequence.

@@ -33,7 +33,8 @@ import picocli.CommandLine.Mixin;
       ReplaceHeads.class,
       RevertHead.class,
       AcceptHead.class,
-      ReopenGroup.class
+      ReopenGroup.class,
+      RestartGroup.class
     })
 public final class GroupsCommand implements Callable<Integer> {
   @Mixin private CommonOptions common = new CommonOptions();

@@ -7,6 +7,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** Continues parked groups by skipping the first held message of each. */
@@ -27,16 +28,27 @@ final class SkipHead implements Callable<Integer> {
   @Mixin private Selection selection = new Selection();
   @Mixin private OperatorOptions operator = new OperatorOptions();
 
+  @Option(
+      names = "--all-conflicts",
+      fallbackValue = "true",
+      description = "Skip all conflicts of the group, such as old events that were sent again.")
+  private boolean allConflicts;
+
   @Override
   public Integer call() throws Exception {
     Operator author = operator.operatorWithReason();
     return selection.change(
         spec,
-        (database, key) ->
-            key
-                + ": "
-                + new GroupOperations(database.jdbi(), selection.groupOptions().hints(spec))
-                    .skipHead(key, author),
-        (groups, selected) -> groups.skipHeads(selected, author));
+        (database, key) -> {
+          GroupOperations groups =
+              new GroupOperations(database.jdbi(), selection.groupOptions().hints(spec));
+          return key
+              + ": "
+              + (allConflicts ? groups.skipConflicts(key, author) : groups.skipHead(key, author));
+        },
+        (groups, selected) ->
+            allConflicts
+                ? groups.skipConflicts(selected, author)
+                : groups.skipHeads(selected, author));
   }
 }

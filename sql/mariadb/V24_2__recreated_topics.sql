@@ -1,0 +1,2 @@
+-- When workers last saw the topic's offsets start again. The offsets of older inbox rows belong to a deleted topic.
+alter table topic_checkpoint add column recreated_at datetime(6);
