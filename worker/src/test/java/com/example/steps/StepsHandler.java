@@ -2,10 +2,13 @@ package com.example.steps;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.lanekeeper.api.EnvironmentException;
 import dev.lanekeeper.api.HandlerProvider;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.api.RejectedMessageException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -83,6 +86,11 @@ public final class StepsHandler implements HandlerProvider, MessageHandler {
       case "sleep" -> TimeUnit.MILLISECONDS.sleep(Long.parseLong(rest));
       case "interrupt" -> Thread.currentThread().interrupt();
       case "throw" -> throw new IllegalStateException("the step failed");
+      case "service" -> {
+        if (!Files.exists(Path.of(rest))) {
+          throw new EnvironmentException("the service is down");
+        }
+      }
       case "error" -> throw new ServiceConfigurationError("a library is broken");
       case "overflow" -> throw new StackOverflowError();
       case "fail-after-commit" ->

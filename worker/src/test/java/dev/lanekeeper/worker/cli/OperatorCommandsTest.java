@@ -318,7 +318,7 @@ class OperatorCommandsTest {
     assertThat(explained.out()).contains("Restart the workers with --dedup-key key");
     String redrive = explained.shownCommands().get(0);
     assertThat(redrive).doesNotContain("--dedup-key");
-    WorkerRules.resolveAndRecord(
+    WorkerRules.record(
         fixture.database().jdbi(),
         ProcessingFixture.CONSUMER_GROUP,
         ConsumerRules.DEFAULT.with(Rule.DEDUP_KEY, "key"),

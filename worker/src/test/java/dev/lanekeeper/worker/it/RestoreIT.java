@@ -173,7 +173,7 @@ class RestoreIT {
           .contains("offset 10 is not recorded")
           .containsPattern("offsets to \\d{4}-");
       assertThat(programs.operate(database, "status").stdout())
-          .contains("The database has lost commits");
+          .contains("The database has lost commits, or messages were skipped");
       assertThat(operate(78, "doctor", "--endpoints", broker.endpoints()).stdout())
           .contains("has lost commits");
       assertThat(operate(65, "resume").stderr()).contains("--accept-loss");

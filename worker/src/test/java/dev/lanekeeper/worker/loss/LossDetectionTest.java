@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lanekeeper.program.jdbc.DatabaseProduct;
+import dev.lanekeeper.worker.consumer.CommitLoss;
 import dev.lanekeeper.worker.consumer.Condition;
+import dev.lanekeeper.worker.consumer.LossCause;
 import dev.lanekeeper.worker.consumer.WorkerRow;
 import dev.lanekeeper.worker.consumer.WorkerRows;
 import dev.lanekeeper.worker.consumer.WorkerState;
@@ -34,6 +36,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -42,6 +45,8 @@ import org.jdbi.v3.core.statement.StatementContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Workers share one queue and one message group. Deleted rows stand for lost commits. */
@@ -62,6 +67,7 @@ class LossDetectionTest {
   private final List<Worker> workers = new ArrayList<>();
   private boolean filtersTags;
   private long now;
+  private Map<String, Long> firstOffsets = Map.of();
 
   LossDetectionTest(DatabaseProduct product) {
     this.product = product;
@@ -280,13 +286,7 @@ class LossDetectionTest {
   void gapsOfAnOlderWorkerAreNoLossUntilItHasStopped() {
     Worker worker = new Worker();
     worker.receive(0);
-    WorkerRow.Identity older =
-        new WorkerRow.Identity(CONSUMER_GROUP, TOPIC, "host", 1, "0", "simple", List.of());
-    database
-        .database()
-        .jdbi()
-        .useHandle(
-            handle -> new WorkerRows().insert(handle, "older", older, WorkerState.RECEIVING));
+    addWorkerRow();
     execute("update worker set records_offsets = null");
     worker.receive(10);
     worker.tick();
@@ -336,7 +336,7 @@ class LossDetectionTest {
     worker.receive(3);
     worker.tick();
     assertThat(worker.alarm()).isOne();
-
+    assertThat(loss().resetTo()).as("a wider margin").isBefore(SENT.minus(Duration.ofHours(23)));
     consumer.resume(CONSUMER_GROUP, OPERATOR, LossDecision.OFFSETS_RESET);
     worker.tick();
     worker.receive(1, 2, 3, 4);
@@ -345,17 +345,98 @@ class LossDetectionTest {
   }
 
   @Test
-  void checkpointRestartsWhenTheTopicWasCreatedAgain() {
-    Worker before = new Worker();
-    before.receive(50);
-    before.watch.finish();
+  void topicThatWasCreatedAgainIsNoLossAndItsNewOffsetsAreProtected() {
     Worker worker = new Worker();
+    Worker other = new Worker();
+    worker.receive(0, 1, 2);
+    other.receive(3, 4);
+    List.of(worker, other).forEach(Worker::tick);
 
-    worker.guard.delivered(
-        new QueueOffset(QUEUE, 0), consumer.status(CONSUMER_GROUP).now().plusSeconds(1));
+    worker.guard.delivered(new QueueOffset(QUEUE, 0), databaseTime());
+    for (int round = 0; round < 2; round++) {
+      List.of(worker, other).forEach(Worker::tick);
+    }
+    worker.guard.delivered(new QueueOffset(QUEUE, 0), databaseTime());
+    assertThat(worker.fixture.process(message("new", 0))).isInstanceOf(Outcome.Applied.class);
+    List.of(worker, other).forEach(Worker::tick);
+    assertThat(worker.alarm() + other.alarm()).isZero();
+    assertThat(checkpoint()).isOne();
+
+    other.guard.delivered(new QueueOffset(QUEUE, 3), databaseTime());
+    other.tick();
+    assertThat(loss().evidence()).contains("offset 1 is not recorded");
+  }
+
+  @Test
+  void ownMissingCommitProvesARestore() {
+    Worker worker = new Worker();
+    worker.receive(0, 1);
+    loseFrom(1);
+    firstOffsets = Map.of(QUEUE, 2L);
+
     worker.tick();
 
-    assertThat(checkpoint()).isZero();
+    assertThat(loss().cause()).isEqualTo(LossCause.RESTORE);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "12, stopped, EXPIRED",
+    "12, lost, EXPIRED",
+    "11, stopped, SKIPPED",
+    "0, paused, SKIPPED",
+    "0, receiving, UNKNOWN"
+  })
+  void gapIsExplainedByTheBrokerAndTheOtherWorkers(
+      long first, String otherWorker, LossCause cause) {
+    addWorkerRow();
+    execute("update worker set state = '" + otherWorker + "'");
+    Worker worker = new Worker();
+    worker.receive(0, 1);
+    worker.tick();
+    firstOffsets = Map.of(QUEUE, first);
+
+    worker.receive(12);
+
+    worker.tick();
+
+    assertThat(loss().cause()).isEqualTo(cause);
+    assertThat(consumer.status(CONSUMER_GROUP).headline().summary()).isEqualTo(cause.summary());
+    assertThat(consumer.status(CONSUMER_GROUP).pause().filter(LossWatch::isOwn)).isPresent();
+  }
+
+  @Test
+  void resetTimeIsInThePastAlthoughTheProducersClockIsAhead() {
+    Instant beforeSending = databaseTime();
+    Worker worker = new Worker();
+    worker.guard.delivered(new QueueOffset(QUEUE, 0), beforeSending.plus(Duration.ofHours(8)));
+    worker.watch.run();
+    worker.process(0);
+    assertThat(database.query("select 1 from queue_checkpoint where sent_at > current_timestamp"))
+        .isEmpty();
+
+    worker.receive(5);
+    worker.tick();
+
+    assertThat(loss().resetTo()).isBefore(beforeSending);
+  }
+
+  private CommitLoss loss() {
+    return consumer.status(CONSUMER_GROUP).losses().get(0);
+  }
+
+  private Instant databaseTime() {
+    return consumer.status(CONSUMER_GROUP).now();
+  }
+
+  private void addWorkerRow() {
+    WorkerRow.Identity other =
+        new WorkerRow.Identity(CONSUMER_GROUP, TOPIC, "host", 1, "0", "simple", List.of());
+    database
+        .database()
+        .jdbi()
+        .useHandle(
+            handle -> new WorkerRows().insert(handle, "other", other, WorkerState.RECEIVING));
   }
 
   @Test
@@ -432,7 +513,7 @@ class LossDetectionTest {
     final LossGuard guard =
         new LossGuard(
             new LossSettings(
-                CONSUMER_GROUP, TOPIC, filtersTags, Optional.of(Retention.DEFAULT_INBOX)),
+                CONSUMER_GROUP, TOPIC, "self", filtersTags, Optional.of(Retention.DEFAULT_INBOX)),
             () -> now);
     boolean drained = true;
     final LossWatch watch =
@@ -440,6 +521,7 @@ class LossDetectionTest {
             fixture.database().jdbi(),
             guard,
             () -> drained,
+            () -> firstOffsets,
             new LossMonitor(registry, OnLostCommits.PAUSE),
             () -> now);
 

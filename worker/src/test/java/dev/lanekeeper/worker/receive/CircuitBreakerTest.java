@@ -2,6 +2,7 @@ package dev.lanekeeper.worker.receive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lanekeeper.worker.testing.ProcessingFixture;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -105,6 +106,33 @@ class CircuitBreakerTest {
     fail();
     taskReporter.succeeded();
     assertThat(breaker.isOpen()).isTrue();
+  }
+
+  @Test
+  void oneGroupWhoseServiceIsDownIsNoOutage() {
+    failService("B");
+    for (int second = 0; second < 120; second += 5) {
+      failService("A");
+      advanceSeconds(5);
+    }
+
+    assertThat(events).isEmpty();
+  }
+
+  @Test
+  void serviceThatFailsForSeveralGroupsIsAnOutage() {
+    for (int second = 0; second <= 10; second += 5) {
+      assertThat(breaker.isOpen()).isFalse();
+      failService("A");
+      failService("B");
+      advanceSeconds(5);
+    }
+
+    assertThat(events).containsExactly("began after PT10S: down");
+  }
+
+  private void failService(String group) {
+    breaker.serviceFailed(ProcessingFixture.key(group), new IllegalStateException("down"));
   }
 
   private void fail() {

@@ -26,6 +26,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -51,11 +52,20 @@ class RecoveryTest {
   private final AtomicBoolean paused = new AtomicBoolean();
   private boolean databaseDown;
   private int probes;
+  private boolean anotherWorkerApplies;
   private final CircuitBreaker settling =
       new CircuitBreaker(
           CircuitBreaker.Side.SETTLING, Duration.ofSeconds(10), () -> now, new OutageLog());
   private final Recovery recovery =
-      new Recovery(settling, receiver, lanes, paused::get, this::probe, () -> now, fatal::add);
+      new Recovery(
+          settling,
+          receiver,
+          lanes,
+          paused::get,
+          this::probe,
+          time -> anotherWorkerApplies,
+          () -> now,
+          fatal::add);
 
   /** A receiver without a broker that records whether it is paused. */
   private static final class FakeReceiver implements Receiver {
@@ -236,6 +246,55 @@ class RecoveryTest {
     assertThat(settling.isOpen()).isFalse();
     lanes.stop();
     assertThat(full.get(30, TimeUnit.SECONDS)).isInstanceOf(Outcome.Unprocessed.class);
+  }
+
+  @Test
+  void outageOfAServiceEndsOnlyWithASuccess() {
+    failServiceUntilPaused();
+
+    runFor(Duration.ofMinutes(5));
+    assertThat(receiver.open).isTrue();
+    assertThat(settling.isOpen()).isTrue();
+
+    anotherWorkerApplies = true;
+    runFor(Duration.ofSeconds(6));
+    assertThat(settling.isOpen()).isFalse();
+  }
+
+  @Test
+  void failingGroupsLeaveHealthyOnesTimeToEndTheTrial() {
+    failServiceUntilPaused();
+    runFor(Duration.ofSeconds(15), () -> receiver.open);
+
+    assertThat(failServiceUntilPaused()).isGreaterThanOrEqualTo(10);
+  }
+
+  /** The task that continues deferred messages is one of these. */
+  @Test
+  void periodicTasksTakePartInTheTrial() {
+    openBreaker();
+    assertThat(settling.suspendsWork()).isTrue();
+
+    runFor(Duration.ofSeconds(15), () -> receiver.open);
+
+    assertThat(settling.isOpen()).isTrue();
+    assertThat(settling.suspendsWork()).isFalse();
+  }
+
+  /** Returns the number of seconds for which two groups have failed. */
+  private int failServiceUntilPaused() {
+    int seconds = 0;
+    for (; receiver.open && seconds < 60; seconds++) {
+      runFor(Duration.ofSeconds(1));
+      Stream.of("A", "B")
+          .forEach(
+              group ->
+                  settling.serviceFailed(
+                      ProcessingFixture.key(group), new IllegalStateException("down")));
+      recovery.run();
+    }
+    assertThat(receiver.open).isFalse();
+    return seconds;
   }
 
   private void probe() {

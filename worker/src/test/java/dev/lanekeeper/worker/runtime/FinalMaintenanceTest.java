@@ -5,8 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.program.jdbc.DatabaseProduct;
-import dev.lanekeeper.worker.consumer.WorkerHealth;
-import dev.lanekeeper.worker.consumer.WorkerRow;
+import dev.lanekeeper.worker.consumer.ConsumerRules;
 import dev.lanekeeper.worker.process.OnExhausted;
 import dev.lanekeeper.worker.process.Outcome;
 import dev.lanekeeper.worker.process.ProcessingState;
@@ -14,7 +13,6 @@ import dev.lanekeeper.worker.store.FirstSequence;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
 import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -35,14 +33,7 @@ class FinalMaintenanceTest {
       new FinalMaintenance(
           maintenance,
           fixture.processing().pendingWrites(),
-          new Heartbeat(
-              fixture.database().jdbi(),
-              new WorkerRow.Identity("group", "topic", "host", 1, "1", "simple", List.of()),
-              () -> false,
-              () -> 0,
-              () -> WorkerHealth.GOOD,
-              System::nanoTime,
-              Duration.ZERO));
+          new TestHeartbeat(fixture.database().jdbi(), "topic", ConsumerRules.DEFAULT).heartbeat);
   private final CountDownLatch running = new CountDownLatch(1);
   private final CountDownLatch goOn = new CountDownLatch(1);
   private final AtomicBoolean interrupted = new AtomicBoolean();

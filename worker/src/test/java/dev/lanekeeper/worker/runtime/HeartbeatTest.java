@@ -5,12 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.consumer.Condition;
+import dev.lanekeeper.worker.consumer.ConsumerRules;
 import dev.lanekeeper.worker.consumer.WorkerHealth;
-import dev.lanekeeper.worker.consumer.WorkerRow;
 import dev.lanekeeper.worker.operate.ConsumerOperations;
 import dev.lanekeeper.worker.testing.EachDatabase;
 import dev.lanekeeper.worker.testing.TestDatabases;
-import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.AfterEach;
@@ -20,27 +19,16 @@ import org.junit.jupiter.params.ParameterizedClass;
 @ParameterizedClass
 @EachDatabase
 class HeartbeatTest {
-  private static final Duration WINDOW = Duration.ofMinutes(5);
 
   private final Database database;
 
   private final Heartbeat heartbeat;
-  private long now;
-  private boolean paused;
-  private int running = 3;
-  private WorkerHealth health = WorkerHealth.GOOD;
+  private final TestHeartbeat worker;
 
   HeartbeatTest(DatabaseProduct product) {
     database = TestDatabases.create(product);
-    heartbeat =
-        new Heartbeat(
-            database.jdbi(),
-            new WorkerRow.Identity("shop", "orders", "host", 17, "1.0", "simple", List.of()),
-            () -> paused,
-            () -> running,
-            () -> health,
-            () -> now,
-            WINDOW);
+    worker = new TestHeartbeat(database.jdbi(), "orders", ConsumerRules.DEFAULT);
+    heartbeat = worker.heartbeat;
   }
 
   @AfterEach
@@ -54,12 +42,12 @@ class HeartbeatTest {
     Condition outage = new Condition(Condition.Kind.BROKER_OUTAGE, "Down", "refused: \"é\"");
     heartbeat.run();
 
-    health = new WorkerHealth(List.of(outage), OptionalLong.of(7));
+    worker.health = new WorkerHealth(List.of(outage), OptionalLong.of(7));
     heartbeat.run();
     assertThat(consumers.status("shop").conditions()).containsExactly(outage);
     assertThat(consumers.status("shop").backlog()).hasValue(7);
 
-    health = WorkerHealth.GOOD;
+    worker.health = WorkerHealth.GOOD;
     heartbeat.run();
     assertThat(consumers.status("shop").headline().kind()).isEqualTo(Condition.Kind.OK);
     assertThat(consumers.status("shop").backlog()).isEmpty();
@@ -83,18 +71,22 @@ class HeartbeatTest {
   @Test
   void rowTracksTheWorkersStateUntilItStops() {
     heartbeat.run();
-    assertThat(rows()).containsExactly("receiving 0 0");
-    heartbeat.run();
-    assertThat(rows()).as("nothing new within five seconds").containsExactly("receiving 0 0");
-    beat();
     assertThat(rows()).containsExactly("receiving 3 1");
-    paused = true;
+
     heartbeat.run();
-    running = 0;
+    assertThat(rows()).as("nothing new within five seconds").containsExactly("receiving 3 1");
+
+    beat();
+    assertThat(rows()).containsExactly("receiving 3 2");
+
+    worker.paused = true;
     heartbeat.run();
-    assertThat(rows()).as("a pause is reported at once").containsExactly("paused 0 3");
+    worker.running = 0;
+    heartbeat.run();
+    assertThat(rows()).as("a pause is reported at once").containsExactly("paused 0 4");
+
     heartbeat.end();
-    assertThat(rows()).containsExactly("stopped 0 3");
+    assertThat(rows()).containsExactly("stopped 0 4");
   }
 
   @Test
@@ -173,8 +165,7 @@ class HeartbeatTest {
   }
 
   private void beat() {
-    now += Duration.ofSeconds(5).toNanos();
-    heartbeat.run();
+    worker.beat();
   }
 
   private void execute(String sql) {

@@ -24,6 +24,7 @@ import dev.lanekeeper.worker.testing.ProcessingFixture;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -114,7 +115,10 @@ class WorkerRulesTest {
   }
 
   private ConsumerRules start(String options) {
-    return WorkerRules.resolveAndRecord(
-        fixture.database().jdbi(), CONSUMER_GROUP, rules(options), UnaryOperator.identity());
+    Jdbi jdbi = fixture.database().jdbi();
+    ConsumerRules rules =
+        WorkerRules.resolve(jdbi, CONSUMER_GROUP, rules(options), UnaryOperator.identity());
+    WorkerRules.record(jdbi, CONSUMER_GROUP, rules, UnaryOperator.identity());
+    return rules;
   }
 }

@@ -24,6 +24,11 @@ import java.util.stream.Stream;
  * and restarted with the same ports and data.
  */
 public final class LocalTestBroker implements TestBroker {
+  private static final int UPDATE_BROKER_CONFIG = 25;
+  private static final int DELETE_TOPIC_IN_BROKER = 215;
+  private static final int DELETE_TOPIC_IN_NAMESERVER = 216;
+  private static final int DELETE_EXPIRED_LOG = 329;
+
   private final Path data;
   private final List<String> options;
   private Process process;
@@ -157,22 +162,45 @@ public final class LocalTestBroker implements TestBroker {
    * have left the broker's memory. Use only with a dedicated broker.
    */
   public void startNewGroupsNearTheEnd() {
-    byte[] updateBrokerConfig =
-        "{\"code\":25,\"language\":\"OTHER\",\"version\":0,\"opaque\":1,\"flag\":0}"
+    request("broker", UPDATE_BROKER_CONFIG, "", "initPopOffsetByCheckMsgInMem=false");
+  }
+
+  /** Deletes a topic with its messages and offsets, as {@code mqadmin deleteTopic} does. */
+  public void deleteTopic(String name) {
+    String fields = "\"topic\":\"" + name + "\"";
+    request("broker", DELETE_TOPIC_IN_BROKER, fields, "");
+    request("namesrv", DELETE_TOPIC_IN_NAMESERVER, fields, "");
+  }
+
+  /**
+   * Lets the broker delete all files of its log but the last one. Use only with a dedicated broker.
+   */
+  public void expireMessages() {
+    request("broker", UPDATE_BROKER_CONFIG, "", "fileReservedTime=0");
+    request("broker", DELETE_EXPIRED_LOG, "", "");
+  }
+
+  private void request(String server, int code, String fields, String body) {
+    byte[] header =
+        ("{\"code\":"
+                + code
+                + ",\"language\":\"OTHER\",\"version\":0,\"opaque\":1,\"flag\":0,\"extFields\":{"
+                + fields
+                + "}}")
             .getBytes(UTF_8);
-    byte[] setting = "initPopOffsetByCheckMsgInMem=false".getBytes(UTF_8);
+    byte[] content = body.getBytes(UTF_8);
     try (Socket socket =
-        new Socket(InetAddress.getLoopbackAddress(), Integer.parseInt(port("broker")))) {
+        new Socket(InetAddress.getLoopbackAddress(), Integer.parseInt(port(server)))) {
       DataOutputStream out = new DataOutputStream(socket.getOutputStream());
-      out.writeInt(Integer.BYTES + updateBrokerConfig.length + setting.length);
-      out.writeInt(updateBrokerConfig.length);
-      out.write(updateBrokerConfig);
-      out.write(setting);
+      out.writeInt(Integer.BYTES + header.length + content.length);
+      out.writeInt(header.length);
+      out.write(header);
+      out.write(content);
       out.flush();
       DataInputStream in = new DataInputStream(socket.getInputStream());
       String response = new String(in.readNBytes(in.readInt()), UTF_8);
       if (!response.contains("\"code\":0,")) {
-        throw new IllegalStateException("the broker refuses: " + response);
+        throw new IllegalStateException("the server refuses: " + response);
       }
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);

@@ -47,10 +47,18 @@ public final class PlainStream implements AutoCloseable {
         workerJar, database, Stream.concat(handler, Stream.of(options)).toArray(String[]::new));
   }
 
+  public Programs programs() {
+    return programs;
+  }
+
   public void send(String group, String steps) {
+    send(group, "plain", steps);
+  }
+
+  public void send(String group, String tag, String steps) {
     String id = "event-" + sends.size();
     sent.computeIfAbsent(group, added -> new ArrayList<>()).add(id);
-    sends.add(() -> sender.sendPlain(group, id, steps));
+    sends.add(() -> sender.sendPlain(group, id, tag, steps));
     sends.get(sends.size() - 1).run();
   }
 

@@ -49,13 +49,18 @@ public final class Sender implements AutoCloseable {
 
   /** Sends a message without a sequence or other properties, for {@code --dedup-key key}. */
   public void sendPlain(String messageGroup, String key, String body) {
+    sendPlain(messageGroup, key, "plain", body);
+  }
+
+  /** Sends a plain message with the given tag. */
+  public void sendPlain(String messageGroup, String key, String tag, String body) {
     send(
         client
             .newMessageBuilder()
             .setTopic(topic)
             .setMessageGroup(messageGroup)
             .setKeys(key)
-            .setTag("plain")
+            .setTag(tag)
             .setBody(body.getBytes(UTF_8))
             .build());
   }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Resets a consumer group's offsets, so that it receives acknowledged messages again. Not
@@ -70,6 +71,16 @@ public final class OffsetReset {
           }
           return positions;
         });
+  }
+
+  /**
+   * Returns the offset of the first message that the broker still has, by {@link Position#name}.
+   *
+   * @throws IOException if a broker is unreachable or refuses the request
+   */
+  public Map<String, Long> firstOffsets() throws IOException {
+    return positions(Instant.EPOCH).stream()
+        .collect(Collectors.toMap(Position::name, Position::first));
   }
 
   /**

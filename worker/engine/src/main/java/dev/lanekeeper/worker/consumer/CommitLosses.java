@@ -14,7 +14,7 @@ public record CommitLosses(String consumerGroup) {
 
   private static final String SELECT =
       """
-      select topic, evidence, detected_at, reset_to
+      select topic, cause, evidence, detected_at, reset_to
         from commit_loss
        where consumer_group = :consumer_group
        order by topic
@@ -22,8 +22,8 @@ public record CommitLosses(String consumerGroup) {
 
   private static final String INSERT =
       """
-      insert into commit_loss (consumer_group, topic, evidence, detected_at, reset_to)
-      values (:consumer_group, :topic, :evidence, :detected_at, :reset_to)
+      insert into commit_loss (consumer_group, topic, cause, evidence, detected_at, reset_to)
+      values (:consumer_group, :topic, :cause, :evidence, :detected_at, :reset_to)
       on conflict do nothing
       """;
 
@@ -50,6 +50,7 @@ public record CommitLosses(String consumerGroup) {
             (row, context) ->
                 new CommitLoss(
                     row.getString("topic"),
+                    LossCause.ofLabel(row.getString("cause")),
                     row.getString("evidence"),
                     row.getTimestamp("detected_at").toInstant(),
                     row.getTimestamp("reset_to").toInstant()))
@@ -63,6 +64,7 @@ public record CommitLosses(String consumerGroup) {
   /** Records a loss, unless its topic already has one. */
   public void add(Handle handle, CommitLoss loss) {
     update(handle, INSERT, loss.topic())
+        .bind("cause", loss.cause().label())
         .bind("evidence", loss.evidence())
         .bind("detected_at", Timestamp.from(loss.detectedAt()))
         .bind("reset_to", Timestamp.from(loss.resetTo()))

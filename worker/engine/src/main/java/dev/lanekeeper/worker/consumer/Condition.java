@@ -22,6 +22,8 @@ public record Condition(Kind kind, String summary, String detail) {
     MISSING_BROKER,
     HANGING_HANDLER,
     BLOCKED_QUEUES,
+    /** A worker does not receive, because its topic or rules differ from those of another one. */
+    DIFFERENT_RULES,
     /** A kind that a newer worker has reported and that this version does not know. */
     OTHER,
     UNKNOWN,

@@ -8,6 +8,7 @@ import dev.lanekeeper.worker.store.SequencePolicy;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,6 +23,20 @@ public record ConsumerRules(Map<Rule, String> values) {
 
   public ConsumerRules {
     values = Map.copyOf(values);
+  }
+
+  /** Reads rules by their labels. Ignores those that only a later version knows. */
+  static ConsumerRules ofLabels(Map<String, String> settings) {
+    return new ConsumerRules(
+        Stream.of(Rule.values())
+            .filter(rule -> settings.containsKey(rule.label()))
+            .collect(Collectors.toMap(rule -> rule, rule -> settings.get(rule.label()))));
+  }
+
+  /** Returns the value of every rule by its label, including the defaults. */
+  Map<String, String> byLabel() {
+    return new TreeMap<>(
+        Stream.of(Rule.values()).collect(Collectors.toMap(Rule::label, this::get)));
   }
 
   /** Returns the value of a rule, or its default. */
@@ -57,7 +72,7 @@ public record ConsumerRules(Map<Rule, String> values) {
   /** Returns the rules that are set in {@code recorded} and have a different value here. */
   public List<Rule> changedSince(ConsumerRules recorded) {
     return recorded.values.keySet().stream()
-        .filter(rule -> !get(rule).equals(recorded.get(rule)))
+        .filter(rule -> !rule.isSame(get(rule), recorded.get(rule)))
         .sorted()
         .toList();
   }

@@ -6,7 +6,7 @@ import java.util.Map;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Stores the rules with which the latest worker of each consumer group started. Rules are the
+ * Stores the rules with which the workers of each consumer group last received. Rules are the
  * settings that determine how messages are filtered, grouped, identified and ordered. Stateless and
  * thread-safe.
  */
@@ -86,8 +86,18 @@ public final class RecordedRules {
 
   /** Records the value of every rule. The caller provides the transaction. */
   public void write(Handle handle, String consumerGroup, ConsumerRules rules) {
+    write(handle, consumerGroup, rules, List.of(INSERT, UPDATE));
+  }
+
+  /** Records the value of each rule that has none yet. The caller provides the transaction. */
+  public void writeMissing(Handle handle, String consumerGroup, ConsumerRules rules) {
+    write(handle, consumerGroup, rules, List.of(INSERT));
+  }
+
+  private static void write(
+      Handle handle, String consumerGroup, ConsumerRules rules, List<String> statements) {
     for (Rule rule : Rule.values()) {
-      for (String sql : List.of(INSERT, UPDATE)) {
+      for (String sql : statements) {
         handle
             .createUpdate(sql)
             .bind("consumer_group", consumerGroup)
@@ -98,7 +108,6 @@ public final class RecordedRules {
     }
   }
 
-  /** Reads the rules that this version knows; a later version may record more. */
   private static ConsumerRules rows(Handle handle, String consumerGroup) {
     Map<String, String> settings =
         handle
@@ -106,14 +115,7 @@ public final class RecordedRules {
             .bind("consumer_group", consumerGroup)
             .map((row, context) -> Map.entry(row.getString("name"), row.getString("setting")))
             .collectToMap(Map.Entry::getKey, Map.Entry::getValue);
-    ConsumerRules rules = ConsumerRules.DEFAULT;
-    for (Rule rule : Rule.values()) {
-      String setting = settings.get(rule.label());
-      if (setting != null) {
-        rules = rules.with(rule, setting);
-      }
-    }
-    return rules;
+    return ConsumerRules.ofLabels(settings);
   }
 
   private static boolean exists(Handle handle, String query, String consumerGroup) {

@@ -3,6 +3,9 @@ package dev.lanekeeper.worker.consumer;
 import dev.lanekeeper.worker.message.GroupKeyRule;
 import dev.lanekeeper.worker.message.KeyRules;
 import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A setting that determines how a consumer group filters, groups, identifies or orders messages.
@@ -64,6 +67,17 @@ public enum Rule {
 
   public String defaultValue() {
     return defaultValue;
+  }
+
+  /** Returns whether two values have the same effect. The order within a list does not matter. */
+  boolean isSame(String value, String other) {
+    return (this == TAGS || this == IGNORE_TYPES)
+        ? elements(value).equals(elements(other))
+        : value.equals(other);
+  }
+
+  private static Set<String> elements(String list) {
+    return Stream.of(list.split(",", -1)).map(String::strip).collect(Collectors.toSet());
   }
 
   /** Explains how changing the value affects the messages and groups already in the database. */

@@ -2,6 +2,8 @@ package dev.lanekeeper.worker.consumer;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Timestamp;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;
@@ -47,6 +49,14 @@ public final class WorkerRows {
          and handlers is not null
        order by heartbeat_at desc
        fetch first 1 row only
+      """;
+
+  /** A worker that started a moment ago, and after the given time, started with the calling one. */
+  private static final String COUNT_OTHER_RECEIVERS =
+      """
+      select count(*) from worker
+       where consumer_group = :consumer_group and id <> :id and state in ('receiving', 'lost')
+         and (started_at <= :since or started_at < current_timestamp - interval '1' minute)
       """;
 
   private static final int MAX_HANDLERS_LENGTH = 1000;
@@ -157,6 +167,20 @@ public final class WorkerRows {
         .findOne()
         .map(WorkerRows::handlers)
         .orElse(List.of());
+  }
+
+  /**
+   * Returns whether a worker other than the given one may have received messages since that time.
+   */
+  public boolean hasOtherReceivers(Handle handle, String consumerGroup, String id, Instant since) {
+    return handle
+            .createQuery(COUNT_OTHER_RECEIVERS)
+            .bind("consumer_group", consumerGroup)
+            .bind("id", id)
+            .bind("since", Timestamp.from(since))
+            .mapTo(Long.class)
+            .one()
+        > 0;
   }
 
   private static @Nullable String column(List<String> handlers) {

@@ -57,6 +57,9 @@ public final class Doctor {
             () -> BrokersCheck.recordedIn(database, context));
     checks.addAll(databaseChecks(database, context, receivedBefore));
     checks.add(new LostCommitsCheck(database, context, starting));
+    if (!starting) {
+      checks.add(new RulesCheck(database, context));
+    }
     checks.addAll(settingChecks(context));
     return new Doctor(checks).examine();
   }

@@ -90,6 +90,14 @@ public final class FailureClassifier {
     return failure instanceof SQLTransientConnectionException && failure.getCause() == null;
   }
 
+  /**
+   * Returns whether the failure is an outage that the handler has reported for one of its services.
+   */
+  public boolean isServiceOutage(Throwable failure) {
+    return isOutage(failure)
+        && Causes.of(failure).stream().anyMatch(EnvironmentException.class::isInstance);
+  }
+
   /** Classifies the failure of an attempt. */
   public Kind classify(Throwable failure) {
     for (Throwable cause : Causes.of(failure)) {

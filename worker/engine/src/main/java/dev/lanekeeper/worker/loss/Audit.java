@@ -2,6 +2,8 @@ package dev.lanekeeper.worker.loss;
 
 import dev.lanekeeper.worker.consumer.CommitLoss;
 import dev.lanekeeper.worker.consumer.CommitLosses;
+import dev.lanekeeper.worker.consumer.LossCause;
+import dev.lanekeeper.worker.consumer.WorkerRows;
 import dev.lanekeeper.worker.loss.Checkpoints.Checkpoint;
 import dev.lanekeeper.worker.loss.Checkpoints.TopicState;
 import dev.lanekeeper.worker.message.QueueOffset;
@@ -16,9 +18,11 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jdbi.v3.core.Handle;
 
 /**
@@ -60,6 +64,19 @@ final class Audit {
    */
   private static final Duration RESET_MARGIN = Duration.ofMinutes(1);
 
+  /**
+   * The margin after a reset that has not gone back far enough, as with a clock in the wrong zone.
+   */
+  private static final Duration REPEATED_RESET_MARGIN = Duration.ofDays(1);
+
+  /**
+   * Offsets that the broker counts as acknowledged, but that have no record. Unlike a missing
+   * commit of this worker, a gap does not prove that the database has lost anything.
+   *
+   * @param end the first offset after the gap
+   */
+  record Gap(String queue, long end, CommitLoss loss) {}
+
   private final Handle handle;
   private final LossSettings settings;
   private final ExpectedCommits.Snapshot expected;
@@ -75,6 +92,7 @@ final class Audit {
   private final Set<QueueOffset> offsetsAfterGap = new HashSet<>();
 
   private boolean foundOlderWorker;
+  private Optional<Gap> gap = Optional.empty();
 
   /** Reads the checkpoints and the recently recorded offsets from the database. */
   Audit(Handle handle, LossSettings settings, ExpectedCommits.Snapshot expected) {
@@ -90,7 +108,8 @@ final class Audit {
         settings
             .checkpoints()
             .state(handle)
-            .orElseGet(() -> new TopicState(now, Instant.EPOCH, false, Optional.empty()));
+            .orElseGet(
+                () -> new TopicState(now, Instant.EPOCH, Instant.EPOCH, false, Optional.empty()));
     this.settledOffsetRows = settings.settledOffsets().read(handle);
     this.checkpoints = settings.checkpoints().read(handle);
     checkpoints.forEach(
@@ -105,7 +124,12 @@ final class Audit {
   }
 
   private Instant scanStart() {
-    return state.scannedAt().minus(SCAN_OVERLAP);
+    return notBeforeRecreation(state.scannedAt().minus(SCAN_OVERLAP));
+  }
+
+  /** Limits a scan to the rows of the current topic. A deleted one has used the same offsets. */
+  private Instant notBeforeRecreation(Instant time) {
+    return time.isBefore(state.recreatedAt()) ? state.recreatedAt() : time;
   }
 
   private void add(QueueOffset offset) {
@@ -140,10 +164,67 @@ final class Audit {
     if (recorded.isPresent() || isOutdated()) {
       return recorded;
     }
-    return missingMessage()
-        .or(this::missingRange)
-        .or(this::missingOffset)
-        .map(evidence -> new CommitLoss(settings.topic(), evidence, now, resetTime()));
+    Optional<CommitLoss> lost =
+        missingMessage()
+            .or(this::missingCheckpoint)
+            .or(this::missingOffset)
+            .map(evidence -> loss(LossCause.RESTORE, evidence, RESET_MARGIN));
+    if (lost.isPresent()) {
+      return lost;
+    }
+    gap = findGap();
+    return gap.map(Gap::loss);
+  }
+
+  /** Returns the gap that {@link #findLoss} has found, unless it has found a lost commit. */
+  Optional<Gap> gap() {
+    return gap;
+  }
+
+  /**
+   * Returns the loss of the {@link #gap}, given the first offset that the broker has in each queue.
+   */
+  CommitLoss diagnose(Map<String, Long> firstOffsets) {
+    Gap found = gap.orElseThrow();
+    CommitLoss loss = found.loss();
+    return firstOffsets.getOrDefault(found.queue(), 0L) < found.end()
+        ? loss
+        : new CommitLoss(
+            loss.topic(), LossCause.EXPIRED, loss.evidence(), loss.detectedAt(), loss.resetTo());
+  }
+
+  /** Returns the brokers on which the topic was deleted and created again. */
+  Set<String> recreatedBrokers() {
+    Set<String> brokers = new TreeSet<>();
+    expected
+        .startingPoints()
+        .forEach(
+            (queue, position) -> {
+              Checkpoint checkpoint = checkpoints.get(queue);
+              if (checkpoint != null && isRecreated(checkpoint, position)) {
+                brokers.add(broker(queue));
+              }
+            });
+    return brokers;
+  }
+
+  /**
+   * Returns whether a message is newer than its queue's checkpoint, although its offset is lower.
+   * That also holds for a repeated delivery of the last batch if the producer's clock is ahead, and
+   * may hold after a rewind.
+   */
+  private boolean isRecreated(Checkpoint checkpoint, BrokerPosition position) {
+    long distance = checkpoint.nextOffset() - position.offset();
+    Instant sentAt = position.storedAfter(now);
+    return (position.offset() == 0 ? distance > 0 : distance > CheckpointWriter.MAX_BATCH_SIZE)
+        && sentAt.isAfter(checkpoint.sentAt())
+        && sentAt.isAfter(checkpoint.advancedAt())
+        && (sentAt.isAfter(state.resolvedAt()) || state.resolvedAt().equals(state.recreatedAt()));
+  }
+
+  /** Returns the broker's part of a queue's name, {@code BROKER/QUEUE}. */
+  static String broker(String queue) {
+    return queue.substring(0, queue.lastIndexOf('/'));
   }
 
   private Optional<String> missingMessage() {
@@ -156,35 +237,73 @@ final class Audit {
                 "message " + message.raw().messageId() + " was applied, but is not in the inbox");
   }
 
-  private Optional<String> missingRange() {
-    Map<String, Long> required = new TreeMap<>(expected.checkpoints());
-    expected
-        .positions()
-        .forEach(
-            (queue, position) -> {
-              if (isExact(queue)) {
-                required.merge(queue, position.offset(), Math::max);
-              }
-            });
-    for (Map.Entry<String, Long> entry : required.entrySet()) {
+  private Optional<String> missingCheckpoint() {
+    for (Map.Entry<String, Long> entry : new TreeMap<>(expected.checkpoints()).entrySet()) {
       String queue = entry.getKey();
-      Checkpoint checkpoint = checkpoints.get(queue);
-      if (checkpoint == null) {
+      if (!checkpoints.containsKey(queue)) {
         return Optional.of("the checkpoint of queue " + queue + " has disappeared");
       }
-      lookBack(queue, entry.getValue(), checkpoint.advancedAt().minus(MAX_TIME_ERROR));
-      if (firstUnrecordedOffset(queue) < entry.getValue()) {
-        return Optional.of(
-            "queue "
-                + queue
-                + " had reached offset "
-                + entry.getValue()
-                + ", but offset "
-                + firstUnrecordedOffset(queue)
-                + " is not recorded");
+      Optional<String> missing = missingBelow(queue, entry.getValue());
+      if (missing.isPresent()) {
+        return missing;
       }
     }
     return Optional.empty();
+  }
+
+  private Optional<Gap> findGap() {
+    return new TreeMap<>(expected.positions())
+        .entrySet().stream()
+            .filter(entry -> isExact(entry.getKey()))
+            .map(entry -> gapBelow(entry.getKey(), entry.getValue().offset()))
+            .flatMap(Optional::stream)
+            .findFirst();
+  }
+
+  private Optional<Gap> gapBelow(String queue, long offset) {
+    return missingBelow(queue, offset)
+        .map(
+            evidence -> {
+              long end =
+                  offsetsAfterGap.stream()
+                      .filter(recorded -> recorded.queue().equals(queue))
+                      .mapToLong(QueueOffset::offset)
+                      .reduce(offset, Math::min);
+              Instant advancedAt = Objects.requireNonNull(checkpoints.get(queue)).advancedAt();
+              boolean hasOtherReceivers =
+                  new WorkerRows()
+                      .hasOtherReceivers(
+                          handle, settings.consumerGroup(), settings.workerId(), advancedAt);
+              Duration margin =
+                  state.resolvedAt().isAfter(advancedAt) ? REPEATED_RESET_MARGIN : RESET_MARGIN;
+              return new Gap(
+                  queue,
+                  end,
+                  loss(
+                      hasOtherReceivers ? LossCause.UNKNOWN : LossCause.SKIPPED, evidence, margin));
+            });
+  }
+
+  /**
+   * Describes the first offset below the given one that has no record. The queue has a checkpoint.
+   */
+  private Optional<String> missingBelow(String queue, long offset) {
+    lookBack(
+        queue,
+        offset,
+        notBeforeRecreation(
+            Objects.requireNonNull(checkpoints.get(queue)).advancedAt().minus(MAX_TIME_ERROR)));
+    long missing = firstUnrecordedOffset(queue);
+    return missing < offset
+        ? Optional.of(
+            "queue "
+                + queue
+                + " had reached offset "
+                + offset
+                + ", but offset "
+                + missing
+                + " is not recorded")
+        : Optional.empty();
   }
 
   /**
@@ -199,7 +318,7 @@ final class Audit {
           .settledOffsets()
           .scanApplied(
               handle,
-              until.minus(period),
+              notBeforeRecreation(until.minus(period)),
               until,
               found -> {
                 if (isExact(found.queue())) {
@@ -227,12 +346,24 @@ final class Audit {
                     + " was settled, but is not recorded");
   }
 
-  private Instant resetTime() {
-    return checkpoints.values().stream()
-        .map(Checkpoint::sentAt)
-        .min(Comparator.naturalOrder())
-        .map(time -> time.minus(RESET_MARGIN).truncatedTo(ChronoUnit.SECONDS))
-        .orElse(Instant.EPOCH);
+  /**
+   * Creates a loss. Half the inbox retention limits the margin, so that nothing is applied twice.
+   */
+  private CommitLoss loss(LossCause cause, String evidence, Duration margin) {
+    Duration limit = settings.inboxRetention().map(time -> time.dividedBy(2)).orElse(margin);
+    Duration safeMargin =
+        Collections.max(List.of(RESET_MARGIN, Collections.min(List.of(margin, limit))));
+    Instant resetTo =
+        checkpoints.values().stream()
+            // Older versions have stored send times that are still in the future.
+            .map(
+                checkpoint ->
+                    new BrokerPosition(checkpoint.nextOffset(), checkpoint.sentAt())
+                        .storedAfter(now))
+            .min(Comparator.naturalOrder())
+            .map(time -> time.minus(safeMargin).truncatedTo(ChronoUnit.SECONDS))
+            .orElse(Instant.EPOCH);
+    return new CommitLoss(settings.topic(), cause, evidence, now, resetTo);
   }
 
   /** Returns whether an acknowledged offset without a record proves a loss in this queue. */

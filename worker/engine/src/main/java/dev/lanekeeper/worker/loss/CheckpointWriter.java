@@ -32,7 +32,7 @@ final class CheckpointWriter {
   static final int DELAYED_UPDATES = 10;
 
   /** The broker delivers at most this many messages beyond an unacknowledged one. */
-  private static final int MAX_BATCH_SIZE = 32;
+  static final int MAX_BATCH_SIZE = 32;
 
   private final LossSettings settings;
   private final Deque<Map<String, BrokerPosition>> recentPositions = new ArrayDeque<>();
@@ -80,7 +80,7 @@ final class CheckpointWriter {
     Instant sentAt = current.sentAt();
     if (position != null && position.offset() >= current.nextOffset()) {
       offset = audit.hasGaps() ? Math.max(offset, position.offset()) : offset;
-      sentAt = position.offset() <= offset ? position.sentAt() : sentAt;
+      sentAt = position.offset() <= offset ? position.storedAfter(audit.now()) : sentAt;
     }
     return new Checkpoint(
         offset,
@@ -91,30 +91,20 @@ final class CheckpointWriter {
 
   /**
    * Returns a new checkpoint at the queue's first unacknowledged offset if the stored one is
-   * unusable: the queue is new or was recreated, or the checkpoint was made inexact by gaps whose
-   * cause has since disappeared. Otherwise returns the current checkpoint.
+   * unusable: the queue is new, or the checkpoint was made inexact by gaps whose cause has since
+   * disappeared. Otherwise returns the current checkpoint.
    */
   private static Checkpoint start(
       Audit audit, @Nullable Checkpoint current, BrokerPosition position) {
-    if (current == null || isRecreated(current, position)) {
-      return new Checkpoint(position.offset(), !audit.hasGaps(), position.sentAt(), audit.now());
+    Instant sentAt = position.storedAfter(audit.now());
+    if (current == null) {
+      return new Checkpoint(position.offset(), !audit.hasGaps(), sentAt, audit.now());
     }
     if (current.exact() || audit.hasGaps()) {
       return current;
     }
     return new Checkpoint(
-        Math.max(current.nextOffset(), position.offset()), true, position.sentAt(), audit.now());
-  }
-
-  /**
-   * Returns whether the topic was deleted and created again, which shows as a message at offset 0
-   * that is newer than the queue's checkpoint.
-   */
-  private static boolean isRecreated(Checkpoint current, BrokerPosition position) {
-    return position.offset() == 0
-        && current.nextOffset() > 0
-        && position.sentAt().isAfter(current.sentAt())
-        && position.sentAt().isAfter(current.advancedAt());
+        Math.max(current.nextOffset(), position.offset()), true, sentAt, audit.now());
   }
 
   /**

@@ -3,9 +3,13 @@ package dev.lanekeeper.worker.loss;
 import dev.lanekeeper.worker.consumer.CommitLosses;
 import dev.lanekeeper.worker.message.QueueOffset;
 import dev.lanekeeper.worker.retention.Retention;
+import dev.lanekeeper.worker.store.SettledOffsets;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -38,7 +42,7 @@ public record Checkpoints(String consumerGroup, String topic) {
    */
   private static final String SELECT_TOPIC =
       """
-      select scanned_at, resolved_at, retention_seconds,
+      select scanned_at, resolved_at, recreated_at, retention_seconds,
              coalesce(t.gaps_at >= t.scanned_at - interval '30' second, false)
              or exists (select 1
                           from worker w
@@ -88,6 +92,18 @@ public record Checkpoints(String consumerGroup, String topic) {
       update topic_checkpoint
          set resolved_at = current_timestamp
        where consumer_group = :consumer_group and topic = :topic
+      """;
+
+  private static final String MARK_RECREATED =
+      """
+      update topic_checkpoint set resolved_at = current_timestamp, recreated_at = current_timestamp
+       where consumer_group = :consumer_group and topic = :topic
+      """;
+
+  private static final String DELETE_QUEUE =
+      """
+      delete from queue_checkpoint
+       where consumer_group = :consumer_group and topic = :topic and queue_name = :queue_name
       """;
 
   private static final String SELECT_QUEUES =
@@ -146,12 +162,18 @@ public record Checkpoints(String consumerGroup, String topic) {
    * @param scannedAt when the checkpoints were last compared with the inbox
    * @param resolvedAt when a loss of commits was last repaired by a rewind or accepted by an
    *     operator; {@link Instant#EPOCH} if never
+   * @param recreatedAt when workers last found that the topic was created again; {@link
+   *     Instant#EPOCH} if never
    * @param hasGaps whether a tag filter, an older worker or an unordered delivery may have left
    *     acknowledged offsets unrecorded since {@code scannedAt}
    * @param inboxRetention how long the workers keep inbox rows; empty if they never delete them
    */
   public record TopicState(
-      Instant scannedAt, Instant resolvedAt, boolean hasGaps, Optional<Duration> inboxRetention) {}
+      Instant scannedAt,
+      Instant resolvedAt,
+      Instant recreatedAt,
+      boolean hasGaps,
+      Optional<Duration> inboxRetention) {}
 
   /**
    * Returns the state of the topic's checkpoints; empty if only earlier versions have used the
@@ -163,13 +185,17 @@ public record Checkpoints(String consumerGroup, String topic) {
             (row, context) ->
                 new TopicState(
                     row.getTimestamp("scanned_at").toInstant(),
-                    Optional.ofNullable(row.getTimestamp("resolved_at"))
-                        .map(Timestamp::toInstant)
-                        .orElse(Instant.EPOCH),
+                    timeOrEpoch(row, "resolved_at"),
+                    timeOrEpoch(row, "recreated_at"),
                     row.getBoolean("has_gaps"),
                     Optional.ofNullable(row.getObject("retention_seconds", Long.class))
                         .map(Duration::ofSeconds)))
         .findOne();
+  }
+
+  private static Instant timeOrEpoch(ResultSet row, String column) throws SQLException {
+    Timestamp time = row.getTimestamp(column);
+    return time == null ? Instant.EPOCH : time.toInstant();
   }
 
   /**
@@ -209,6 +235,19 @@ public record Checkpoints(String consumerGroup, String topic) {
   public void acceptLoss(Handle handle) {
     resolveLoss(handle);
     bind(handle.createUpdate(MARK_INEXACT)).execute();
+  }
+
+  /**
+   * Deletes the checkpoints and recorded offsets of queues whose topic was created again. As after
+   * a resolved loss, workers then discard their {@link ExpectedCommits}. The caller holds the lock.
+   */
+  void restart(Handle handle, List<String> queues) {
+    for (String queue : queues) {
+      bind(handle.createUpdate(DELETE_QUEUE)).bind("queue_name", queue).execute();
+      new SettledOffsets(consumerGroup, topic)
+          .deleteBelow(handle, new QueueOffset(queue, Long.MAX_VALUE));
+    }
+    bind(handle.createUpdate(MARK_RECREATED)).execute();
   }
 
   void create(Handle handle, Optional<Duration> inboxRetention) {

@@ -15,9 +15,15 @@ public interface LossListener {
   /** Called when the loss was repaired by a rewind or accepted by an operator. */
   void resolved();
 
+  /** Called when this worker has found that the topic was created again on a broker. */
+  void recreated(String topic, String broker);
+
   /** Called when this worker has rewound the consumer group. */
   void rewound(long messages);
 
   /** Called after each failed attempt of an automatic rewind. */
   void rewindFailed(Exception cause);
+
+  /** Called once if an automatic rewind is impossible, because the broker has deleted messages. */
+  void rewindImpossible(long deleted);
 }

@@ -2,13 +2,16 @@ package dev.lanekeeper.worker.loss;
 
 import dev.lanekeeper.worker.consumer.CommitLoss;
 import dev.lanekeeper.worker.consumer.CommitLosses;
+import dev.lanekeeper.worker.consumer.ConsumerPause;
 import dev.lanekeeper.worker.consumer.ConsumerPauses;
 import dev.lanekeeper.worker.failure.FailureClassifier;
+import dev.lanekeeper.worker.store.QueuePositions;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.jdbi.v3.core.JdbiException;
@@ -25,13 +28,7 @@ public final class LossWatch implements Runnable {
 
   public static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
-  /**
-   * The reason that is stored when lost commits pause the consumer group. An automatic rewind (an
-   * offset reset that redelivers the lost messages) uses it to distinguish this pause from an
-   * operator's.
-   */
-  public static final String PAUSE_REASON =
-      "the database has lost commits; see ops/README.md#the-database-was-restored";
+  private static final String RUNBOOK = "; see ops/README.md#the-database-was-restored";
 
   /** The name that is recorded as the author of the pause and of an automatic rewind. */
   public static final String AUTHOR = "lanekeeper";
@@ -43,6 +40,7 @@ public final class LossWatch implements Runnable {
   private final LossSettings settings;
   private final CheckpointWriter writer;
   private final BooleanSupplier isDrained;
+  private final Supplier<Map<String, Long>> firstOffsets;
   private final LossListener listener;
   private final LongSupplier nanoTime;
   private boolean reported;
@@ -52,12 +50,15 @@ public final class LossWatch implements Runnable {
    * Creates the task.
    *
    * @param isDrained whether the worker has paused and has no messages in memory
+   * @param firstOffsets reads the first offset that the broker still has in each queue; returns no
+   *     queue if the broker cannot be asked
    * @param nanoTime a monotonic clock, in nanoseconds
    */
   public LossWatch(
       Jdbi jdbi,
       LossGuard guard,
       BooleanSupplier isDrained,
+      Supplier<Map<String, Long>> firstOffsets,
       LossListener listener,
       LongSupplier nanoTime) {
     this.jdbi = jdbi;
@@ -65,6 +66,7 @@ public final class LossWatch implements Runnable {
     this.settings = guard.settings();
     this.writer = new CheckpointWriter(settings);
     this.isDrained = isDrained;
+    this.firstOffsets = firstOffsets;
     this.listener = listener;
     this.nanoTime = nanoTime;
   }
@@ -97,6 +99,11 @@ public final class LossWatch implements Runnable {
     }
   }
 
+  /** Returns whether a loss has caused the pause, so that an automatic rewind may end it. */
+  public static boolean isOwn(ConsumerPause pause) {
+    return pause.author().equals(AUTHOR) && pause.reason().endsWith(RUNBOOK);
+  }
+
   /** Writes the last checkpoints of a worker that stops. */
   public void finish() {
     update(true);
@@ -104,8 +111,15 @@ public final class LossWatch implements Runnable {
 
   private void update(boolean last) {
     lastAudit = nanoTime.getAsLong();
-    Audit audit = jdbi.inTransaction(handle -> auditAndRecord(handle, last));
-    Optional<CommitLoss> loss = guard.loss();
+    Audit first = jdbi.inTransaction(handle -> auditAndRecord(handle, last, Optional.empty()));
+    // The broker is asked between two transactions, because it may not answer.
+    Optional<Map<String, Long>> offsets = first.gap().map(gap -> firstOffsets.get());
+    Audit audit =
+        offsets.isEmpty()
+            ? first
+            : jdbi.inTransaction(handle -> auditAndRecord(handle, last, offsets));
+    Optional<CommitLoss> loss =
+        audit.gap().map(gap -> audit.diagnose(offsets.orElse(Map.of()))).or(guard::loss);
     if (loss.isPresent() != reported) {
       reported = loss.isPresent();
       loss.ifPresentOrElse(listener::lost, listener::resolved);
@@ -116,19 +130,42 @@ public final class LossWatch implements Runnable {
     }
   }
 
-  private Audit auditAndRecord(Handle handle, boolean last) {
+  /**
+   * Runs an audit, and records its result.
+   *
+   * @param offsets the broker's first offsets. A gap is recorded only if the broker was asked for
+   *     them
+   */
+  private Audit auditAndRecord(Handle handle, boolean last, Optional<Map<String, Long>> offsets) {
     Checkpoints checkpoints = settings.checkpoints();
     while (!checkpoints.lock(handle)) {
       checkpoints.create(handle, settings.inboxRetention());
     }
     Audit audit = guard.audit(handle);
-    if (guard.isBlocked()) {
+    if (audit.gap().isPresent()) {
+      offsets.ifPresent(known -> recordAndPause(handle, audit.diagnose(known)));
+    } else if (guard.isBlocked()) {
       guard.loss().ifPresent(loss -> recordAndPause(handle, loss));
+    } else if (!audit.recreatedBrokers().isEmpty()) {
+      audit.recreatedBrokers().forEach(broker -> restart(handle, audit, broker));
     } else {
       Map<String, Checkpoints.Checkpoint> written = writer.write(handle, audit, last);
       handle.afterCommit(() -> guard.expectations().checkpointed(audit.expected(), written));
     }
     return audit;
+  }
+
+  /** Forgets the offsets of a deleted topic. Each worker discards its own in its next audit. */
+  private void restart(Handle handle, Audit audit, String broker) {
+    settings
+        .checkpoints()
+        .restart(
+            handle,
+            audit.checkpoints().keySet().stream()
+                .filter(queue -> Audit.broker(queue).equals(broker))
+                .toList());
+    new QueuePositions(settings.consumerGroup(), settings.topic()).restart(handle, broker);
+    handle.afterCommit(() -> listener.recreated(settings.topic(), broker));
   }
 
   /**
@@ -139,7 +176,12 @@ public final class LossWatch implements Runnable {
     new CommitLosses(settings.consumerGroup()).add(handle, loss);
     ConsumerPauses pauses = new ConsumerPauses();
     if (pauses.current(handle, settings.consumerGroup()).isEmpty()) {
-      pauses.begin(handle, settings.consumerGroup(), AUTHOR, PAUSE_REASON, Optional.empty());
+      pauses.begin(
+          handle,
+          settings.consumerGroup(),
+          AUTHOR,
+          loss.cause().clause() + RUNBOOK,
+          Optional.empty());
     }
   }
 }

@@ -27,6 +27,9 @@ public enum LogEvent {
       Level.INFO,
       "an event was not applied, because a newer one came first; at most once a minute"),
   RULE_CHANGED(Level.WARN, "the worker starts with another `rule` than the database had recorded"),
+  RULES_DIFFER(
+      Level.WARN, "the worker waits, because a live worker has another topic or other rules"),
+  RULES_AGREE(Level.INFO, "the workers with other rules are gone, so this one receives"),
   TAGS_FILTERED(Level.WARN, "`--tags` can leave gaps in consecutive sequences"),
   RULE_KEPT(Level.WARN, "the consumer group keeps `--group-key message`, which gives no order"),
   RESENT(
@@ -65,9 +68,12 @@ public enum LogEvent {
   CONSUMER_RESUMED(Level.INFO, "the pause of the consumer group is over"),
   DATABASE_RESTORED(
       Level.ERROR,
-      "the database has lost commits, so the consumer group is paused; offsets must return to `reset_to`"),
+      "messages are missing for the `cause` shown, so the consumer group is paused; offsets must return to `reset_to`"),
+  TOPIC_RECREATED(
+      Level.WARN, "the topic's offsets have started again; nothing is lost in the database"),
   REWOUND(Level.WARN, "the worker has rewound `count` messages after lost commits"),
-  REWIND_FAILED(Level.ERROR, "the automatic rewind failed, and is tried again"),
+  REWIND_FAILED(
+      Level.ERROR, "the automatic rewind failed, and is tried again unless messages are deleted"),
   CLIENT_REBUILT(
       Level.WARN, "not written any more: the RocketMQ client repairs its connections itself"),
   RECEIVE_FAILED(Level.WARN, "`count` receive calls failed; at most once a minute"),

@@ -2,6 +2,7 @@ package dev.lanekeeper.worker.observe;
 
 import dev.lanekeeper.program.output.CountText;
 import dev.lanekeeper.worker.consumer.CommitLoss;
+import dev.lanekeeper.worker.consumer.LossCause;
 import dev.lanekeeper.worker.loss.LossListener;
 import dev.lanekeeper.worker.loss.OnLostCommits;
 import io.micrometer.core.instrument.Counter;
@@ -29,19 +30,40 @@ public final class LossMonitor implements LossListener {
     losses.increment();
     LogEvent.DATABASE_RESTORED
         .line()
+        .addKeyValue("cause", loss.cause().label())
         .addKeyValue("reset_to", loss.resetTo().toString())
         .log(
-            "{}. Probably the database was restored from a backup, or a replica took over. The consumer group is paused; {}",
+            "{}. {}. The consumer group is paused; {}",
             loss.description(),
-            switch (policy) {
-              case PAUSE -> loss.remedy();
-              case REWIND -> "the workers will rewind it and continue";
-            });
+            loss.cause().explanation(),
+            policy == OnLostCommits.REWIND && loss.cause() != LossCause.EXPIRED
+                ? "the workers will rewind it and continue"
+                : loss.remedy());
   }
 
   @Override
   public void resolved() {
     open = false;
+  }
+
+  @Override
+  public void recreated(String topic, String broker) {
+    LogEvent.TOPIC_RECREATED
+        .line()
+        .addKeyValue("broker", broker)
+        .log(
+            "topic {} was created again on broker {}; processing continues with its new offsets",
+            topic,
+            broker);
+  }
+
+  @Override
+  public void rewindImpossible(long deleted) {
+    LogEvent.REWIND_FAILED
+        .line()
+        .log(
+            "cannot rewind: the broker has already deleted {}. The consumer group stays paused until an operator decides; see ops/README.md#the-database-was-restored",
+            CountText.of(deleted, "message"));
   }
 
   @Override

@@ -82,7 +82,7 @@ public enum Metric {
   PAUSED(
       Type.GAUGE,
       "paused",
-      "1 while an operator has paused the consumer group; `lanekeeper_outage` is 0 then"),
+      "1 while an operator has paused the consumer group, or the worker waits for others with different rules; `lanekeeper_outage` is 0 then"),
   DATABASE_RESTORED(
       Type.GAUGE,
       "database.restored",

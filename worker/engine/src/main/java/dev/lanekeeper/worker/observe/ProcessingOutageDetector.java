@@ -5,6 +5,7 @@ import dev.lanekeeper.worker.message.RawMessage;
 import dev.lanekeeper.worker.process.Outcome;
 import dev.lanekeeper.worker.process.ProcessListener;
 import dev.lanekeeper.worker.receive.CircuitBreaker;
+import dev.lanekeeper.worker.store.GroupKey;
 
 /**
  * Reports committed results of messages, and failures that indicate an outage, to the {@link
@@ -25,8 +26,13 @@ public final class ProcessingOutageDetector implements ProcessListener {
 
   @Override
   public void failed(FailureClassifier.Kind kind, Throwable cause) {
-    if (classifier.isOutage(cause)) {
+    if (classifier.isOutage(cause) && !classifier.isServiceOutage(cause)) {
       circuitBreaker.failed(cause);
     }
+  }
+
+  @Override
+  public void serviceFailed(GroupKey group, Throwable cause) {
+    circuitBreaker.serviceFailed(group, cause);
   }
 }

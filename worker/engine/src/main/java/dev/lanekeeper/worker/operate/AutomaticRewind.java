@@ -1,11 +1,14 @@
 package dev.lanekeeper.worker.operate;
 
 import dev.lanekeeper.program.broker.NameServers;
+import dev.lanekeeper.worker.consumer.CommitLoss;
 import dev.lanekeeper.worker.consumer.CommitLosses;
 import dev.lanekeeper.worker.consumer.ConsumerPauses;
 import dev.lanekeeper.worker.loss.LossListener;
 import dev.lanekeeper.worker.loss.LossWatch;
 import java.io.IOException;
+import java.time.Instant;
+import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
@@ -28,6 +31,9 @@ public final class AutomaticRewind implements Runnable {
   private final CommitLosses losses;
   private final LossListener listener;
 
+  /** When the loss was detected that this worker has left to an operator. */
+  private Instant abandoned = Instant.EPOCH;
+
   public AutomaticRewind(
       Jdbi jdbi,
       NameServers nameServers,
@@ -44,15 +50,23 @@ public final class AutomaticRewind implements Runnable {
 
   @Override
   public void run() {
-    if (!new ConsumerOperations(jdbi).status(consumerGroup).unpausedWorkers().isEmpty()
+    ConsumerStatus status = new ConsumerOperations(jdbi).status(consumerGroup);
+    Optional<CommitLoss> loss =
+        status.losses().stream()
+            .filter(open -> open.topic().equals(topic) && !open.detectedAt().equals(abandoned))
+            .findFirst();
+    if (loss.isEmpty()
+        || !status.unpausedWorkers().isEmpty()
         || !jdbi.inTransaction(handle -> losses.claim(handle, topic))) {
       return;
     }
     try {
       Rewind.Plan plan = rewind.planToCheckpoints();
-      NotPossibleException.unless(
-          plan.deleted() == 0,
-          "the broker has already deleted " + plan.deleted() + " of the messages");
+      if (plan.deleted() > 0) {
+        abandoned = loss.get().detectedAt();
+        listener.rewindImpossible(plan.deleted());
+        return;
+      }
       rewind.run(plan, OPERATOR, false, this::endOwnPause);
       listener.rewound(plan.redeliveries());
     } catch (IOException | NotPossibleException failure) {
@@ -63,10 +77,7 @@ public final class AutomaticRewind implements Runnable {
   private void endOwnPause(Handle handle) {
     ConsumerPauses pauses = new ConsumerPauses();
     boolean isOwn =
-        pauses
-            .current(handle, consumerGroup)
-            .filter(pause -> pause.reason().equals(LossWatch.PAUSE_REASON))
-            .isPresent();
+        pauses.current(handle, consumerGroup).filter(pause -> LossWatch.isOwn(pause)).isPresent();
     if (isOwn && losses.list(handle).isEmpty()) {
       pauses.end(handle, consumerGroup);
     }

@@ -54,7 +54,7 @@ public final class Rewind {
 
     /** Returns the number of messages that will be redelivered. */
     public long redeliveries() {
-      return next - target;
+      return Math.max(0, next - target);
     }
   }
 
@@ -117,7 +117,8 @@ public final class Rewind {
 
   private static Step step(OffsetReset.Position position, long offset) {
     long wanted = Math.min(offset, position.next());
-    long target = Math.min(Math.max(wanted, position.first()), position.next());
+    // The broker does not move a consumer group's offset when it deletes the messages after it.
+    long target = Math.max(wanted, position.first());
     return new Step(position.name(), position.next(), target, target - wanted);
   }
 

@@ -68,6 +68,10 @@ final class FailureHandler {
         state.hasHandlerStarted() ? explained : UnusableTablesException.explain(explained);
     FailureClassifier.Kind kind = kind(state, failure);
     listeners.notifyListeners(listener -> listener.failed(kind, failure));
+    if (classifier.isServiceOutage(failure)) {
+      listeners.notifyListeners(
+          listener -> listener.serviceFailed(message.incoming().key(), failure));
+    }
     return switch (kind) {
       case ENVIRONMENT -> {
         int consecutiveFailures = state.environmentFailed();

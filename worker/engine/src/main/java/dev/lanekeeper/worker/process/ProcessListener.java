@@ -32,6 +32,9 @@ public interface ProcessListener extends EffectListener {
   /** Called when an attempt failed, in the handler or in the transaction around it. */
   default void failed(FailureClassifier.Kind kind, Throwable cause) {}
 
+  /** Called after {@link #failed} if a service that the handler needs is unavailable. */
+  default void serviceFailed(GroupKey group, Throwable cause) {}
+
   /**
    * Called when one of the worker's own statements failed with a permanent error. The message is
    * retried, but an operator must fix the cause. Called once for each message.

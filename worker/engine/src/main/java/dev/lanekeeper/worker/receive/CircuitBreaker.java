@@ -1,8 +1,12 @@
 package dev.lanekeeper.worker.receive;
 
+import dev.lanekeeper.worker.store.GroupKey;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Detects an outage of either receiving or processing messages. The breaker opens when failures
@@ -36,6 +40,10 @@ public final class CircuitBreaker {
   private volatile boolean open;
   private volatile long failures;
   private final FailureStreak streak;
+  private final FailureStreak serviceStreak;
+  private @Nullable GroupKey lastFailedGroup;
+  private OptionalLong lastServiceFailure = OptionalLong.empty();
+  private volatile boolean onTrial;
   private boolean held;
   private boolean hasPendingSuccess;
   private long since;
@@ -50,6 +58,7 @@ public final class CircuitBreaker {
     this.nanoTime = nanoTime;
     this.listener = listener;
     this.streak = new FailureStreak(nanoTime);
+    this.serviceStreak = new FailureStreak(nanoTime);
   }
 
   /**
@@ -87,6 +96,11 @@ public final class CircuitBreaker {
     return open;
   }
 
+  /** Returns whether an outage is open, and the worker is not testing whether it has ended. */
+  public boolean suspendsWork() {
+    return open && !onTrial;
+  }
+
   long failures() {
     return failures;
   }
@@ -95,6 +109,29 @@ public final class CircuitBreaker {
   public synchronized void failed(Throwable cause) {
     failing = true;
     report(streak.failed(open), cause);
+  }
+
+  /**
+   * Records that a service of the handler is unavailable. A single group can depend on a service of
+   * its own, so only failures that alternate between groups count. They must last for the threshold
+   * during a trial too, so that healthy groups have time to succeed.
+   */
+  public synchronized void serviceFailed(GroupKey group, Throwable cause) {
+    failing = true;
+    boolean isAnotherGroup = lastFailedGroup != null && !lastFailedGroup.equals(group);
+    lastFailedGroup = group;
+    Duration length = isAnotherGroup ? serviceStreak.failed(false) : Duration.ZERO;
+    if (isAnotherGroup && length.compareTo(threshold) >= 0) {
+      lastServiceFailure = OptionalLong.of(nanoTime.getAsLong());
+      report(length, cause);
+    }
+  }
+
+  /** Returns the time since a service last failed, if that has caused or prolonged the outage. */
+  synchronized Optional<Duration> sinceServiceFailure() {
+    return lastServiceFailure.stream()
+        .mapToObj(time -> Duration.ofNanos(nanoTime.getAsLong() - time))
+        .findFirst();
   }
 
   /**
@@ -128,6 +165,7 @@ public final class CircuitBreaker {
    */
   synchronized boolean hold() {
     held = open;
+    onTrial = false;
     hasPendingSuccess = false;
     return open;
   }
@@ -145,6 +183,8 @@ public final class CircuitBreaker {
    */
   synchronized void release() {
     held = false;
+    onTrial = open;
+    serviceStreak.end();
     if (takePendingSuccess()) {
       end();
     }
@@ -162,6 +202,10 @@ public final class CircuitBreaker {
     open = false;
     failing = false;
     streak.end();
+    onTrial = false;
+    serviceStreak.end();
+    lastFailedGroup = null;
+    lastServiceFailure = OptionalLong.empty();
   }
 
   /** A period of consecutive failures. Not thread-safe. */

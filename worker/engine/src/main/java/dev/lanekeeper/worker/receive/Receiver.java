@@ -49,7 +49,7 @@ public interface Receiver {
   void pause();
 
   /**
-   * Starts receiving again after a pause.
+   * Starts receiving again after a pause. Connects first if the receiver was never started.
    *
    * @throws dev.lanekeeper.program.ProgramException when the broker cannot be reached
    */

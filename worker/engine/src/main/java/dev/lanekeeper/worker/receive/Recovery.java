@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,10 +17,13 @@ import org.slf4j.LoggerFactory;
  * this task at short intervals.
  *
  * <p>During the outage, messages return to the broker, and the database is probed with growing
- * delays. When the probe succeeds, the worker receives again for a trial period. The outage ends
- * when a message's result is committed, when no attempt runs for a few seconds, or when the maximum
- * trial time passes without a failure. A failure during the trial pauses the worker again, within
- * the same outage.
+ * delays. When the probe succeeds, the worker receives again and continues its deferred messages,
+ * for a trial period. The outage ends when a message's result is committed. A failure during the
+ * trial pauses the worker again, within the same outage.
+ *
+ * <p>A trial can be quiet: no attempt runs for a few seconds, or the maximum trial time passes
+ * without a failure. An outage of the database then ends, because the probe has succeeded. An
+ * outage of a service ends only if another worker has applied a message since the last failure.
  */
 public final class Recovery implements Runnable {
   private static final Logger log = LoggerFactory.getLogger(Recovery.class);
@@ -48,6 +52,7 @@ public final class Recovery implements Runnable {
   private final LaneScheduler lanes;
   private final BooleanSupplier isPaused;
   private final Runnable probe;
+  private final Predicate<Duration> hasAppliedWithin;
   private final LongSupplier nanoTime;
   private final Consumer<Throwable> onFatal;
   private Stage stage = Stage.CLOSED;
@@ -60,6 +65,7 @@ public final class Recovery implements Runnable {
   /**
    * @param isPaused whether an operator has paused the consumer group
    * @param probe throws while the database is unavailable
+   * @param hasAppliedWithin whether any worker has applied a message within the given time
    * @param nanoTime a monotonic clock, in nanoseconds
    */
   public Recovery(
@@ -68,6 +74,7 @@ public final class Recovery implements Runnable {
       LaneScheduler lanes,
       BooleanSupplier isPaused,
       Runnable probe,
+      Predicate<Duration> hasAppliedWithin,
       LongSupplier nanoTime,
       Consumer<Throwable> onFatal) {
     this.settling = settling;
@@ -75,6 +82,7 @@ public final class Recovery implements Runnable {
     this.lanes = lanes;
     this.isPaused = isPaused;
     this.probe = probe;
+    this.hasAppliedWithin = hasAppliedWithin;
     this.nanoTime = nanoTime;
     this.onFatal = onFatal;
   }
@@ -164,8 +172,20 @@ public final class Recovery implements Runnable {
       pause();
     } else if (now - quietSince > QUIET_TRIAL_TIME.toNanos()
         || now - trialBegan > MAX_TRIAL_TIME.toNanos()) {
-      settling.succeeded();
-      close();
+      endQuietTrial(now);
+    }
+  }
+
+  private void endQuietTrial(long now) {
+    trialBegan = now;
+    quietSince = now;
+    try {
+      if (settling.sinceServiceFailure().map(hasAppliedWithin::test).orElse(true)) {
+        settling.succeeded();
+        close();
+      }
+    } catch (RuntimeException unavailable) {
+      log.debug("cannot read whether other workers apply messages", unavailable);
     }
   }
 

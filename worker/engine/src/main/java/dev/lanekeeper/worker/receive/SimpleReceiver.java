@@ -36,7 +36,7 @@ public final class SimpleReceiver implements Receiver {
   private final ClientWatchdog watchdog;
   private final ReceiveSwitch receiving;
   private volatile @Nullable Dispatcher dispatcher;
-  private @Nullable SimpleConsumer consumer;
+  private volatile @Nullable SimpleConsumer consumer;
 
   public SimpleReceiver(Parts parts, ScheduledExecutorService timer) {
     this.parts = parts;
@@ -53,6 +53,10 @@ public final class SimpleReceiver implements Receiver {
   @Override
   public void start() {
     OrderedSimpleConsumer built = build();
+    if (receiving.isStopped()) {
+      BoundedClose.close(built, CLOSE_TIMEOUT);
+      return;
+    }
     start(
         built,
         Math.max(parts.settings().loops(), built.brokerCount()),
@@ -122,6 +126,9 @@ public final class SimpleReceiver implements Receiver {
 
   @Override
   public void resume() {
+    if (consumer == null && !receiving.isStopped()) {
+      start();
+    }
     receiving.resume();
   }
 
@@ -132,7 +139,8 @@ public final class SimpleReceiver implements Receiver {
 
   @Override
   public boolean close(Duration work, Duration disconnectTimeout) {
-    if (consumer == null || dispatcher == null) {
+    SimpleConsumer connected = consumer;
+    if (connected == null || dispatcher == null) {
       return true;
     }
     long start = parts.nanoTime().getAsLong();
@@ -141,7 +149,7 @@ public final class SimpleReceiver implements Receiver {
     threads.shutdownNow();
     boolean finished = dispatcher.close(disconnectTimeout.dividedBy(2));
     Duration left = work.plus(disconnectTimeout).minusNanos(parts.nanoTime().getAsLong() - start);
-    BoundedClose.close(consumer, left.compareTo(CLOSE_TIMEOUT) < 0 ? left : CLOSE_TIMEOUT);
+    BoundedClose.close(connected, left.compareTo(CLOSE_TIMEOUT) < 0 ? left : CLOSE_TIMEOUT);
     return finished;
   }
 

@@ -163,13 +163,17 @@ public final class EngineConsumer implements LaneConsumer {
    */
   public Pipeline pipeline(
       UnaryOperator<MessageHandler> decorator, Listeners<ProcessListener> listeners) {
-    return Pipeline.create(
-        context,
-        definition,
-        decorator.apply(definition.handler()),
-        definition.settings(),
-        database(),
-        listeners,
-        FaultPoints.NONE);
+    Pipeline pipeline =
+        Pipeline.create(
+            context,
+            definition,
+            decorator.apply(definition.handler()),
+            definition.settings(),
+            database(),
+            listeners,
+            FaultPoints.NONE);
+    WorkerRules.record(
+        database().jdbi(), consumerGroup(), pipeline.keyRules(), definition.spelling());
+    return pipeline;
   }
 }

@@ -1,5 +1,6 @@
 package dev.lanekeeper.worker.runtime;
 
+import dev.lanekeeper.worker.consumer.Admission;
 import dev.lanekeeper.worker.consumer.Condition;
 import dev.lanekeeper.worker.consumer.WorkerCrashes;
 import dev.lanekeeper.worker.consumer.WorkerHealth;
@@ -18,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Updates this worker's row in the database, and checks the rows of other workers for crashes. Run
- * by one thread.
+ * Updates this worker's row in the database, and checks the rows of other workers for crashes and
+ * different rules. Run by one thread.
  */
 final class Heartbeat implements Runnable {
   private static final Logger log = LoggerFactory.getLogger(Heartbeat.class);
@@ -27,6 +28,7 @@ final class Heartbeat implements Runnable {
 
   private final Jdbi jdbi;
   private final WorkerRow.Identity worker;
+  private final Admission admission;
   private final BooleanSupplier isPaused;
   private final IntSupplier running;
   private final Supplier<WorkerHealth> health;
@@ -54,6 +56,7 @@ final class Heartbeat implements Runnable {
   Heartbeat(
       Jdbi jdbi,
       WorkerRow.Identity worker,
+      Admission admission,
       BooleanSupplier isPaused,
       IntSupplier running,
       Supplier<WorkerHealth> health,
@@ -61,6 +64,7 @@ final class Heartbeat implements Runnable {
       Duration cautiousStart) {
     this.jdbi = jdbi;
     this.worker = worker;
+    this.admission = admission;
     this.isPaused = isPaused;
     this.running = running;
     this.health = health;
@@ -68,6 +72,11 @@ final class Heartbeat implements Runnable {
 
     this.cautiousStart = cautiousStart;
     this.mayHaveCrashed = !cautiousStart.isZero();
+  }
+
+  /** Returns the ID of this worker's row. */
+  String id() {
+    return id;
   }
 
   /**
@@ -84,26 +93,49 @@ final class Heartbeat implements Runnable {
    */
   @Override
   public void run() {
-    WorkerState state = isPaused.getAsBoolean() ? WorkerState.PAUSED : WorkerState.RECEIVING;
+    try {
+      beat();
+    } catch (RuntimeException unavailable) {
+      log.debug("cannot report to the database that this worker runs", unavailable);
+    }
+  }
+
+  private void beat() {
+    boolean wasAdmitted = admission.isAdmitted();
+    WorkerState state =
+        isPaused.getAsBoolean() || !wasAdmitted ? WorkerState.PAUSED : WorkerState.RECEIVING;
     int runningCount = running.getAsInt();
-    WorkerHealth current = health.get();
+    WorkerHealth current = admission.describe(health.get());
     boolean hasChanged =
         !current.conditions().equals(reportedConditions)
             || state != reportedState
             || (state == WorkerState.PAUSED && runningCount != reportedRunning);
-    if (hasRow && !hasChanged && nanoTime.getAsLong() - lastReportNanos < INTERVAL.toNanos()) {
+    if (hasRow
+        && wasAdmitted
+        && !hasChanged
+        && nanoTime.getAsLong() - lastReportNanos < INTERVAL.toNanos()) {
       return;
     }
-    try {
-      report(state, runningCount, current);
-      checkForCrashes();
-      reportedState = state;
-      reportedRunning = runningCount;
-      reportedConditions = current.conditions();
-      lastReportNanos = nanoTime.getAsLong();
-    } catch (RuntimeException unavailable) {
-      log.debug("cannot report to the database that this worker runs", unavailable);
+    report(state, runningCount, current);
+    admission.update(jdbi);
+    checkForCrashes();
+    reportedState = state;
+    reportedRunning = runningCount;
+    reportedConditions = current.conditions();
+    lastReportNanos = nanoTime.getAsLong();
+    if (admission.isAdmitted() != wasAdmitted
+        || !admission
+            .describe(WorkerHealth.GOOD)
+            .differentRules()
+            .equals(current.differentRules())) {
+      // Report the change at once. Other workers wait for it.
+      beat();
     }
+  }
+
+  /** Writes the first heartbeat, and throws if that fails. */
+  void start() {
+    beat();
   }
 
   private void report(WorkerState state, int runningCount, WorkerHealth current) {

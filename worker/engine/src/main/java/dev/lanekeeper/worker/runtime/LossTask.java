@@ -1,6 +1,7 @@
 package dev.lanekeeper.worker.runtime;
 
 import dev.lanekeeper.program.broker.NameServers;
+import dev.lanekeeper.worker.backlog.OffsetReset;
 import dev.lanekeeper.worker.failure.FailureClassifier;
 import dev.lanekeeper.worker.failure.UnusableTablesException;
 import dev.lanekeeper.worker.lane.LaneScheduler;
@@ -12,7 +13,9 @@ import dev.lanekeeper.worker.message.ErrorText;
 import dev.lanekeeper.worker.observe.LossMonitor;
 import dev.lanekeeper.worker.operate.AutomaticRewind;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -63,7 +66,12 @@ final class LossTask {
     this.guard = new LossGuard(settings, System::nanoTime);
     this.watch =
         new LossWatch(
-            jdbi, guard, () -> lanes.isHalted() && lanes.lanes() == 0, monitor, System::nanoTime);
+            jdbi,
+            guard,
+            () -> lanes.isHalted() && lanes.lanes() == 0,
+            () -> nameServers.map(servers -> firstOffsets(servers, settings)).orElse(Map.of()),
+            monitor,
+            System::nanoTime);
     this.rewind =
         nameServers
             .filter(servers -> policy == OnLostCommits.REWIND)
@@ -71,6 +79,15 @@ final class LossTask {
                 servers ->
                     new AutomaticRewind(
                         jdbi, servers, settings.topic(), settings.consumerGroup(), monitor));
+  }
+
+  private static Map<String, Long> firstOffsets(NameServers servers, LossSettings settings) {
+    try {
+      return new OffsetReset(servers, settings.topic(), settings.consumerGroup()).firstOffsets();
+    } catch (IOException | RuntimeException unavailable) {
+      log.debug("cannot read whether the broker still has the missing messages", unavailable);
+      return Map.of();
+    }
   }
 
   LossGuard guard() {

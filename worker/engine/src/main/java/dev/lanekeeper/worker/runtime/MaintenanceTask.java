@@ -28,7 +28,7 @@ final class MaintenanceTask implements Runnable {
   /**
    * @param subject what the tasks work on, such as "deferred messages", for log lines
    * @param circuitBreaker the circuit breaker to which database failures are reported; tasks are
-   *     skipped while it is open
+   *     skipped while it suspends work
    */
   MaintenanceTask(
       String subject,
@@ -44,7 +44,7 @@ final class MaintenanceTask implements Runnable {
 
   @Override
   public void run() {
-    if (circuitBreaker.isOpen()) {
+    if (circuitBreaker.suspendsWork()) {
       return;
     }
     boolean failed = false;

@@ -40,6 +40,7 @@ final class PeriodicTasks {
   private final GroupMetrics groupMetrics;
   private final BrokerWatch brokers;
   private final PauseWatch pause;
+  private final BooleanSupplier isPaused;
   private final Heartbeat heartbeat;
   private final RequestTasks requests;
   private final MaintenanceTask tasks;
@@ -55,7 +56,7 @@ final class PeriodicTasks {
   /**
    * @param isOutage whether nothing can be received or processed at present
    * @param circuitBreaker the circuit breaker to which database failures are reported; tasks are
-   *     skipped while it is open
+   *     skipped while it suspends work
    */
   PeriodicTasks(
       Threads threads,
@@ -64,6 +65,7 @@ final class PeriodicTasks {
       Processing processing,
       LaneScheduler lanes,
       PauseWatch pause,
+      BooleanSupplier isPaused,
       Heartbeat heartbeat,
       BooleanSupplier isOutage,
       GroupMetrics groupMetrics,
@@ -80,6 +82,7 @@ final class PeriodicTasks {
     this.consumerGroup = consumerGroup;
     this.processing = processing;
     this.pause = pause;
+    this.isPaused = isPaused;
     this.heartbeat = heartbeat;
     this.isOutage = isOutage;
     this.groupMetrics = groupMetrics;
@@ -143,7 +146,7 @@ final class PeriodicTasks {
 
   private Runnable unlessPaused(Runnable task) {
     return () -> {
-      if (!pause.isPaused()) {
+      if (!isPaused.getAsBoolean()) {
         task.run();
       }
     };

@@ -22,6 +22,7 @@ import org.jdbi.v3.core.Jdbi;
  * @param handlerJdbi the source of the transactions in which the handler runs
  */
 public record Pipeline(
+    ConsumerRules keyRules,
     Decoder decoder,
     Processing.Rules rules,
     Processing processing,
@@ -30,8 +31,8 @@ public record Pipeline(
     Jdbi handlerJdbi) {
 
   /**
-   * Creates the components. Also stores in the database the rules by which the consumer identifies
-   * and orders messages.
+   * Creates the components, with the rules that the database has recorded for the consumer group as
+   * defaults.
    */
   static Pipeline create(
       EngineContext context,
@@ -49,7 +50,7 @@ public record Pipeline(
             .map(provider -> ProvidedTransaction.jdbi(database, provider))
             .orElse(jdbi);
     ConsumerRules keyRules =
-        WorkerRules.resolveAndRecord(
+        WorkerRules.resolve(
             jdbi,
             consumerGroup,
             settings.keyRules().with(Rule.TAGS, String.join(",", settings.tags())),
@@ -69,6 +70,7 @@ public record Pipeline(
             traces,
             faults);
     return new Pipeline(
+        keyRules,
         decoder,
         rules,
         processing,

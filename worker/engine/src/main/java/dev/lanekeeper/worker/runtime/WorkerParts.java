@@ -6,6 +6,7 @@ import dev.lanekeeper.program.broker.BrokerProbe;
 import dev.lanekeeper.program.broker.ClientStart;
 import dev.lanekeeper.program.jdbc.SqlDatabase;
 import dev.lanekeeper.worker.backlog.BacklogWatch;
+import dev.lanekeeper.worker.consumer.Admission;
 import dev.lanekeeper.worker.consumer.BrokerWatch;
 import dev.lanekeeper.worker.consumer.ConsumerPauses;
 import dev.lanekeeper.worker.consumer.WorkerHealth;
@@ -49,6 +50,7 @@ import dev.lanekeeper.worker.retention.Retention;
 import dev.lanekeeper.worker.settings.ConsumerSettings;
 import dev.lanekeeper.worker.settings.EngineSetting;
 import dev.lanekeeper.worker.settings.PoolSizes;
+import dev.lanekeeper.worker.store.Inbox;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
 import java.time.Duration;
@@ -82,6 +84,7 @@ final class WorkerParts {
   final IdleTimer idleTimer;
   final PauseWatch pause;
   final Heartbeat heartbeat;
+  private final Admission admission;
   final CircuitBreaker processingBreaker;
   final CircuitBreaker receiveBreaker;
   final Recovery recovery;
@@ -125,11 +128,11 @@ final class WorkerParts {
             new PauseLog());
     this.health =
         new Health(
-            pause::isPaused,
+            this::isPaused,
             () -> isOutage(processingBreaker),
             () -> isOutage(receiveBreaker),
             System::nanoTime);
-    metrics.registerPauseGauge(registry, pause::isPaused);
+    metrics.registerPauseGauge(registry, this::isPaused);
     metrics.registerOutageGauge(
         registry, processingBreaker.side(), () -> isOutage(processingBreaker));
     metrics.registerOutageGauge(registry, receiveBreaker.side(), () -> isOutage(receiveBreaker));
@@ -162,17 +165,26 @@ final class WorkerParts {
     laneMonitor.registerGauges(processing);
     this.handlerLimits =
         HandlerWatchdog.Limits.of(settings.duration(EngineSetting.HANDLER_TIMEOUT));
+    WorkerRow.Identity identity =
+        new WorkerRow.Identity(
+            group,
+            topic,
+            ProcessInfo.host(),
+            ProcessHandle.current().pid(),
+            ProcessInfo.version(),
+            mode,
+            consumer.handlerNames());
+    this.admission =
+        new Admission(
+            identity,
+            pipeline.keyRules(),
+            consumer.spelling(),
+            new AdmissionSteps(database.jdbi(), consumer, pipeline));
     this.heartbeat =
         new Heartbeat(
             database.jdbi(),
-            new WorkerRow.Identity(
-                group,
-                topic,
-                ProcessInfo.host(),
-                ProcessHandle.current().pid(),
-                ProcessInfo.version(),
-                mode,
-                consumer.handlerNames()),
+            identity,
+            admission,
             pause::isPaused,
             this::busy,
             this::currentHealth,
@@ -201,7 +213,7 @@ final class WorkerParts {
             group,
             pipeline.actions(),
             settings.redriveAfter(),
-            pause::isPaused,
+            this::isPaused,
             groupMetrics,
             processingBreaker,
             onFatal);
@@ -221,6 +233,7 @@ final class WorkerParts {
             processing,
             lanes,
             pause,
+            this::isPaused,
             heartbeat,
             this::isOutage,
             groupMetrics,
@@ -235,6 +248,7 @@ final class WorkerParts {
             new LossSettings(
                 group,
                 topic,
+                heartbeat.id(),
                 !settings.tags().isEmpty(),
                 settings.retention().map(Retention::inbox)),
             settings.onLostCommits(),
@@ -295,8 +309,12 @@ final class WorkerParts {
             processingBreaker,
             receiver,
             lanes,
-            () -> pause.isPaused() || loss.guard().isBlocked(),
+            () -> isPaused() || loss.guard().isBlocked(),
             this::probe,
+            time ->
+                database
+                    .reading()
+                    .withHandle(handle -> new Inbox().hasAppliedWithin(handle, group, time)),
             System::nanoTime,
             onFatal);
     this.backlog =
@@ -310,11 +328,21 @@ final class WorkerParts {
                         loss.guard(),
                         registry,
                         brokers,
-                        () -> isOutage() || pause.isPaused()));
+                        () -> isOutage() || isPaused()));
     this.healthReport =
         new HealthReport(outageLog, pause::isPaused, brokers, backlog, processing.watchdog());
     this.description =
         mode + " mode, topic " + topic + ", consumer group " + group + ", " + broker.endpoints();
+  }
+
+  /** Returns whether the worker's rules agree with those of the other workers. */
+  boolean isAdmitted() {
+    return admission.isAdmitted();
+  }
+
+  /** Returns whether the consumer group is paused, or this worker waits for others to stop. */
+  boolean isPaused() {
+    return pause.isPaused() || !isAdmitted();
   }
 
   /** Throws unless the database is available and its schema is complete. */

@@ -13,31 +13,20 @@ import org.jdbi.v3.core.Jdbi;
  * start.
  */
 public final class WorkerRules {
+
+  private static final RecordedRules TABLE = new RecordedRules();
+
   private WorkerRules() {}
 
   /**
    * Returns the rules that the worker has to use. Call it before the worker writes any other row.
    */
-  public static ConsumerRules resolveAndRecord(
+  public static ConsumerRules resolve(
       Jdbi jdbi, String consumerGroup, ConsumerRules configured, UnaryOperator<String> spelling) {
-    RecordedRules table = new RecordedRules();
-    ConsumerRules recorded = jdbi.withHandle(handle -> table.read(handle, consumerGroup));
+    ConsumerRules recorded = jdbi.withHandle(handle -> TABLE.read(handle, consumerGroup));
     ConsumerRules rules = configured.orElse(recorded.inherited());
-    jdbi.useTransaction(handle -> table.write(handle, consumerGroup, rules));
-
-    for (Rule rule : rules.changedSince(recorded)) {
-      LogEvent.RULE_CHANGED
-          .line()
-          .addKeyValue("rule", rule.label())
-          .log(
-              "{} of consumer group {} was \"{}\" and is \"{}\" now. {}. Held messages keep their"
-                  + " keys, unless they had none. Give all workers the same rules",
-              spelling.apply(rule.option()),
-              consumerGroup,
-              recorded.get(rule),
-              rules.get(rule),
-              rule.effectOfChange());
-    }
+    jdbi.useTransaction(
+        handle -> TABLE.writeMissing(handle, consumerGroup, recorded.orElse(rules)));
     if (!rules.get(Rule.GROUP_KEY).equals(configured.get(Rule.GROUP_KEY))) {
       LogEvent.RULE_KEPT
           .line()
@@ -58,5 +47,25 @@ public final class WorkerRules {
                       + " they have none, --sequence-rule none turns off this warning"));
     }
     return rules;
+  }
+
+  /** Records the rules of a worker that is about to receive. */
+  public static void record(
+      Jdbi jdbi, String consumerGroup, ConsumerRules rules, UnaryOperator<String> spelling) {
+    ConsumerRules recorded = jdbi.withHandle(handle -> TABLE.read(handle, consumerGroup));
+    jdbi.useTransaction(handle -> TABLE.write(handle, consumerGroup, rules));
+    for (Rule rule : rules.changedSince(recorded)) {
+      LogEvent.RULE_CHANGED
+          .line()
+          .addKeyValue("rule", rule.label())
+          .log(
+              "{} of consumer group {} was \"{}\" and is \"{}\" now. {}. Held messages keep their"
+                  + " keys, unless they had none. Give all workers the same rules",
+              spelling.apply(rule.option()),
+              consumerGroup,
+              recorded.get(rule),
+              rules.get(rule),
+              rule.effectOfChange());
+    }
   }
 }

@@ -80,13 +80,17 @@ public final class WorkerRuntime {
     started = true;
     parts.loss.start(this::fail);
     parts.pause.run();
-    parts.processing.heldMessages().regroupParkedQueues();
-    parts.heartbeat.run();
-    if (parts.pause.isPaused()) {
+    parts.heartbeat.start();
+    if (parts.isPaused()) {
       parts.lanes.pause();
     }
     parts.processing.deferrals().refresh();
-    parts.receiver.start();
+    if (parts.isAdmitted()) {
+      // Even one receive call with another filter makes the broker skip messages.
+      parts.receiver.start();
+    } else {
+      parts.recovery.run();
+    }
     parts.health.receiving();
     parts.metrics.receivingStarted();
     parts.tasks.start(parts.handlerLimits, parts.recovery, parts.purge, parts.backlog);
@@ -222,7 +226,7 @@ public final class WorkerRuntime {
     if (!parts.health.isReady()) {
       return parts.health.isStarted() ? State.OUTAGE : State.STARTING;
     }
-    return parts.pause.isPaused() ? State.PAUSED : State.RECEIVING;
+    return parts.isPaused() ? State.PAUSED : State.RECEIVING;
   }
 
   /** Returns whether the worker has no work left, and has received nothing for the given time. */

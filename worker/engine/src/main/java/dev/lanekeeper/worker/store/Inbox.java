@@ -2,6 +2,8 @@ package dev.lanekeeper.worker.store;
 
 import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.api.Message;
+import java.sql.Timestamp;
+import java.time.Duration;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
@@ -90,6 +92,13 @@ public final class Inbox {
          and attempt_id = :attempt_id
       """;
 
+  private static final String ANY_APPLIED_SINCE =
+      """
+      select 1 from inbox
+       where consumer_group = :consumer_group and fate = 'applied' and settled_at > :since
+       fetch first 1 row only
+      """;
+
   private static final String STORE_RESULT =
       """
       update inbox
@@ -171,6 +180,17 @@ public final class Inbox {
     Columns.bindKey(handle.createUpdate(STORE_RESULT), message.consumerGroup(), message.dedupKey())
         .bind("result", result)
         .execute();
+  }
+
+  /** Returns whether the consumer group has applied a message recently, by the database's clock. */
+  public boolean hasAppliedWithin(Handle handle, String consumerGroup, Duration time) {
+    return handle
+        .createQuery(ANY_APPLIED_SINCE)
+        .bind("consumer_group", consumerGroup)
+        .bind("since", Timestamp.from(Dialect.of(handle).now(handle).minus(time)))
+        .mapTo(Integer.class)
+        .findOne()
+        .isPresent();
   }
 
   /** Returns whether the inbox contains a row that the given attempt wrote. */

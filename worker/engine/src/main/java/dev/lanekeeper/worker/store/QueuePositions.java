@@ -41,6 +41,12 @@ public record QueuePositions(String consumerGroup, String topic) {
       "update queue_position set next_offset = greatest(next_offset, :next_offset)\n"
           + QueueKey.WHERE;
 
+  private static final String RESTART =
+      """
+      update queue_position set next_offset = 0
+       where consumer_group = :consumer_group and topic = :topic and broker = :broker
+      """;
+
   private static final String MARK_UNORDERED =
       "update queue_position set unordered_at = current_timestamp\n" + QueueKey.WHERE;
 
@@ -87,6 +93,16 @@ public record QueuePositions(String consumerGroup, String topic) {
   public void advance(Handle handle, QueueKey queue, long nextOffset) {
     update(handle, INSERT, queue).execute();
     update(handle, ADVANCE, queue).bind("next_offset", nextOffset).execute();
+  }
+
+  /** Resets the positions of a broker on which the topic was created again. */
+  public void restart(Handle handle, String broker) {
+    handle
+        .createUpdate(RESTART)
+        .bind("consumer_group", consumerGroup)
+        .bind("topic", topic)
+        .bind("broker", broker)
+        .execute();
   }
 
   /** Records that the queue has just had an unordered delivery. */

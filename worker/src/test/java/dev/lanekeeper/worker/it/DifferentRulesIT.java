@@ -1,0 +1,68 @@
+package dev.lanekeeper.worker.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
+import dev.lanekeeper.worker.testing.BrokerExtension;
+import dev.lanekeeper.worker.testing.HealthWatch;
+import dev.lanekeeper.worker.testing.Incident;
+import dev.lanekeeper.worker.testing.Jars;
+import dev.lanekeeper.worker.testing.JavaProcess;
+import dev.lanekeeper.worker.testing.LedgerDatabase;
+import dev.lanekeeper.worker.testing.PlainStream;
+import dev.lanekeeper.worker.testing.TestBroker;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A rolling update changes {@code --tags} of packaged workers. */
+@ExtendWith(BrokerExtension.class)
+class DifferentRulesIT {
+
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+  @Incident("workers-have-different-rules")
+  @ParameterizedTest
+  @CsvSource({"simple, POSTGRESQL", "push, MARIADB"})
+  void newWorkerIsReadyButReceivesOnlyAfterTheOldOneHasStopped(
+      String mode, DatabaseProduct product, TestBroker broker, @TempDir Path folder)
+      throws Exception {
+    LedgerDatabase database = new LedgerDatabase(product, folder);
+    try (PlainStream stream = new PlainStream(folder, broker, "rules-" + mode, 4, database);
+        JavaProcess old = stream.worker(Jars.worker(), "--tags", "paid")) {
+      sendAndAwait(stream, "paid");
+      try (JavaProcess updated = stream.worker(Jars.worker(), "--mode", mode, "--tags", "shipped");
+          HealthWatch health = HealthWatch.of(updated)) {
+        await().atMost(TIMEOUT).until(health::isReady);
+        sendAndAwait(stream, "paid");
+        String difference = "--tags \"shipped\" instead of \"paid\"";
+        assertThat(updated.stderr()).contains(difference);
+        assertThat(stream.programs().operate(database, "status").stdout())
+            .contains("Workers have different rules", difference);
+        assertThat(
+                stream
+                    .programs()
+                    .operate(database, "doctor", "--endpoints", broker.endpoints())
+                    .stdout())
+            .contains(difference);
+
+        old.terminate();
+        assertThat(old.await(TIMEOUT).exitCode()).isZero();
+        sendAndAwait(stream, "shipped");
+        assertThat(updated.stderr()).contains("was \"paid\" and is \"shipped\" now");
+      }
+      stream.assertOnceAndInOrder();
+    }
+  }
+
+  private static void sendAndAwait(PlainStream stream, String tag) {
+    for (int i = 0; i < 40; i++) {
+      stream.send("order-" + i % 10, tag, "finish");
+    }
+    await().atMost(TIMEOUT).until(() -> stream.pending() == 0);
+  }
+}
