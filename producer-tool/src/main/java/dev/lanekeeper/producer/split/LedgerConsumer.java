@@ -6,6 +6,7 @@ import dev.lanekeeper.program.broker.BoundedClose;
 import dev.lanekeeper.program.broker.BrokerOptions;
 import dev.lanekeeper.program.broker.ClientStart;
 import dev.lanekeeper.program.broker.Lease;
+import dev.lanekeeper.program.broker.ReceiveBudget;
 import dev.lanekeeper.program.output.DurationText;
 import java.time.Duration;
 import java.util.List;
@@ -79,7 +80,12 @@ public final class LedgerConsumer implements AutoCloseable {
             .start(
                 () ->
                     OrderedSimpleConsumer.start(
-                        configuration, group, topic, FilterExpression.SUB_ALL, POLL_TIMEOUT));
+                        configuration,
+                        group,
+                        topic,
+                        FilterExpression.SUB_ALL,
+                        POLL_TIMEOUT,
+                        ReceiveBudget.unlimited()));
     return new LedgerConsumer(
         consumer,
         invisibleTime,

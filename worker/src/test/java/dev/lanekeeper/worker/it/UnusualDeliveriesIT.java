@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.program.broker.NameServers;
+import dev.lanekeeper.program.broker.ReceiveBudget;
 import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.backlog.RetryTopicReader;
 import dev.lanekeeper.worker.receive.SimpleReceiver;
@@ -209,7 +210,8 @@ class UnusualDeliveriesIT {
                 name,
                 name,
                 FilterExpression.SUB_ALL,
-                SimpleReceiver.LONG_POLL)) {
+                SimpleReceiver.LONG_POLL,
+                ReceiveBudget.unlimited())) {
       sender.send("A", text);
       MessageView message =
           await()

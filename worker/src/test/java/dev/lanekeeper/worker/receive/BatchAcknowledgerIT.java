@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.lanekeeper.program.broker.ReceiveBudget;
 import dev.lanekeeper.worker.testing.BrokerExtension;
 import dev.lanekeeper.worker.testing.TestBroker;
 import dev.lanekeeper.worker.testing.WireSender;
@@ -77,7 +78,8 @@ class BatchAcknowledgerIT {
                 name,
                 name,
                 FilterExpression.SUB_ALL,
-                SimpleReceiver.LONG_POLL)) {
+                SimpleReceiver.LONG_POLL,
+                ReceiveBudget.unlimited())) {
       for (String id : List.of("resent", "resent", "next")) {
         sender.send("A", id);
       }

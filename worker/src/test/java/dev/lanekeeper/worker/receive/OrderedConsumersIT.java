@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import apache.rocketmq.v2.Settings;
+import dev.lanekeeper.program.broker.ReceiveBudget;
 import dev.lanekeeper.worker.testing.BrokerExtension;
 import dev.lanekeeper.worker.testing.TestBroker;
 import dev.lanekeeper.worker.testing.WireSender;
@@ -38,7 +39,8 @@ class OrderedConsumersIT {
     Duration poll = SimpleReceiver.LONG_POLL;
 
     try (OrderedSimpleConsumer simple =
-            OrderedSimpleConsumer.start(client, NAME, NAME, FilterExpression.SUB_ALL, poll);
+            OrderedSimpleConsumer.start(
+                client, NAME, NAME, FilterExpression.SUB_ALL, poll, ReceiveBudget.unlimited());
         OrderedPushConsumer push =
             new OrderedPushConsumer(
                 client,
@@ -46,6 +48,7 @@ class OrderedConsumersIT {
                 NAME,
                 FilterExpression.SUB_ALL,
                 Optional.of(poll),
+                ReceiveBudget.unlimited(),
                 new CountingListener())) {
       push.connect();
       assertThat(simple.queueCount()).isEqualTo(3);
@@ -69,7 +72,8 @@ class OrderedConsumersIT {
                 name,
                 name,
                 FilterExpression.SUB_ALL,
-                SimpleReceiver.LONG_POLL)) {
+                SimpleReceiver.LONG_POLL,
+                ReceiveBudget.unlimited())) {
       // The client sends its settings once more shortly after the start.
       assertThat(consumer.receive(1, TIMEOUT)).isEmpty();
       unregister(consumer, broker);
@@ -98,6 +102,7 @@ class OrderedConsumersIT {
                 name,
                 FilterExpression.SUB_ALL,
                 Optional.of(SimpleReceiver.LONG_POLL),
+                ReceiveBudget.unlimited(),
                 listener)) {
       consumer.connect();
       await().atMost(TIMEOUT).until(() -> listener.batches.get() > 0);

@@ -8,6 +8,7 @@ import dev.lanekeeper.program.broker.Endpoints;
 import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.lane.LaneScheduler;
 import dev.lanekeeper.worker.lane.LaneSettings;
+import dev.lanekeeper.worker.message.BodyLimits;
 import dev.lanekeeper.worker.observe.OrderMonitor;
 import dev.lanekeeper.worker.observe.OutageLog;
 import dev.lanekeeper.worker.observe.ReceiveOutageDetector;
@@ -96,6 +97,7 @@ final class ReceiverFixture implements AutoCloseable {
   private final ReceiveSettings settings;
   private final ClientConfiguration client;
   private final ClientStart start;
+  private long maxBytes = BodyLimits.received(1);
 
   ReceiverFixture(TestBroker broker, String name) {
     broker.createTopic(name, QUEUES);
@@ -122,6 +124,11 @@ final class ReceiverFixture implements AutoCloseable {
             Endpoints.parse(proxy.endpoints()), false, false, name, Optional.of(name), TIMEOUT);
   }
 
+  /** Sets the budget for bodies of the receivers that are created afterwards. */
+  void limitBytes(long bytes) {
+    maxBytes = bytes;
+  }
+
   Receiver simple() {
     return new SimpleReceiver(parts(), timer);
   }
@@ -143,6 +150,7 @@ final class ReceiverFixture implements AutoCloseable {
         client,
         start,
         settings,
+        maxBytes,
         filter,
         lanes,
         this::nanoTime,

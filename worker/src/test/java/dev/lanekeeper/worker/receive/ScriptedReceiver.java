@@ -37,6 +37,7 @@ final class ScriptedReceiver {
                 Endpoints.parse(ENDPOINT), false, false, "test", Optional.empty(), LEASE),
             new ReceiveSettings(
                 "test", "test", FilterExpression.SUB_ALL, 1, OptionalInt.of(2), LEASE, LEASE),
+            Long.MAX_VALUE,
             (batch, unused) -> batch,
             lanes,
             timer::nanoTime,

@@ -10,8 +10,11 @@ import apache.rocketmq.v2.SendMessageRequest;
 import apache.rocketmq.v2.SystemProperties;
 import com.github.luben.zstd.Zstd;
 import dev.lanekeeper.program.broker.ClientCalls;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.time.Duration;
+import java.util.zip.GZIPOutputStream;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
 import org.apache.rocketmq.client.apis.ClientException;
 import org.apache.rocketmq.client.apis.ClientServiceProvider;
@@ -81,6 +84,15 @@ public final class WireSender implements AutoCloseable {
   /** Sends the same with a ZSTD body. The protocol calls every compression GZIP. */
   public void sendCompressed(String group, String text) throws Exception {
     send(group, text, Encoding.GZIP, Zstd.compress(text.getBytes(UTF_8)));
+  }
+
+  /** Sends a message with a GZIP body of the given size, which starts with its id. */
+  public void sendLarge(String group, String id, int bytes) throws Exception {
+    ByteArrayOutputStream compressed = new ByteArrayOutputStream();
+    try (OutputStream gzip = new GZIPOutputStream(compressed)) {
+      gzip.write((id + " ".repeat(bytes - id.length())).getBytes(UTF_8));
+    }
+    send(group, id, Encoding.GZIP, compressed.toByteArray());
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.lanekeeper.worker.lane;
 import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.groupingBy;
 
+import dev.lanekeeper.worker.message.BodyLimits;
 import dev.lanekeeper.worker.process.Deferrals;
 import dev.lanekeeper.worker.process.Outcome;
 import dev.lanekeeper.worker.process.ProcessingState;
@@ -34,7 +35,7 @@ import java.util.function.LongSupplier;
  */
 final class Lanes {
 
-  private static final long MAX_DEFERRED_BYTES_IN_MEMORY = 32L << 20;
+  private static final long MAX_DEFERRED_BYTES_IN_MEMORY = BodyLimits.deferred();
 
   /**
    * How long a ready lane may wait for a thread before this worker stops renewing its reservation

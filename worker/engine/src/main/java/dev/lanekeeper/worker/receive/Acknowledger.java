@@ -16,6 +16,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import org.apache.rocketmq.client.apis.message.MessageView;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -132,6 +133,12 @@ final class Acknowledger {
    */
   void handBack(List<Delivery> deliveries) throws InterruptedException {
     awaitAll(deliveries.stream().map(this::handBack).toList());
+  }
+
+  /** Returns messages to the broker that did not fit into memory. */
+  void handBackRefused(List<MessageView> messages) throws InterruptedException {
+    messages.forEach(message -> listeners.notifyListeners(ReceiveListener::handedBack));
+    awaitAll(messages.stream().map(calls::handBack).toList());
   }
 
   private CompletableFuture<?> handBack(Delivery delivery) {

@@ -1,7 +1,10 @@
 package dev.lanekeeper.worker.receive;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.lanekeeper.program.broker.Lease;
 import dev.lanekeeper.program.broker.ReceiptHandle;
+import dev.lanekeeper.program.broker.ReceiveBudget;
 import dev.lanekeeper.worker.lane.Batch;
 import dev.lanekeeper.worker.message.RawMessage;
 import dev.lanekeeper.worker.store.QueueKey;
@@ -21,13 +24,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.apache.rocketmq.client.apis.message.MessageView;
 
 /**
  * Submits received messages to the lanes, and then acknowledges them or returns them to the broker,
  * in both simple and push mode. The messages of each queue get their own thread, so a blocked queue
- * blocks nothing else. The broker delivers one batch of a queue at a time, which bounds the threads
- * and the memory. Thread-safe.
+ * blocks nothing else. The broker delivers one batch of a queue at a time, which bounds the
+ * threads. The {@link ReceiveBudget} bounds the memory. Thread-safe.
  *
  * <p>Messages finish in any order, but are acknowledged in the order of receipt. Otherwise, if the
  * broker had lost its lock on the queue, acknowledging a later message would move the offset past
@@ -50,6 +54,7 @@ final class Dispatcher {
           });
   private final AtomicInteger running = new AtomicInteger();
   private final BrokerCalls calls;
+  private final ReceiveBudget budget;
   private final Acknowledger acknowledger;
   private final Function<MessageView, Optional<Lease>> leases;
   private final Receiver.Parts parts;
@@ -62,8 +67,12 @@ final class Dispatcher {
    *     that
    */
   Dispatcher(
-      BrokerCalls calls, Function<MessageView, Optional<Lease>> leases, Receiver.Parts parts) {
+      BrokerCalls calls,
+      ReceiveBudget budget,
+      Function<MessageView, Optional<Lease>> leases,
+      Receiver.Parts parts) {
     this.calls = calls;
+    this.budget = budget;
     this.leases = leases;
     this.parts = parts;
     this.acknowledger =
@@ -86,7 +95,13 @@ final class Dispatcher {
    * @return whether all messages are acknowledged or returned
    */
   boolean dispatch(List<MessageView> received, Instant requestedAt) throws InterruptedException {
-    CompletableFuture<Void> completed = submitByQueue(received, requestedAt);
+    CompletableFuture<Void> completed;
+    running.incrementAndGet(); // Finding the groups of large messages can take seconds.
+    try {
+      completed = submitByQueue(received, requestedAt);
+    } finally {
+      finished();
+    }
     while (true) {
       try {
         completed.get(MAX_BATCH_WAIT.toMillis(), TimeUnit.MILLISECONDS);
@@ -104,7 +119,7 @@ final class Dispatcher {
   private CompletableFuture<Void> submitByQueue(List<MessageView> received, Instant requestedAt)
       throws InterruptedException {
     Map<Optional<QueueKey>, List<Delivery>> queues = new LinkedHashMap<>();
-    for (MessageView view : calls.admit(received)) {
+    for (MessageView view : admit(received)) {
       RawMessage raw = MessageViews.raw(view);
       queues
           .computeIfAbsent(ReceiptHandle.of(view).map(QueueKey::of), queue -> new ArrayList<>())
@@ -114,6 +129,21 @@ final class Dispatcher {
     }
     return CompletableFuture.allOf(
         queues.values().stream().map(this::submit).toArray(CompletableFuture<?>[]::new));
+  }
+
+  /**
+   * Returns the messages that may be processed, and releases the others from the budget. Messages
+   * that the budget has refused have no body, and go back to the broker.
+   */
+  private List<MessageView> admit(List<MessageView> received) throws InterruptedException {
+    Map<Boolean, List<MessageView>> byRefusal =
+        received.stream().collect(Collectors.partitioningBy(budget::isRefused));
+    acknowledger.handBackRefused(requireNonNull(byRefusal.get(true)));
+    List<MessageView> admitted = calls.admit(requireNonNull(byRefusal.get(false)));
+    if (admitted.size() < received.size()) {
+      budget.release(received.stream().filter(view -> !admitted.contains(view)).toList());
+    }
+    return admitted;
   }
 
   /** Calls {@link #dispatch} in another thread. The result completes when that call returns. */
@@ -128,7 +158,12 @@ final class Dispatcher {
   // The future from start() is ignored, because a task that fails stops the worker.
   @SuppressWarnings("FutureReturnValueIgnored")
   void handBackLate(List<MessageView> received) {
-    start(() -> calls.admit(received).forEach(calls::handBack));
+    start(
+        () -> {
+          List<MessageView> admitted = admit(received);
+          admitted.forEach(calls::handBack);
+          budget.release(admitted);
+        });
   }
 
   private CompletableFuture<Void> submit(List<Delivery> deliveries) {
@@ -138,10 +173,15 @@ final class Dispatcher {
 
   private void acknowledgeOrHandBack(List<Delivery> deliveries, Batch batch)
       throws InterruptedException {
+    List<MessageView> views = deliveries.stream().map(Delivery::view).toList();
     int acknowledged = 0;
     try {
       for (boolean ended = false; !ended; ) {
         ended = batch.await(ACKNOWLEDGE_INTERVAL);
+        if (ended) {
+          // Release the bytes first, because the acknowledgement makes the queue deliver again.
+          budget.release(views);
+        }
         List<Delivery> durable = deliveries.subList(acknowledged, batch.durableCount());
         acknowledged += durable.size();
         acknowledger.acknowledge(durable);

@@ -1,5 +1,6 @@
 package dev.lanekeeper.worker.receive;
 
+import dev.lanekeeper.program.broker.ReceiveBudget;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -45,6 +46,7 @@ public final class PushReceiver implements Receiver {
 
     Client() {
       ReceiveSettings settings = parts.settings();
+      ReceiveBudget budget = new ReceiveBudget(parts.maxBytes());
       consumer =
           new OrderedPushConsumer(
               parts.client(),
@@ -52,6 +54,7 @@ public final class PushReceiver implements Receiver {
               settings.topic(),
               settings.filter(),
               longPoll,
+              budget,
               this);
       BrokerCalls calls =
           new BrokerCalls(
@@ -59,7 +62,7 @@ public final class PushReceiver implements Receiver {
               Optional.of(new BatchAcknowledger(consumer, settings.consumerGroup())),
               parts.filter(),
               parts.client().getRequestTimeout());
-      dispatcher = new Dispatcher(calls, view -> Optional.empty(), parts);
+      dispatcher = new Dispatcher(calls, budget, view -> Optional.empty(), parts);
     }
 
     @Override

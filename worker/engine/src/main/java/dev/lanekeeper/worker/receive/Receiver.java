@@ -19,12 +19,14 @@ public interface Receiver {
   /**
    * The dependencies and settings of a receiver.
    *
+   * @param maxBytes the limit on the bodies of received messages that are in memory
    * @param nanoTime a monotonic clock, in nanoseconds
    */
   record Parts(
       ClientConfiguration client,
       ClientStart start,
       ReceiveSettings settings,
+      long maxBytes,
       DeliveryFilter filter,
       LaneScheduler lanes,
       LongSupplier nanoTime,

@@ -2,6 +2,7 @@ package dev.lanekeeper.worker.receive;
 
 import dev.lanekeeper.program.broker.BoundedClose;
 import dev.lanekeeper.program.broker.Lease;
+import dev.lanekeeper.program.broker.ReceiveBudget;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
@@ -33,6 +34,7 @@ public final class SimpleReceiver implements Receiver {
   private final ScheduledExecutorService timer;
 
   private final ExecutorService threads;
+  private final ReceiveBudget budget;
   private final ClientWatchdog watchdog;
   private final ReceiveSwitch receiving;
   private volatile @Nullable Dispatcher dispatcher;
@@ -42,6 +44,7 @@ public final class SimpleReceiver implements Receiver {
     this.parts = parts;
     this.timer = timer;
 
+    this.budget = new ReceiveBudget(parts.maxBytes());
     this.watchdog = new ClientWatchdog(parts.nanoTime());
     this.receiving = new ReceiveSwitch(watchdog);
     AtomicInteger number = new AtomicInteger();
@@ -74,7 +77,7 @@ public final class SimpleReceiver implements Receiver {
     BrokerCalls calls =
         BrokerCalls.of(connected, parts.filter(), parts.client().getRequestTimeout());
     consumer = connected;
-    dispatcher = new Dispatcher(calls, view -> Optional.of(lease(calls, view)), parts);
+    dispatcher = new Dispatcher(calls, budget, view -> Optional.of(lease(calls, view)), parts);
     for (int i = 0; i < loops; i++) {
       threads.execute(
           new ReceiveLoop(
@@ -110,7 +113,8 @@ public final class SimpleReceiver implements Receiver {
                     parts.settings().consumerGroup(),
                     parts.settings().topic(),
                     parts.settings().filter(),
-                    LONG_POLL));
+                    LONG_POLL,
+                    budget));
   }
 
   @Override

@@ -15,6 +15,7 @@ import dev.lanekeeper.worker.database.Schema;
 import dev.lanekeeper.worker.fault.FaultPoints;
 import dev.lanekeeper.worker.lane.LaneScheduler;
 import dev.lanekeeper.worker.loss.LossSettings;
+import dev.lanekeeper.worker.message.BodyLimits;
 import dev.lanekeeper.worker.observe.BrokerMonitor;
 import dev.lanekeeper.worker.observe.EventLog;
 import dev.lanekeeper.worker.observe.GroupMetrics;
@@ -285,6 +286,7 @@ final class WorkerParts {
             client,
             ClientStart.ofConsumer(broker, topic, group),
             receiveSettings,
+            BodyLimits.received(context.consumerCount()),
             new PositionReporter(
                 new OrderFilter(
                     order.queueOrder(),

@@ -7,6 +7,7 @@ import apache.rocketmq.v2.Status;
 import dev.lanekeeper.program.broker.ClientCalls;
 import dev.lanekeeper.program.broker.ClientFailure;
 import dev.lanekeeper.program.broker.DeliveryCalls;
+import dev.lanekeeper.program.broker.ReceiveBudget;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +62,7 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements Deliv
     void awaitAnswers();
   }
 
-  private final ReceivePacer pacer = new ReceivePacer();
+  private final BoundedReceive receive;
   private final Map<MessageQueueImpl, Long> batchCounts = new ConcurrentHashMap<>();
   private final Listener listener;
   private final PushSubscriptionSettings settings;
@@ -70,6 +71,7 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements Deliv
    * Creates a consumer that is not connected.
    *
    * @param longPoll how long the proxy waits for a message; empty for the proxy's maximum
+   * @param budget limits the received bytes; the listener must release each received message
    */
   public OrderedPushConsumer(
       ClientConfiguration configuration,
@@ -77,6 +79,7 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements Deliv
       String topic,
       FilterExpression filter,
       Optional<Duration> longPoll,
+      ReceiveBudget budget,
       Listener listener) {
     super(
         configuration,
@@ -87,6 +90,7 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements Deliv
         MAX_CACHED_BYTES,
         /* consumptionThreadCount= */ 1,
         /* enableFifoConsumeAccelerator= */ true);
+    this.receive = new BoundedReceive(this, budget);
     this.listener = listener;
     this.settings =
         new PushSubscriptionSettings(
@@ -141,9 +145,7 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements Deliv
     // so that the id changes after each batch.
     String attemptId = request.getAttemptId() + "-" + batchCounts.getOrDefault(queue, 0L);
     ReceiveMessageRequest unique = request.toBuilder().setAttemptId(attemptId).build();
-    ListenableFuture<ReceiveMessageResult> call =
-        pacer.pace(
-            queue, SettingsRecovery.watch(this, super.receiveMessage(unique, queue, longPoll)));
+    ListenableFuture<ReceiveMessageResult> call = receive.receive(unique, queue, longPoll);
     // Use Guava's futures, because a CompletableFuture would wrap a failure in a
     // CompletionException. The client chooses its backoff by the type of the exception.
     return Futures.transformAsync(

@@ -3,6 +3,7 @@ package org.apache.rocketmq.client.java.impl.consumer;
 import apache.rocketmq.v2.ReceiveMessageRequest;
 import apache.rocketmq.v2.Settings;
 import dev.lanekeeper.program.broker.BrokerSelector;
+import dev.lanekeeper.program.broker.ReceiveBudget;
 import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class OrderedSimpleConsumer extends SimpleConsumerImpl {
   private final BrokerSelector<MessageQueueImpl> brokers = new BrokerSelector<>(System::nanoTime);
-  private final ReceivePacer pacer = new ReceivePacer();
+  private final BoundedReceive receive;
   private final SimpleSubscriptionSettings settings;
 
   private OrderedSimpleConsumer(
@@ -29,8 +30,10 @@ public final class OrderedSimpleConsumer extends SimpleConsumerImpl {
       String group,
       String topic,
       FilterExpression filter,
-      Duration longPoll) {
+      Duration longPoll,
+      ReceiveBudget budget) {
     super(configuration, group, longPoll, Map.of(topic, filter));
+    this.receive = new BoundedReceive(this, budget);
     this.settings =
         new SimpleSubscriptionSettings(
             configuration,
@@ -51,15 +54,17 @@ public final class OrderedSimpleConsumer extends SimpleConsumerImpl {
    * Connects a consumer. Throws the same exceptions as {@code SimpleConsumerBuilder.build()}.
    *
    * @param longPoll how long the proxy waits for a message before it answers a receive call
+   * @param budget limits the received bytes; the caller must release each received message
    */
   public static OrderedSimpleConsumer start(
       ClientConfiguration configuration,
       String group,
       String topic,
       FilterExpression filter,
-      Duration longPoll) {
+      Duration longPoll,
+      ReceiveBudget budget) {
     OrderedSimpleConsumer consumer =
-        new OrderedSimpleConsumer(configuration, group, topic, filter, longPoll);
+        new OrderedSimpleConsumer(configuration, group, topic, filter, longPoll, budget);
     consumer.startAsync().awaitRunning();
     return consumer;
   }
@@ -100,9 +105,7 @@ public final class OrderedSimpleConsumer extends SimpleConsumerImpl {
     MessageQueueImpl queue = call.queue();
     ReceiveMessageRequest redirected =
         request.toBuilder().setMessageQueue(queue.toProtobuf()).build();
-    ListenableFuture<ReceiveMessageResult> result =
-        pacer.pace(
-            queue, SettingsRecovery.watch(this, super.receiveMessage(redirected, queue, longPoll)));
+    ListenableFuture<ReceiveMessageResult> result = receive.receive(redirected, queue, longPoll);
     FutureConverter.toCompletableFuture(result)
         .whenComplete((messages, failure) -> call.finish(failure != null));
     return result;
