@@ -2,6 +2,7 @@ package dev.lanekeeper.producer.split;
 
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
+import dev.lanekeeper.program.StallDetector;
 import dev.lanekeeper.program.broker.BoundedClose;
 import dev.lanekeeper.program.broker.BrokerOptions;
 import dev.lanekeeper.program.broker.ClientStart;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -49,6 +51,7 @@ public final class LedgerConsumer implements AutoCloseable {
             thread.setDaemon(true);
             return thread;
           });
+  private boolean stalled;
 
   LedgerConsumer(
       SimpleConsumer consumer,
@@ -100,24 +103,35 @@ public final class LedgerConsumer implements AutoCloseable {
    * @throws ProgramException if the call hangs, which only a new client can fix
    */
   public Optional<LedgerDelivery> receive() throws ExecutionException, InterruptedException {
-    try {
-      List<MessageView> views =
-          consumer
-              .receiveAsync(1, invisibleTime)
-              .get(callTimeout.toMillis(), TimeUnit.MILLISECONDS);
-      return views.stream()
-          .findFirst()
-          .map(view -> new LedgerDelivery(consumer, view, lease(view), callTimeout));
-    } catch (TimeoutException timeout) {
-      throw new ProgramException(
-          ExitCode.UNAVAILABLE,
-          String.format(
-              Locale.ROOT,
-              "a receive has not returned for %s; stopping, so that the supervisor starts this"
-                  + " program again",
-              DurationText.of(callTimeout)),
-          timeout);
+    StallDetector stalls = new StallDetector(nanoTime);
+    stalled = false;
+    CompletableFuture<List<MessageView>> call = consumer.receiveAsync(1, invisibleTime);
+    // Count the checks instead of the time, so that a stall of this process is no timeout.
+    for (long checks = callTimeout.dividedBy(StallDetector.CHECK_INTERVAL); checks > 0; checks--) {
+      try {
+        return call.get(StallDetector.CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS).stream()
+            .findFirst()
+            .map(view -> new LedgerDelivery(consumer, view, lease(view), callTimeout));
+      } catch (TimeoutException stillOpen) {
+        // Check for a stall, and continue to wait.
+      } finally {
+        stalled |= stalls.hasStalled();
+      }
     }
+    throw new ProgramException(
+        ExitCode.UNAVAILABLE,
+        String.format(
+            Locale.ROOT,
+            "a receive has not returned for %s; stopping, so that the supervisor starts this"
+                + " program again",
+            DurationText.of(callTimeout)));
+  }
+
+  /**
+   * Returns whether this process stalled during the last call, whose result may then be outdated.
+   */
+  boolean hasStalled() {
+    return stalled;
   }
 
   Duration invisibleTime() {

@@ -81,6 +81,8 @@ public final class SplitLoop {
           return end;
         }
         postponeIdleTimeout(Duration.ZERO);
+      } else if (consumer.hasStalled()) {
+        postponeIdleTimeout(Duration.ZERO);
       } else if (untilIdle.isPresent()
           && nanoTime.getAsLong() - idleSince > untilIdle.get().toNanos()) {
         log.info("no ledger message for {}: stopping", DurationText.of(untilIdle.get()));

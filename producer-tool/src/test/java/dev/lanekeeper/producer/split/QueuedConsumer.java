@@ -23,6 +23,9 @@ final class QueuedConsumer implements SimpleConsumer {
   final CountDownLatch extended = new CountDownLatch(5);
   private final BlockingQueue<MessageView> waiting = new LinkedBlockingQueue<>();
 
+  /** Runs after the broker has answered a receive call. */
+  volatile Runnable afterAnswer = () -> {};
+
   void add(String handle, String body) {
     waiting.add(
         new MessageViewImpl(
@@ -48,7 +51,9 @@ final class QueuedConsumer implements SimpleConsumer {
 
   @Override
   public CompletableFuture<List<MessageView>> receiveAsync(int max, Duration invisible) {
-    return CompletableFuture.completedFuture(Stream.ofNullable(waiting.poll()).toList());
+    List<MessageView> answer = Stream.ofNullable(waiting.poll()).toList();
+    afterAnswer.run();
+    return CompletableFuture.completedFuture(answer);
   }
 
   @Override

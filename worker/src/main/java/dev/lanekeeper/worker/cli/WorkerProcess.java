@@ -2,6 +2,7 @@ package dev.lanekeeper.worker.cli;
 
 import dev.lanekeeper.engine.LanekeeperException;
 import dev.lanekeeper.program.ExitCode;
+import dev.lanekeeper.program.StallDetector;
 import dev.lanekeeper.program.StopSignal;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.EmbeddedServer;
@@ -34,7 +35,6 @@ import org.slf4j.LoggerFactory;
  */
 final class WorkerProcess implements Host {
   private static final Logger log = LoggerFactory.getLogger(WorkerProcess.class);
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
   private final StopSignal stopSignal = new StopSignal();
   private final Database database;
@@ -108,7 +108,7 @@ final class WorkerProcess implements Host {
 
   private void awaitEnd(WorkerRuntime worker) throws InterruptedException {
     Optional<Duration> untilIdle = lifecycle.untilIdle();
-    while (!stopSignal.await(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
+    while (!stopSignal.await(StallDetector.CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
       if (untilIdle.isPresent() && worker.isIdleFor(untilIdle.get())) {
         LogEvent.STOPPING
             .line()

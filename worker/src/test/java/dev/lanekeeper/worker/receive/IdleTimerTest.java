@@ -2,6 +2,7 @@ package dev.lanekeeper.worker.receive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lanekeeper.program.StallDetector;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -23,7 +24,7 @@ class IdleTimerTest {
   @Test
   void workerIsNotIdleBeforeItsFirstReceiveHasReturned() {
     timer.receiveStarted();
-    now.addAndGet(IDLE.multipliedBy(2).toNanos());
+    pass(16);
     assertThat(timer.isIdleFor(IDLE)).isFalse();
   }
 
@@ -31,7 +32,7 @@ class IdleTimerTest {
   void longPollFromBeforeTheLastAcknowledgementIsNotIdleTime() {
     timer.receiveStarted();
     timer.acknowledged(Acknowledgement.ACCEPTED);
-    now.addAndGet(Duration.ofSeconds(19).toNanos());
+    pass(19);
 
     assertThat(timer.isIdleFor(IDLE)).isFalse();
   }
@@ -49,6 +50,27 @@ class IdleTimerTest {
     assertIdleOnlyAfterTheLease();
   }
 
+  @Test
+  void leaseAfterAFailedReturnIsNotIdleTime() {
+    timer.handBackEnded(false);
+
+    assertIdleOnlyAfterTheLease();
+  }
+
+  @Test
+  void timerStartsAgainAfterAStallOfTheProcess() {
+    pollEmpty(5);
+    timer.receiveStarted();
+    now.addAndGet(IDLE.toNanos());
+    timer.received(0);
+
+    assertThat(timer.isIdleFor(IDLE)).isFalse();
+    pollEmpty(5);
+    assertThat(timer.isIdleFor(IDLE)).isFalse();
+    pollEmpty(5);
+    assertThat(timer.isIdleFor(IDLE)).isTrue();
+  }
+
   private void assertIdleOnlyAfterTheLease() {
     pollEmpty(30);
     pollEmpty(5);
@@ -59,7 +81,15 @@ class IdleTimerTest {
 
   private void pollEmpty(int seconds) {
     timer.receiveStarted();
-    now.addAndGet(Duration.ofSeconds(seconds).toNanos());
+    pass(seconds);
     timer.received(0);
+  }
+
+  /** Lets time pass while the process runs. */
+  private void pass(int seconds) {
+    for (long i = Duration.ofSeconds(seconds).dividedBy(StallDetector.CHECK_INTERVAL); i > 0; i--) {
+      now.addAndGet(StallDetector.CHECK_INTERVAL.toNanos());
+      timer.isIdleFor(IDLE);
+    }
   }
 }

@@ -3,14 +3,19 @@ package dev.lanekeeper.worker.receive;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.lanekeeper.program.broker.ReceiveBudget;
 import dev.lanekeeper.worker.testing.BrokerExtension;
 import dev.lanekeeper.worker.testing.FaultProxy.Fault;
 import dev.lanekeeper.worker.testing.Sender;
 import dev.lanekeeper.worker.testing.TestBroker;
+import dev.lanekeeper.worker.testing.WireSender;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.apache.rocketmq.client.apis.consumer.FilterExpression;
+import org.apache.rocketmq.client.java.impl.consumer.OrderedSimpleConsumer;
+import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -162,6 +167,50 @@ class LostRequestsIT {
 
       await().atMost(TIMEOUT).until(() -> fixture.processing().effects("A").size() == 1);
       fixture.close(receiver);
+    }
+  }
+
+  /** The filter postpones a batch that skips offsets if it cannot read the queue positions. */
+  @Execution(ExecutionMode.CONCURRENT)
+  @Test
+  void postponementIsRetriedUntilTheProxyAnswersInPushMode(TestBroker broker) throws Exception {
+    try (ReceiverFixture fixture = new ReceiverFixture(broker, "lost-postponement");
+        Sender sender = new Sender(broker.endpoints(), "lost-postponement")) {
+      sender.send("A", 1, "test.v1", "{}");
+      acknowledgeElsewhere(broker, "lost-postponement");
+      Jdbi jdbi = fixture.processing().database().jdbi();
+      jdbi.useHandle(handle -> handle.execute("alter table queue_position rename to hidden"));
+      fixture.beforeHandBack(() -> fixture.proxy().set(Fault.CUTTING));
+      Receiver receiver = fixture.push();
+      receiver.start();
+      sender.send("A", 1, "test.v1", "{}");
+      await()
+          .atMost(TIMEOUT)
+          .during(Duration.ofSeconds(4))
+          .until(() -> fixture.count("lanekeeper.handed.back") == 1);
+
+      jdbi.useHandle(handle -> handle.execute("alter table hidden rename to queue_position"));
+      fixture.proxy().set(Fault.NONE);
+
+      await().atMost(TIMEOUT).until(() -> fixture.processing().effects("A").size() == 1);
+      fixture.close(receiver);
+    }
+  }
+
+  private static void acknowledgeElsewhere(TestBroker broker, String name) throws Exception {
+    try (OrderedSimpleConsumer other =
+        OrderedSimpleConsumer.start(
+            WireSender.configuration(broker),
+            name,
+            name,
+            FilterExpression.SUB_ALL,
+            SimpleReceiver.LONG_POLL,
+            ReceiveBudget.unlimited())) {
+      other.ack(
+          await()
+              .atMost(TIMEOUT)
+              .until(() -> other.receive(1, TIMEOUT), batch -> !batch.isEmpty())
+              .get(0));
     }
   }
 }

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
 import org.apache.rocketmq.client.apis.consumer.FilterExpression;
@@ -110,7 +111,36 @@ class OrderedConsumersIT {
       await().atMost(TIMEOUT).until(() -> listener.failures.get() > 0);
       sender.send("A", "1");
 
-      await().atMost(TIMEOUT).until(() -> listener.messages.get() > 0);
+      await().atMost(TIMEOUT).until(() -> !listener.messages.isEmpty());
+    }
+  }
+
+  @Test
+  void pushConsumerCanReturnAMessageAfterTheProxyHasAnsweredWithAFailure(TestBroker broker)
+      throws Exception {
+    String name = "failed-return";
+    broker.createTopic(name, 1);
+    broker.createGroup(name, true);
+    CountingListener listener = new CountingListener();
+    try (WireSender sender = new WireSender(broker, name);
+        OrderedPushConsumer consumer =
+            new OrderedPushConsumer(
+                WireSender.configuration(broker),
+                name,
+                name,
+                FilterExpression.SUB_ALL,
+                Optional.of(SimpleReceiver.LONG_POLL),
+                ReceiveBudget.unlimited(),
+                listener)) {
+      consumer.connect();
+      sender.send("A", "1");
+      await().atMost(TIMEOUT).until(() -> !listener.messages.isEmpty());
+      MessageView message = listener.messages.get(0);
+      assertThat(consumer.changeInvisibleTime(message, Duration.ofDays(1))).failsWithin(TIMEOUT);
+
+      assertThat(consumer.handBack(message, Duration.ofMillis(10))).succeedsWithin(TIMEOUT);
+
+      await().atMost(TIMEOUT).until(() -> listener.messages.size() == 2);
     }
   }
 
@@ -125,7 +155,7 @@ class OrderedConsumersIT {
 
   private static final class CountingListener implements OrderedPushConsumer.Listener {
     final AtomicInteger batches = new AtomicInteger();
-    final AtomicInteger messages = new AtomicInteger();
+    final List<MessageView> messages = new CopyOnWriteArrayList<>();
     final AtomicInteger failures = new AtomicInteger();
 
     @Override
@@ -139,7 +169,7 @@ class OrderedConsumersIT {
     @Override
     public CompletableFuture<Void> received(List<MessageView> batch) {
       batches.incrementAndGet();
-      messages.addAndGet(batch.size());
+      messages.addAll(batch);
       return CompletableFuture.completedFuture(null);
     }
 

@@ -61,6 +61,7 @@ final class ReceiverFixture implements AutoCloseable {
       new CircuitBreaker(
           CircuitBreaker.Side.RECEIVING, OUTAGE_THRESHOLD, this::nanoTime, new OutageLog());
   private final AtomicInteger openReceives = new AtomicInteger();
+  private volatile Runnable beforeHandBack = () -> {};
   private final Listeners<ReceiveListener> listeners =
       Listeners.of(
           new ReceiveListener() {
@@ -72,6 +73,11 @@ final class ReceiverFixture implements AutoCloseable {
             @Override
             public void received(int messages) {
               openReceives.decrementAndGet();
+            }
+
+            @Override
+            public void handedBack() {
+              beforeHandBack.run();
             }
 
             @Override
@@ -97,7 +103,6 @@ final class ReceiverFixture implements AutoCloseable {
   private final ReceiveSettings settings;
   private final ClientConfiguration client;
   private final ClientStart start;
-  private long maxBytes = BodyLimits.received(1);
 
   ReceiverFixture(TestBroker broker, String name) {
     broker.createTopic(name, QUEUES);
@@ -124,9 +129,9 @@ final class ReceiverFixture implements AutoCloseable {
             Endpoints.parse(proxy.endpoints()), false, false, name, Optional.of(name), TIMEOUT);
   }
 
-  /** Sets the budget for bodies of the receivers that are created afterwards. */
-  void limitBytes(long bytes) {
-    maxBytes = bytes;
+  /** Sets an action that runs just before a message is returned to the broker. */
+  void beforeHandBack(Runnable action) {
+    beforeHandBack = action;
   }
 
   Receiver simple() {
@@ -150,7 +155,7 @@ final class ReceiverFixture implements AutoCloseable {
         client,
         start,
         settings,
-        maxBytes,
+        BodyLimits.received(1),
         filter,
         lanes,
         this::nanoTime,

@@ -135,10 +135,10 @@ final class Acknowledger {
     awaitAll(deliveries.stream().map(this::handBack).toList());
   }
 
-  /** Returns messages to the broker that did not fit into memory. */
-  void handBackRefused(List<MessageView> messages) throws InterruptedException {
+  /** Returns messages to the broker that were never submitted to a lane. */
+  void handBackUnsubmitted(List<MessageView> messages) throws InterruptedException {
     messages.forEach(message -> listeners.notifyListeners(ReceiveListener::handedBack));
-    awaitAll(messages.stream().map(calls::handBack).toList());
+    awaitAll(messages.stream().map(this::sendHandBack).toList());
   }
 
   private CompletableFuture<?> handBack(Delivery delivery) {
@@ -156,12 +156,22 @@ final class Acknowledger {
         .release()
         .thenApply(released -> true)
         .completeOnTimeout(false, limit / 2, TimeUnit.MILLISECONDS)
-        .thenCompose(released -> calls.handBack(delivery.view()))
+        .thenCompose(released -> sendHandBack(delivery.view()))
         .orTimeout(limit, TimeUnit.MILLISECONDS)
         .whenComplete(
             (done, failure) ->
                 DeliveryTrace.settled(
                     span, failure == null ? HANDED_BACK : Acknowledgement.REFUSED.label()));
+  }
+
+  private CompletableFuture<Void> sendHandBack(MessageView message) {
+    return calls
+        .handBack(message)
+        .copy()
+        .orTimeout(calls.limit().toMillis(), TimeUnit.MILLISECONDS)
+        .whenComplete(
+            (done, failure) ->
+                listeners.notifyListeners(listener -> listener.handBackEnded(failure == null)));
   }
 
   private static boolean succeeded(@Nullable CompletableFuture<Void> response) {

@@ -138,7 +138,7 @@ final class Dispatcher {
   private List<MessageView> admit(List<MessageView> received) throws InterruptedException {
     Map<Boolean, List<MessageView>> byRefusal =
         received.stream().collect(Collectors.partitioningBy(budget::isRefused));
-    acknowledger.handBackRefused(requireNonNull(byRefusal.get(true)));
+    acknowledger.handBackUnsubmitted(requireNonNull(byRefusal.get(true)));
     List<MessageView> admitted = calls.admit(requireNonNull(byRefusal.get(false)));
     if (admitted.size() < received.size()) {
       budget.release(received.stream().filter(view -> !admitted.contains(view)).toList());
@@ -161,7 +161,7 @@ final class Dispatcher {
     start(
         () -> {
           List<MessageView> admitted = admit(received);
-          admitted.forEach(calls::handBack);
+          acknowledger.handBackUnsubmitted(admitted);
           budget.release(admitted);
         });
   }

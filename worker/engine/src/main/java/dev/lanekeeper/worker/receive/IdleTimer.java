@@ -1,5 +1,6 @@
 package dev.lanekeeper.worker.receive;
 
+import dev.lanekeeper.program.StallDetector;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
@@ -9,11 +10,12 @@ import java.util.function.LongSupplier;
  * it has unacknowledged messages, and a long poll that is already open may not notice the
  * unlocking. The timer therefore starts only with the first receive call after a message was last
  * received, acknowledged or returned. It does not run after a failure, or while a queue may be
- * locked. Thread-safe.
+ * locked. It starts again after the process has stalled. Thread-safe.
  */
 public final class IdleTimer implements ReceiveListener {
   private final Duration invisibleTime;
   private final LongSupplier nanoTime;
+  private final StallDetector stalls;
   private long lockedUntil;
   private boolean hasReceived;
   private OptionalLong idleSince = OptionalLong.empty();
@@ -26,10 +28,18 @@ public final class IdleTimer implements ReceiveListener {
   public IdleTimer(Duration invisibleTime, LongSupplier nanoTime) {
     this.invisibleTime = invisibleTime;
     this.nanoTime = nanoTime;
+    this.stalls = new StallDetector(nanoTime);
     this.lockedUntil = nanoTime.getAsLong();
   }
 
+  /**
+   * Returns whether the timer has run for the duration. Call this every {@link
+   * StallDetector#CHECK_INTERVAL}.
+   */
   public synchronized boolean isIdleFor(Duration duration) {
+    if (stalls.hasStalled()) {
+      idleSince = OptionalLong.empty();
+    }
     return hasReceived
         && idleSince.isPresent()
         && nanoTime.getAsLong() - idleSince.getAsLong() > duration.toNanos();
@@ -68,6 +78,11 @@ public final class IdleTimer implements ReceiveListener {
   @Override
   public void handedBack() {
     queueMayBeLocked(Duration.ZERO);
+  }
+
+  @Override
+  public void handBackEnded(boolean accepted) {
+    queueMayBeLocked(accepted ? Duration.ZERO : invisibleTime);
   }
 
   /**

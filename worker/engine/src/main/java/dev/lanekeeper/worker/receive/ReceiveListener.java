@@ -33,5 +33,8 @@ public interface ReceiveListener {
   /** Called when an unfinished message was returned to the broker. */
   default void handedBack() {}
 
+  /** Called when the broker has accepted the return of a message, or the call has failed. */
+  default void handBackEnded(boolean accepted) {}
+
   default void receiveFailed(Throwable failure) {}
 }

@@ -2,6 +2,7 @@ package dev.lanekeeper.worker.runtime;
 
 import dev.lanekeeper.engine.ConsumerHealth;
 import dev.lanekeeper.engine.ConsumerHealth.State;
+import dev.lanekeeper.program.StallDetector;
 import dev.lanekeeper.program.jdbc.SqlDatabase;
 import dev.lanekeeper.program.output.DurationText;
 import dev.lanekeeper.worker.observe.HeadOfLine;
@@ -229,13 +230,17 @@ public final class WorkerRuntime {
     return parts.isPaused() ? State.PAUSED : State.RECEIVING;
   }
 
-  /** Returns whether the worker has no work left, and has received nothing for the given time. */
+  /**
+   * Returns whether the worker has no work left, and has received nothing for the given time. Call
+   * this every {@link StallDetector#CHECK_INTERVAL}.
+   */
   public boolean isIdleFor(Duration time) {
-    return parts.lanes.lanes() == 0
+    // Ask the timer first, because it takes a missing call for a stall of the process.
+    return parts.idleTimer.isIdleFor(time)
+        && parts.lanes.lanes() == 0
         && parts.receiver.isReceiving()
         && parts.order.isIdle()
         && parts.processing.deferrals().isEmpty()
-        && parts.idleTimer.isIdleFor(time)
         && parts.health.isTakingMessages()
         && parts.metrics.sinceDelivery() > time.toNanos();
   }

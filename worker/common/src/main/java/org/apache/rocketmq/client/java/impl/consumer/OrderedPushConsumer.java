@@ -1,6 +1,7 @@
 package org.apache.rocketmq.client.java.impl.consumer;
 
 import apache.rocketmq.v2.AckMessageResponse;
+import apache.rocketmq.v2.Code;
 import apache.rocketmq.v2.ReceiveMessageRequest;
 import apache.rocketmq.v2.Settings;
 import apache.rocketmq.v2.Status;
@@ -186,7 +187,10 @@ public final class OrderedPushConsumer extends PushConsumerImpl implements Deliv
     return checked(
         changeInvisibleDuration(view, invisibleTime),
         response -> {
-          view.setReceiptHandle(response.getReceiptHandle());
+          // A failure has no handle, and a repeated call needs the old one.
+          if (response.getStatus().getCode() == Code.OK) {
+            view.setReceiptHandle(response.getReceiptHandle());
+          }
           return response.getStatus();
         });
   }
