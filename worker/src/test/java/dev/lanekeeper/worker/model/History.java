@@ -3,246 +3,335 @@ package dev.lanekeeper.worker.model;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.lanekeeper.worker.model.Operation.Trouble;
-import dev.lanekeeper.worker.testing.JavaProcess;
+import com.example.steps.ModelHandler;
+import dev.lanekeeper.worker.testing.Endpoint;
+import dev.lanekeeper.worker.testing.FaultProxy;
 import dev.lanekeeper.worker.testing.LedgerDatabase;
 import dev.lanekeeper.worker.testing.LocalTestBroker;
 import dev.lanekeeper.worker.testing.Programs;
 import dev.lanekeeper.worker.testing.RestartableServer;
 import dev.lanekeeper.worker.testing.Sender;
+import dev.lanekeeper.worker.testing.StepsJar;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashSet;
-import java.util.Map;
+import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
-import org.awaitility.core.ThrowingRunnable;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
 
 /**
- * Runs one scenario with real programs, repairs parked orders, and compares the result with the
- * model.
+ * Runs one scenario with two packaged workers, a real broker and a real database. Checks the {@link
+ * Model} whenever it waits. Not thread-safe.
  */
-final class History {
-  /**
-   * A push client that was killed keeps its queues for two minutes, a simple one for ten seconds.
-   */
-  private static final Duration TIMEOUT = Duration.ofSeconds(180);
+final class History implements AutoCloseable {
 
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
-  private static final int QUEUES = 4;
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
+  private static final int QUEUES = 2;
+  private static final int LOST_COMMIT_REPLIES = 8;
+
+  /** The limits of unordered-deliveries.md and lost-commits.md keep some faults this far apart. */
+  private static final Duration SEPARATION = Duration.ofSeconds(35);
+
+  private static final String APPLIED = "select id from done order by number";
+
+  /** One statement, so that a message cannot move between the tables while they are read. */
+  private static final String STORED =
+      """
+      select id from done
+      union select event_id from held_message
+      union select event_id from deferred_message
+      union select message_keys from unordered_message
+      """;
+
+  private static final String UNFINISHED =
+      """
+      select event_id from held_message where status = 'held'
+      union all select event_id from deferred_message
+      union all select message_keys from unordered_message
+      union all select name from message_group where held_count <> 0 or state <> 'open'
+      """;
+
+  private static final String LOSS_ALARM = "The consumer group is paused;";
 
   private final Scenario scenario;
+  private final String mode;
+  private final String name;
   private final Model model;
   private final LocalTestBroker broker;
   private final RestartableServer server;
-  private final Programs programs;
   private final LedgerDatabase database;
-  private final String name;
-  private final Ledger ledger;
-  private final Set<Operation> sent = new HashSet<>();
+  private final FaultProxy toBroker;
+  private final FaultProxy toDatabase;
+  private final Endpoint service = new Endpoint();
+  private final OnCallOperator operator;
+  private final Sender sender;
+  private final Workers workers;
+  private final Set<String> sent = new HashSet<>();
+  private Instant lastDisconnect = Instant.EPOCH;
+  private Instant lastUnordered = Instant.EPOCH;
+  private long justifiedAlarms;
+  private int faultsWithDeferredMessages;
 
   History(
-      Scenario scenario,
-      String name,
-      Path folder,
-      LocalTestBroker broker,
-      RestartableServer server) {
+      Scenario scenario, String mode, Path folder, LocalTestBroker broker, RestartableServer server)
+      throws Exception {
     this.scenario = scenario;
+    this.mode = mode;
+    this.name = "model-" + mode + "-" + scenario.seed();
     this.model = new Model(scenario);
-    this.name = name;
     this.broker = broker;
     this.server = server;
-    this.programs = new Programs(folder, broker, name, name);
-    this.database = new LedgerDatabase(server);
-    this.ledger = new Ledger(database, name);
-  }
-
-  /** Runs the scenario to completion in the given receive mode. */
-  void run(String mode) throws Exception {
     broker.createTopic(name, QUEUES);
     broker.createGroup(name, true);
+    this.database = new LedgerDatabase(server);
     database.migrate();
-    try (Workers workers = new Workers(scenario.workers(), () -> worker(mode));
-        Sender sender = new Sender(broker.endpoints(), name)) {
-      try {
-        for (Step step : scenario.steps()) {
-          step.sends().forEach(operation -> send(sender, operation));
-          sent.addAll(step.sends());
-          awaitProgress(workers, sent.size() - step.backlog());
-          injectFault(step, workers);
-        }
-        resumeOrders();
-        awaitQuiescence(workers);
-        repair(workers);
-        awaitFinalState(workers);
-        workers.stopAll();
-      } catch (Exception | Error failure) {
-        failure.addSuppressed(new AssertionError(workers.logs()));
-        throw failure;
+    ModelHandler.TABLES.forEach(database::execute);
+    this.toBroker = FaultProxy.forwardingTo(broker.endpoints());
+    this.toDatabase = database.faultProxy();
+    Programs programs = new Programs(folder, broker, name, name);
+    this.operator = new OnCallOperator(model, programs, database, folder);
+    this.sender = new Sender(broker.endpoints(), name);
+    String[] options = options(StepsJar.build(folder, ModelHandler.class));
+    this.workers =
+        new Workers(
+            2, () -> programs.through(toBroker).worker(database.through(toDatabase), options));
+  }
+
+  private String[] options(Path handler) {
+    return new String[] {
+      "--mode=" + mode,
+      "--handlers-path=" + handler,
+      "--handler=model",
+      "--dedup-key=key",
+      "--admin-endpoint=" + broker.nameServer(),
+      "--on-lost-commits=rewind",
+      "--invisible-time=10s",
+      "--max-attempts=12",
+      "--backoff-initial=10ms",
+      "--backoff-max=100ms",
+      "--max-deferred=" + scenario.maxDeferred(),
+      "--messages-per-transaction=" + scenario.messagesPerTransaction(),
+      "--cautious-start=" + (scenario.messagesPerTransaction() > 1 ? "0s" : "5m")
+    };
+  }
+
+  void run() throws Exception {
+    try {
+      for (Scenario.Round round : scenario.rounds()) {
+        long start = System.nanoTime();
+        play(round);
+        awaitThat(() -> lag() == 0);
+        System.out.printf(
+            "%s: %s took %d s%n",
+            name, round.fault(), Duration.ofNanos(System.nanoTime() - start).toSeconds());
       }
+      awaitThat(
+          () -> {
+            operator.repair();
+            return model.isComplete(database.query(APPLIED))
+                && database.query(UNFINISHED).isEmpty();
+          });
+      workers.stopAll();
+    } catch (Exception | AssertionError failure) {
+      failure.addSuppressed(new AssertionError(workers.lastLines()));
+      throw failure;
+    }
+    assertThat(model.isComplete(database.query(APPLIED))).isTrue();
+    model.assertCalls(service.requests());
+    assertThat(database.query("select distinct event_id from held_message where length(body) > 0"))
+        .containsExactlyInAnyOrderElementsOf(model.deadLetters());
+    assertThat(faultsWithDeferredMessages).isPositive();
+  }
+
+  private void play(Scenario.Round round) throws Exception {
+    prepare(round.fault());
+    send(round.before());
+    awaitThat(() -> lag() == 0 || hasDeferredMessages());
+    faultsWithDeferredMessages += hasDeferredMessages() ? 1 : 0;
+    inject(round.fault(), round.target(), () -> send(round.during()));
+  }
+
+  private void prepare(Fault fault) throws Exception {
+    if (fault == Fault.DELIVER_UNORDERED) {
+      awaitThat(() -> Instant.now().isAfter(lastDisconnect.plus(SEPARATION)));
+    } else if (fault == Fault.RESTORE_DATABASE) {
+      awaitThat(() -> Instant.now().isAfter(lastUnordered.plus(SEPARATION)));
+      awaitThat(
+          () ->
+              database.query("select topic from queue_checkpoint where exact").size() == QUEUES
+                  || !lastUnordered.equals(Instant.EPOCH));
     }
   }
 
-  private static void send(Sender sender, Operation operation) {
-    sender.send(
-        operation.order(),
-        operation.sequence(),
-        operation.kind(),
-        operation.body(),
-        operation.last());
-  }
-
-  private JavaProcess worker(String mode) {
-    return programs.faultyWorker(
-        database,
-        "--mode",
-        mode,
-        "--messages-per-transaction",
-        Integer.toString(scenario.messagesPerTransaction()),
-        "--cautious-start",
-        scenario.messagesPerTransaction() > 1 ? "0s" : "5m",
-        "--invisible-time",
-        "10s",
-        "--max-attempts",
-        Integer.toString(Scenario.MAX_ATTEMPTS),
-        "--backoff-initial",
-        "20ms",
-        "--backoff-max",
-        "200ms");
-  }
-
-  private void awaitProgress(Workers workers, int settled) {
-    awaitThat(
-        workers, () -> assertThat(ledger.settled()).as("settled").isGreaterThanOrEqualTo(settled));
-    assertThat(model.ordersThatPark()).as("orders that park").containsAll(ledger.parked().keySet());
-  }
-
-  private void injectFault(Step step, Workers workers) throws Exception {
-    switch (step.fault()) {
-      case NONE -> {}
-      case KILL_WORKER -> workers.kill(step.target());
-      case RESTART_WORKER -> workers.restart(step.target());
-      case KILL_BROKER -> {
-        broker.kill();
-        broker.startAgain();
+  private void inject(Fault fault, int target, Runnable send) throws Exception {
+    switch (fault) {
+      case KILL_WORKER -> disconnect(send, () -> workers.kill(target));
+      case RESTART_WORKER -> disconnect(send, () -> workers.restart(target));
+      case FREEZE_WORKER ->
+          disconnect(() -> {}, () -> workers.freeze(target, () -> outlastLeases(send)));
+      case LOSE_ACKNOWLEDGEMENTS -> disconnect(send, this::loseAcknowledgements);
+      case KILL_BROKER ->
+          disconnect(
+              send,
+              () -> {
+                broker.kill();
+                broker.startAgain();
+              });
+      case RESTART_BROKER ->
+          disconnect(
+              send,
+              () -> {
+                broker.stop();
+                broker.startAgain();
+              });
+      case LOSE_COMMIT_REPLIES -> {
+        toDatabase.loseCommitReplies(LOST_COMMIT_REPLIES);
+        send.run();
+        awaitThat(() -> !toDatabase.losesCommitReplies());
       }
-      case RESTART_BROKER -> {
-        broker.stop();
-        broker.startAgain();
-      }
+      case DELIVER_UNORDERED -> deliverUnordered(send);
       case KILL_DATABASE -> {
+        send.run();
         server.kill();
         server.startAgain();
       }
-      case RESTART_DATABASE -> {
-        server.stopImmediately();
-        server.startAgain();
+      case RESTORE_DATABASE -> restore(send);
+      case PAUSE_GROUP -> {
+        operator.run("groups", "pause", target % 2 == 0 ? "slow" : "hot");
+        send.run();
       }
-      case PAUSE_ORDER -> ledger.pause("O-" + step.target() % scenario.orders().size());
-      case RESUME_ORDERS -> resumeOrders();
-      case REDRIVE -> redrive();
+      case PAUSE_CONSUMER -> {
+        operator.run("pause");
+        send.run();
+        operator.run("resume");
+      }
+      case REPAIR -> {
+        send.run();
+        operator.repair();
+      }
     }
   }
 
-  private void resumeOrders() {
-    ledger.paused().forEach(ledger::resume);
+  private interface Disruption {
+    void run() throws Exception;
   }
 
-  /** Redrives with the regular ledger handler, which ignores the failure notes. */
-  private void redrive() throws InterruptedException {
-    JavaProcess.Result result =
-        programs.operate(database, "groups", "redrive", "--all-parked", "--handler", "ledger");
-    assertThat(result.exitCode()).as(result.stderr()).isIn(0, 65);
+  /** Runs a fault that can leave a receive call without a worker. */
+  private void disconnect(Runnable send, Disruption disruption) throws Exception {
+    send.run();
+    disruption.run();
+    lastDisconnect = Instant.now();
   }
 
-  /** Waits until processing stops with the parked orders and reasons that the model predicts. */
-  private void awaitQuiescence(Workers workers) {
-    awaitThat(
-        workers,
-        () -> {
-          Set<String> redriven = redriven();
-          assertThat(ledger.settled()).as("settled").isEqualTo(scenario.operations().size());
-          assertThat(ledger.parked()).as("parked").isEqualTo(model.parked(redriven));
-          assertThat(ledger.commits()).as("commits").isEqualTo(model.commits(redriven));
-          assertThat(broker.lag(name, name)).as("not acknowledged").isZero();
-        });
+  private void outlastLeases(Runnable send) {
+    send.run();
+    Instant expiry = Instant.now().plusSeconds(mode.equals("push") ? 45 : 15);
+    awaitThat(() -> Instant.now().isAfter(expiry));
   }
 
-  private Set<String> redriven() {
-    Set<String> applied = ledger.applied();
-    return scenario.operations().stream()
-        .filter(operation -> operation.trouble() == Trouble.FAILS)
-        .map(operation -> operation.order() + "#" + operation.sequence())
-        .filter(applied::contains)
-        .collect(Collectors.toSet());
+  private void loseAcknowledgements() {
+    toBroker.set(FaultProxy.Fault.LOSING_REQUESTS);
+    awaitThat(toBroker::hasLostBytes);
+    toBroker.set(FaultProxy.Fault.NONE);
+    toBroker.cut();
   }
 
-  /** Repairs one operation at a time, as an operator would, until no order is parked. */
-  private void repair(Workers workers) throws Exception {
-    Set<String> repaired = new HashSet<>(redriven());
-    Map<String, String> parked = ledger.parked();
-    while (!parked.isEmpty()) {
-      for (String order : parked.keySet()) {
-        Operation head = head(order, repaired);
-        repaired.add(order + "#" + head.sequence());
-        if (head.trouble() == Trouble.REPLACED) {
-          ledger.replaceHead(head);
-        } else if (head.trouble() == Trouble.SKIPPED) {
-          ledger.skipHead(head);
-        }
-      }
-      redrive();
-      // A redrive also applies the operations that fail only in workers.
-      awaitThat(
-          workers,
-          () -> {
-            Set<String> resolved = new HashSet<>(repaired);
-            resolved.addAll(redriven());
-            assertThat(ledger.parked()).as("parked").isEqualTo(model.parked(resolved));
-            assertThat(ledger.commits()).as("commits").isEqualTo(model.commits(resolved));
-          });
-      repaired.addAll(redriven());
-      parked = ledger.parked();
-    }
-  }
-
-  private Operation head(String order, Set<String> repaired) {
-    return scenario.operations().stream()
-        .filter(operation -> operation.order().equals(order) && operation.parks())
-        .filter(operation -> !repaired.contains(order + "#" + operation.sequence()))
-        .findFirst()
-        .orElseThrow(() -> new AssertionError(order + " is parked without a reason"));
-  }
-
-  private void awaitFinalState(Workers workers) {
-    awaitThat(
-        workers,
-        () -> {
-          assertThat(ledger.pending()).as("pending").isEmpty();
-          assertThat(ledger.states()).as("states").isEqualTo(model.states());
-          assertThat(ledger.fates()).as("fates").isEqualTo(model.fates());
-          assertThat(ledger.commits()).as("commits").isEqualTo(model.commits(allOperationKeys()));
-          assertThat(ledger.balances()).as("balances").isEqualTo(model.balances());
-          assertThat(ledger.deadLetters()).as("dead letters").isEqualTo(model.deadLetters());
-          assertThat(broker.lag(name, name)).as("not acknowledged").isZero();
-        });
-  }
-
-  private Set<String> allOperationKeys() {
-    return scenario.operations().stream()
-        .map(operation -> operation.order() + "#" + operation.sequence())
-        .collect(Collectors.toSet());
-  }
-
-  private static void awaitThat(Workers workers, ThrowingRunnable assertion) {
+  /** The broker advances its offset when it delivers unordered, so its lag proves nothing here. */
+  private void deliverUnordered(Runnable send) {
+    awaitThat(() -> lag() == 0);
+    broker.createGroup(name, false);
+    await().pollDelay(LocalTestBroker.SETTINGS_CACHE_TIME).until(() -> true);
+    send.run();
     await()
         .atMost(TIMEOUT)
-        .pollInterval(POLL_INTERVAL)
+        .until(
+            () ->
+                database.query(STORED).containsAll(sent)
+                    && database.query("select topic from unordered_message").isEmpty());
+    broker.createGroup(name, true);
+    await().pollDelay(LocalTestBroker.SETTINGS_CACHE_TIME).until(() -> true);
+    lastUnordered = Instant.now();
+  }
+
+  private void restore(Runnable send) throws Exception {
+    Path backup = server.backUp();
+    send.run();
+    awaitThat(() -> lag() == 0);
+    server.restore(backup);
+    await()
+        .atMost(TIMEOUT)
+        .until(
+            () -> {
+              model.assertOnceAndInOrder(database.query(APPLIED));
+              return lag() == 0
+                  && database.query(STORED).containsAll(sent)
+                  && database.query("select author from consumer_pause").isEmpty();
+            });
+    justifiedAlarms = workers.countInLogs(LOSS_ALARM);
+  }
+
+  private void send(List<Event> events) {
+    for (Event event : events) {
+      String body =
+          event.instruction().equals(Event.CALL) ? "call " + service.url() : event.instruction();
+      if (event.isSequenced()) {
+        sender.sendSequenced(event.group(), event.id(), event.number(), body);
+      } else {
+        sender.sendPlain(event.group(), event.id(), body);
+      }
+      sent.add(event.id());
+    }
+  }
+
+  /** Waits for a condition, and fails at once if a guarantee is broken in the meantime. */
+  private void awaitThat(Callable<Boolean> condition) {
+    await()
+        .atMost(TIMEOUT)
+        .pollInSameThread()
         .pollDelay(Duration.ZERO)
-        .untilAsserted(
+        .pollInterval(Duration.ofMillis(250))
+        .until(
             () -> {
               workers.keepRunning();
-              assertion.run();
+              checkGuarantees();
+              return condition.call();
             });
+  }
+
+  private void checkGuarantees() {
+    long unacknowledged = lag();
+    Set<String> missing = new TreeSet<>(sent);
+    database.query(STORED).forEach(missing::remove);
+    assertThat(missing)
+        .as("messages that only the broker has")
+        .hasSizeLessThanOrEqualTo((int) unacknowledged);
+    model.assertOnceAndInOrder(database.query(APPLIED));
+    assertThat(workers.countInLogs(LOSS_ALARM))
+        .as("alarms about lost commits")
+        .isEqualTo(justifiedAlarms);
+    assertThat(
+            workers.countInLogs("cannot be restored") + workers.countInLogs("is already applied"))
+        .as("alarms about the order")
+        .isZero();
+  }
+
+  private boolean hasDeferredMessages() {
+    return !database.query("select event_id from deferred_message").isEmpty();
+  }
+
+  private long lag() {
+    return broker.lag(name, name);
+  }
+
+  @Override
+  public void close() throws IOException {
+    workers.close();
+    sender.close();
+    service.close();
+    toBroker.close();
+    toDatabase.close();
   }
 }

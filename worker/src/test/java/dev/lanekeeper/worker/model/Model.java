@@ -1,131 +1,72 @@
 package dev.lanekeeper.worker.model;
 
-import dev.lanekeeper.worker.model.Operation.Trouble;
-import java.math.BigDecimal;
-import java.util.ArrayList;
+import static java.util.stream.Collectors.groupingBy;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lanekeeper.worker.testing.Endpoint;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
- * The expected result of a scenario under any fault: each order's operations are applied once and
- * in sequence, up to the first that cannot be applied. Independent of the worker's code. Immutable.
+ * What must hold under any fault: each group's events are applied once and in order, except those
+ * that an operator skips. Independent of the worker's code. Immutable.
  */
 final class Model {
-  private final List<List<Operation>> orders;
+
+  private final List<Event> events;
+  private final Map<String, List<String>> expected;
 
   Model(Scenario scenario) {
-    this.orders = scenario.orders();
+    this.events = scenario.events();
+    this.expected =
+        byGroup(
+            events.stream().filter(event -> event.repair() != Event.Repair.SKIP).map(Event::id));
   }
 
-  /** Returns the orders that some operation parks. */
-  Set<String> ordersThatPark() {
-    Set<String> names = new TreeSet<>();
-    orders.forEach(
-        order ->
-            order.stream().filter(Operation::parks).forEach(poison -> names.add(poison.order())));
-    return names;
+  Event event(String id) {
+    return events.stream().filter(event -> event.id().equals(id)).findFirst().orElseThrow();
   }
 
-  /**
-   * Returns the orders that are parked once processing stops, with their reasons.
-   *
-   * @param redriven the operations that operators have resolved so far
-   */
-  Map<String, String> parked(Set<String> redriven) {
-    Map<String, String> parked = new TreeMap<>();
-    orders.forEach(
-        order ->
-            order.stream()
-                .filter(operation -> isStuck(operation, redriven))
-                .findFirst()
-                .ifPresent(
-                    head -> parked.put(head.order(), head.isRejected() ? "rejected" : "attempts")));
-    return parked;
+  /** Asserts that the handler's rows, in the order of their commits, have no repeat and no gap. */
+  void assertOnceAndInOrder(List<String> applied) {
+    byGroup(applied.stream())
+        .forEach(
+            (group, ids) ->
+                assertThat(expected.get(group)).as(group).startsWith(ids.toArray(String[]::new)));
   }
 
-  /** Returns the sequences that are applied once processing stops, in commit order. */
-  Map<String, List<Long>> commits(Set<String> redriven) {
-    Map<String, List<Long>> commits = new TreeMap<>();
-    for (List<Operation> order : orders) {
-      List<Long> sequences = new ArrayList<>();
-      for (Operation operation : order) {
-        if (isStuck(operation, redriven)) {
-          break;
-        }
-        if (operation.trouble() != Trouble.SKIPPED) {
-          sequences.add((long) operation.sequence());
-        }
-      }
-      commits.put(order.get(0).order(), sequences);
-    }
-    return commits;
+  boolean isComplete(List<String> applied) {
+    return byGroup(applied.stream()).equals(expected);
   }
 
-  /** Returns the final fate of each operation. */
-  Map<String, String> fates() {
-    Map<String, String> fates = new TreeMap<>();
-    orders.forEach(
-        order ->
-            order.forEach(
-                operation ->
-                    fates.put(
-                        operation.order() + "#" + operation.sequence(),
-                        operation.trouble() == Trouble.SKIPPED ? "dead-lettered" : "applied")));
-    return fates;
+  /** Asserts that each call was first made in its group's order, and always with its own key. */
+  void assertCalls(List<Endpoint.Request> requests) {
+    List<String> calls =
+        events.stream()
+            .filter(event -> event.instruction().equals(Event.CALL))
+            .map(Event::id)
+            .toList();
+    assertThat(byGroup(requests.stream().map(Endpoint.Request::body).distinct()))
+        .isEqualTo(byGroup(calls.stream()));
+    assertThat(
+            requests.stream()
+                .map(request -> request.headers().getFirst("Idempotency-Key"))
+                .distinct())
+        .as("idempotency keys")
+        .hasSameSizeAs(calls);
   }
 
-  /** Returns the messages that were not applied as they were sent. */
+  /** Returns the events whose content must remain as dead letters. */
   List<String> deadLetters() {
-    List<String> letters = new ArrayList<>();
-    orders.forEach(
-        order ->
-            order.stream()
-                .filter(Operation::isRejected)
-                .forEach(
-                    operation ->
-                        letters.add(
-                            operation.order()
-                                + "#"
-                                + operation.sequence()
-                                + (operation.trouble() == Trouble.REPLACED
-                                    ? " replaced"
-                                    : " rejected"))));
-    return letters.stream().sorted().toList();
+    return events.stream()
+        .filter(
+            event -> event.repair() == Event.Repair.SKIP || event.repair() == Event.Repair.REPLACE)
+        .map(Event::id)
+        .toList();
   }
 
-  /** Returns the final state of each order. */
-  Map<String, String> states() {
-    Map<String, String> states = new TreeMap<>();
-    orders.forEach(
-        order -> {
-          Operation end = order.get(order.size() - 1);
-          states.put(end.order(), end.last() ? "ended" : "open");
-        });
-    return states;
-  }
-
-  /** Returns the final balance of each order. */
-  Map<String, BigDecimal> balances() {
-    Map<String, BigDecimal> balances = new TreeMap<>();
-    for (List<Operation> order : orders) {
-      Map<String, Integer> amounts = new TreeMap<>();
-      for (Operation operation : order) {
-        if (operation.kind().equals("delete")) {
-          amounts.clear();
-        } else if (operation.trouble() != Trouble.SKIPPED) {
-          amounts.put(operation.transaction(), operation.cents());
-        }
-      }
-      long cents = amounts.values().stream().mapToLong(Integer::longValue).sum();
-      balances.put(order.get(0).order(), BigDecimal.valueOf(cents, 2));
-    }
-    return balances;
-  }
-
-  private static boolean isStuck(Operation operation, Set<String> redriven) {
-    return operation.parks() && !redriven.contains(operation.order() + "#" + operation.sequence());
+  private static Map<String, List<String>> byGroup(Stream<String> ids) {
+    return ids.collect(groupingBy(id -> id.substring(0, id.indexOf('#'))));
   }
 }

@@ -1,152 +1,124 @@
 package dev.lanekeeper.worker.model;
 
-import dev.lanekeeper.worker.model.Operation.Trouble;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * A scenario that is generated deterministically from a seed. Immutable.
+ * The events and faults of one history, generated deterministically from a seed. Immutable.
  *
- * @param orders the operations of each order, in sequence
- * @param steps the sends and faults, in order
  * @param messagesPerTransaction the maximum number of messages in one transaction
  */
-record Scenario(
-    long seed,
-    int workers,
-    List<List<Operation>> orders,
-    List<Step> steps,
-    int messagesPerTransaction) {
-  /** More attempts than a failure {@link #note} and all faults of a history can use together. */
-  static final int MAX_ATTEMPTS = 7;
+record Scenario(long seed, List<Round> rounds, int messagesPerTransaction, int maxDeferred) {
 
-  private static final int SHARED_TRANSACTION_SIZE = 4;
-  private static final int MAX_COSTLY_FAULTS = 3;
-  private static final int MAX_SHORT_RUN_WORKERS = 2;
-  private static final int MAX_SHORT_RUN_SLOW_FAULTS = 3;
-  private static final int MAX_SHORT_RUN_REPAIRS = 3;
+  /**
+   * Two batches of sends, before and during a fault. The first has slow events, so that the fault
+   * meets deferred messages.
+   *
+   * @param target the affected worker or group, modulo their count
+   */
+  record Round(List<Event> before, Fault fault, int target, List<Event> during) {}
 
+  private static final int GROUPS = 4;
+  private static final int EVENTS_PER_BATCH = 16;
+
+  /** Draws a scenario that has every fault once, in random order. */
   static Scenario draw(long seed) {
-    Random random = new Random(seed);
-    int workers = 1 + random.nextInt(3);
-    List<List<Operation>> orders = new ArrayList<>();
-    int count = 4 + random.nextInt(4);
-    for (int i = 0; i < count; i++) {
-      orders.add(order("O-" + i, 5 + random.nextInt(6), random));
-    }
-    List<Step> steps = steps(sends(orders, random), random);
-    return new Scenario(
-        seed, workers, orders, steps, random.nextBoolean() ? SHARED_TRANSACTION_SIZE : 1);
+    List<Fault> faults = new ArrayList<>(List.of(Fault.values()));
+    Collections.shuffle(faults, new Random(seed));
+    return draw(seed, faults);
   }
 
-  /** Returns whether the scenario includes a kill and still takes less than a minute. */
-  boolean isShort() {
-    long slow = steps.stream().filter(step -> step.fault().takesSeconds()).count();
-    long repairs = operations().stream().filter(Operation::parks).count();
-    return workers <= MAX_SHORT_RUN_WORKERS
-        && slow <= MAX_SHORT_RUN_SLOW_FAULTS
-        && repairs <= MAX_SHORT_RUN_REPAIRS
-        && steps.stream().anyMatch(step -> step.fault().kills());
+  /** Draws the events for the given faults. Even seeds let messages share transactions. */
+  static Scenario draw(long seed, List<Fault> faults) {
+    Generator events = new Generator(new Random(seed));
+    List<Round> rounds =
+        faults.stream()
+            .map(
+                fault ->
+                    new Round(
+                        events.batch(true), fault, events.random.nextInt(100), events.batch(false)))
+            .toList();
+    return new Scenario(seed, rounds, seed % 2 == 0 ? 4 : 1, seed % 5 == 0 ? 10 : 1000);
   }
 
-  List<Operation> operations() {
-    return orders.stream().flatMap(List::stream).toList();
-  }
-
-  private static List<Operation> order(String name, int operations, Random random) {
-    boolean ends = random.nextInt(3) == 0;
-    List<Operation> order = new ArrayList<>();
-    for (int sequence = 1; sequence <= operations; sequence++) {
-      boolean last = ends && sequence == operations;
-      order.add(operation(name, sequence, last, random));
-    }
-    return order;
-  }
-
-  private static Operation operation(String order, int sequence, boolean last, Random random) {
-    int cents = 1 + random.nextInt(100_000);
-    if (sequence == 1) {
-      return new Operation(order, 1, "create", "t1", cents, note(random), Trouble.NONE, last);
-    }
-    if (last && random.nextBoolean()) {
-      return new Operation(order, sequence, "delete", "", 0, note(random), Trouble.NONE, true);
-    }
-    Trouble trouble = random.nextInt(15) == 0 ? trouble(random) : Trouble.NONE;
-    String note =
-        switch (trouble) {
-          case NONE -> note(random);
-          case FAILS -> "fail:99";
-          case REPLACED, SKIPPED -> "";
-        };
-    if (trouble == Trouble.NONE && random.nextInt(4) == 0) {
-      return new Operation(order, sequence, "modify", "t1", cents, note, trouble, last);
-    }
-    return new Operation(order, sequence, "add", "t" + sequence, cents, note, trouble, last);
-  }
-
-  private static Trouble trouble(Random random) {
-    return List.of(Trouble.FAILS, Trouble.REPLACED, Trouble.SKIPPED).get(random.nextInt(3));
-  }
-
-  private static String note(Random random) {
-    return switch (random.nextInt(12)) {
-      case 0 -> "fail:1";
-      case 1 -> "fail:2";
-      case 2 -> "pause:" + (200 + random.nextInt(1500));
-      case 3, 4 -> "pause:" + (10 + random.nextInt(100));
-      default -> "";
-    };
-  }
-
-  /** Interleaves the orders, swaps some messages, and duplicates some immediately or later. */
-  private static List<Operation> sends(List<List<Operation>> orders, Random random) {
-    List<String> turns = new ArrayList<>();
-    orders.forEach(order -> order.forEach(operation -> turns.add(operation.order())));
-    Collections.shuffle(turns, random);
-    int[] next = new int[orders.size()];
-    List<Operation> sends = new ArrayList<>();
-    for (String turn : turns) {
-      int order = Integer.parseInt(turn.substring(2));
-      sends.add(orders.get(order).get(next[order]++));
-    }
-    for (int i = 0; i < sends.size() / 6; i++) {
-      Collections.swap(sends, random.nextInt(sends.size()), random.nextInt(sends.size()));
-    }
-    for (int i = sends.size() / 6; i > 0; i--) {
-      int first = random.nextInt(sends.size());
-      boolean atOnce = random.nextBoolean();
-      int again = atOnce ? first + 1 : first + 1 + random.nextInt(sends.size() - first);
-      sends.add(again, sends.get(first));
-    }
-    return sends;
-  }
-
-  private static List<Step> steps(List<Operation> sends, Random random) {
-    int count = 4 + random.nextInt(3);
-    List<Step> steps = new ArrayList<>();
-    int costly = 0;
-    for (int i = 0; i < count; i++) {
-      List<Operation> part =
-          List.copyOf(sends.subList(i * sends.size() / count, (i + 1) * sends.size() / count));
-      Fault fault = Fault.values()[random.nextInt(Fault.values().length)];
-      if (fault.mayCostAnAttempt() && ++costly > MAX_COSTLY_FAULTS) {
-        fault = Fault.NONE;
-      }
-      steps.add(new Step(part, random.nextInt(1 + part.size()), fault, random.nextInt(100)));
-    }
-    return steps;
+  /** Returns each event once, in the order of its group. */
+  List<Event> events() {
+    return rounds.stream()
+        .flatMap(round -> Stream.concat(round.before().stream(), round.during().stream()))
+        .distinct()
+        .sorted(Comparator.comparing(Event::group).thenComparingInt(Event::number))
+        .toList();
   }
 
   @Override
   public String toString() {
-    return "seed %d, %d workers, %d messages to a transaction at most%n%s"
-        .formatted(
-            seed,
-            workers,
-            messagesPerTransaction,
-            steps.stream().map(Step::toString).collect(Collectors.joining(System.lineSeparator())));
+    return "seed " + seed + ", " + rounds.stream().map(Round::fault).toList();
+  }
+
+  private static final class Generator {
+    private final Random random;
+    private final Map<String, Integer> lastNumbers = new HashMap<>();
+    private final List<Event> sent = new ArrayList<>();
+
+    Generator(Random random) {
+      this.random = random;
+    }
+
+    List<Event> batch(boolean isSlow) {
+      List<Event> batch = new ArrayList<>();
+      if (isSlow) {
+        batch.add(next("slow", false, "sleep " + (900 + random.nextInt(600)), Event.Repair.NONE));
+        batch.add(next("slow", false, Event.APPLY, Event.Repair.NONE));
+      }
+      for (int i = 0; i < EVENTS_PER_BATCH; i++) {
+        batch.add(
+            random.nextInt(3) == 0
+                ? next("hot", false, "sleep " + random.nextInt(80), Event.Repair.NONE)
+                : ordinary());
+      }
+      swapSequenced(batch);
+      sent.addAll(batch);
+      // Recent events are sent again, because they may still be deferred.
+      for (int i = 0; i < 3; i++) {
+        batch.add(
+            sent.get(
+                sent.size() - 1 - random.nextInt(Math.min(sent.size(), 3 * EVENTS_PER_BATCH))));
+      }
+      return List.copyOf(batch);
+    }
+
+    private Event ordinary() {
+      boolean isSequenced = random.nextBoolean();
+      String group = (isSequenced ? "sequenced-" : "plain-") + random.nextInt(GROUPS);
+      return switch (random.nextInt(60)) {
+        case 0 -> next(group, isSequenced, "fail-until-fixed", Event.Repair.FIX_AND_REDRIVE);
+        case 1 -> next(group, isSequenced, "reject", Event.Repair.REPLACE);
+        case 2 -> next(group, isSequenced, "reject", Event.Repair.SKIP);
+        case 3, 4, 5, 6 ->
+            next(group, isSequenced, "fail " + (1 + random.nextInt(2)), Event.Repair.NONE);
+        case 7, 8, 9, 10, 11, 12 -> next(group, isSequenced, Event.CALL, Event.Repair.NONE);
+        default -> next(group, isSequenced, Event.APPLY, Event.Repair.NONE);
+      };
+    }
+
+    private Event next(String group, boolean isSequenced, String instruction, Event.Repair repair) {
+      return new Event(
+          group, lastNumbers.merge(group, 1, Integer::sum), isSequenced, instruction, repair);
+    }
+
+    private void swapSequenced(List<Event> batch) {
+      for (int i = 0; i < batch.size(); i++) {
+        int other = random.nextInt(batch.size());
+        if (batch.get(i).isSequenced() && batch.get(other).isSequenced()) {
+          Collections.swap(batch, i, other);
+        }
+      }
+    }
   }
 }

@@ -15,11 +15,17 @@ final class Workers implements AutoCloseable {
 
   private final Supplier<JavaProcess> starter;
   private final List<JavaProcess> running = new ArrayList<>();
+  private final List<JavaProcess> started = new ArrayList<>();
 
   Workers(int count, Supplier<JavaProcess> starter) {
-    this.starter = starter;
+    this.starter =
+        () -> {
+          JavaProcess worker = starter.get();
+          started.add(worker);
+          return worker;
+        };
     for (int i = 0; i < count; i++) {
-      running.add(starter.get());
+      running.add(this.starter.get());
     }
     running.forEach(worker -> await().atMost(TIMEOUT).until(() -> isReceiving(worker)));
   }
@@ -77,8 +83,16 @@ final class Workers implements AutoCloseable {
     }
   }
 
+  /** Returns the number of log lines with this text, including those of workers that have ended. */
+  long countInLogs(String text) {
+    return started.stream()
+        .flatMap(worker -> worker.stderr().lines())
+        .filter(line -> line.contains(text))
+        .count();
+  }
+
   /** Returns the last log lines of each worker. */
-  String logs() {
+  String lastLines() {
     StringBuilder logs = new StringBuilder();
     for (JavaProcess worker : running) {
       List<String> lines = worker.stderr().lines().toList();

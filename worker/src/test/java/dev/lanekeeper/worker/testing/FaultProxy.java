@@ -9,8 +9,12 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
 
 /**
  * A local TCP proxy that forwards bytes or simulates network faults. A fault applies to both open
@@ -38,10 +42,15 @@ public final class FaultProxy implements AutoCloseable {
     }
   }
 
+  /** MariaDB's request and PostgreSQL's response contain this word. */
+  private static final Pattern COMMIT = Pattern.compile("COMMIT(?!TED)");
+
   private volatile InetSocketAddress target;
   private final int port;
   private final Set<Closeable> open = ConcurrentHashMap.newKeySet();
   private final Set<Closeable> mute = ConcurrentHashMap.newKeySet();
+  private final AtomicInteger commits = new AtomicInteger();
+  private final AtomicInteger commitRepliesToLose = new AtomicInteger();
   private Fault fault = Fault.NONE;
   private ServerSocket listening;
 
@@ -95,6 +104,22 @@ public final class FaultProxy implements AutoCloseable {
     mute.clear();
   }
 
+  /**
+   * Cuts the connection instead of forwarding the reply to every second commit, this many times.
+   */
+  public void loseCommitReplies(int count) {
+    commitRepliesToLose.set(count);
+  }
+
+  public boolean losesCommitReplies() {
+    return commitRepliesToLose.get() > 0;
+  }
+
+  /** Returns whether an open connection has lost bytes. */
+  public boolean hasLostBytes() {
+    return !mute.isEmpty();
+  }
+
   /** Returns whether a client is connected. */
   public boolean isInUse() {
     return !open.isEmpty();
@@ -137,15 +162,16 @@ public final class FaultProxy implements AutoCloseable {
       server.connect(target);
       open.add(client);
       open.add(server);
-      daemon(() -> forward(client, server, false));
-      daemon(() -> forward(server, client, true));
+      AtomicBoolean isCommitting = new AtomicBoolean();
+      daemon(() -> forward(client, server, false, isCommitting));
+      daemon(() -> forward(server, client, true, isCommitting));
     } catch (IOException unreachable) {
       close(client);
       close(server);
     }
   }
 
-  private void forward(Socket from, Socket to, boolean isResponse) {
+  private void forward(Socket from, Socket to, boolean isResponse, AtomicBoolean isCommitting) {
     byte[] buffer = new byte[8192];
     boolean isMute = false;
     try {
@@ -153,6 +179,14 @@ public final class FaultProxy implements AutoCloseable {
       OutputStream out = to.getOutputStream();
       int length;
       while ((length = in.read(buffer)) >= 0) {
+        if (losesCommitReplies()
+            && COMMIT.matcher(new String(buffer, 0, length, StandardCharsets.ISO_8859_1)).find()) {
+          isCommitting.set(true);
+        }
+        if (isResponse && isCommitting.getAndSet(false) && commits.incrementAndGet() % 2 == 0) {
+          commitRepliesToLose.decrementAndGet();
+          break;
+        }
         isMute |= awaitFlow().loses(isResponse);
         if (isMute) {
           mute.add(to);

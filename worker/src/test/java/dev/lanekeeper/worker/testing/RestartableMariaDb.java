@@ -5,6 +5,7 @@ import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.program.testing.MariaDbProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -29,6 +30,11 @@ final class RestartableMariaDb implements RestartableServer {
   @Override
   public DatabaseProduct product() {
     return DatabaseProduct.MARIADB;
+  }
+
+  @Override
+  public Path data() {
+    return process.getConfiguration().getDataDir().toPath();
   }
 
   @Override

@@ -103,6 +103,11 @@ public final class RestartablePostgres implements RestartableServer {
     return DatabaseProduct.POSTGRESQL;
   }
 
+  @Override
+  public Path data() {
+    return data;
+  }
+
   public int port() {
     return port;
   }

@@ -2,6 +2,11 @@ package dev.lanekeeper.worker.testing;
 
 import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.stream.Stream;
+import org.apache.commons.io.FileUtils;
 
 /**
  * A dedicated database server that flushes its log to disk, and can be killed and restarted with
@@ -36,6 +41,36 @@ public interface RestartableServer extends AutoCloseable {
    * Restarts after {@link #kill} or {@link #stopImmediately}, and waits until the server is ready.
    */
   void startAgain();
+
+  /** Returns the folder that contains the server's data. */
+  Path data();
+
+  /** Kills the server, copies its data, and starts it again. Returns the copy. */
+  default Path backUp() throws IOException, InterruptedException {
+    Path backup = data().resolveSibling(data().getFileName() + ".backup");
+    kill();
+    copy(data(), backup);
+    startAgain();
+    return backup;
+  }
+
+  /** Kills the server, and starts it on the result of {@link #backUp}. */
+  default void restore(Path backup) throws IOException, InterruptedException {
+    kill();
+    FileUtils.deleteDirectory(data().toFile());
+    Files.move(backup, data());
+    startAgain();
+  }
+
+  /** Keeps permissions, which PostgreSQL checks, and skips over sockets. */
+  private static void copy(Path from, Path to) throws IOException {
+    try (Stream<Path> files = Files.walk(from)) {
+      for (Path file :
+          files.filter(path -> Files.isDirectory(path) || Files.isRegularFile(path)).toList()) {
+        Files.copy(file, to.resolve(from.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
+      }
+    }
+  }
 
   @Override
   void close();

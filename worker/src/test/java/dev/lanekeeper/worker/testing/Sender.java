@@ -65,6 +65,15 @@ public final class Sender implements AutoCloseable {
             .build());
   }
 
+  /** Sends an event with a sequence number and a key, for {@code --dedup-key key}. */
+  public void sendSequenced(String messageGroup, String key, long sequence, String body) {
+    send(
+        builder(messageGroup, Long.toString(sequence), "sequenced", body)
+            .setKeys(key)
+            .addProperty("CE_contenttype", "text/plain")
+            .build());
+  }
+
   private void send(Message message) {
     await()
         .atMost(TIMEOUT)

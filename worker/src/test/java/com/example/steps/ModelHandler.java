@@ -1,0 +1,116 @@
+package com.example.steps;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.lanekeeper.api.EffectHandler;
+import dev.lanekeeper.api.HandlerProvider;
+import dev.lanekeeper.api.IdempotencyKey;
+import dev.lanekeeper.api.Message;
+import dev.lanekeeper.api.MessageHandler;
+import dev.lanekeeper.api.RejectedMessageException;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.jdbi.v3.core.Handle;
+
+/**
+ * The handler of the model check. It writes each message into the table {@code done}. The body is
+ * one instruction: {@code apply}, {@code sleep MILLIS}, {@code fail ATTEMPTS}, {@code
+ * fail-until-fixed}, {@code reject} or {@code call URL}.
+ */
+public final class ModelHandler implements HandlerProvider, EffectHandler {
+
+  public static final List<String> TABLES =
+      List.of(
+          "create table done (number serial, message_group varchar(99), id varchar(99))",
+          "create table fixed_event (id varchar(99))");
+
+  @Override
+  public String name() {
+    return "model";
+  }
+
+  @Override
+  public Set<String> types() {
+    return Set.of();
+  }
+
+  @Override
+  public int apiVersion() {
+    return API_VERSION;
+  }
+
+  @Override
+  public MessageHandler create() {
+    return this;
+  }
+
+  @Override
+  public Optional<String> handle(Message message, Handle handle) throws InterruptedException {
+    String id = message.dedupKey().id();
+    handle.execute(
+        "insert into done (message_group, id) values (?, ?)", message.messageGroup(), id);
+    String[] words = words(message);
+    switch (words[0]) {
+      case "apply", "call" -> {}
+      case "sleep" -> TimeUnit.MILLISECONDS.sleep(Long.parseLong(words[1]));
+      case "fail" -> failIf(message.attempt() <= Integer.parseInt(words[1]));
+      case "fail-until-fixed" ->
+          failIf(
+              handle
+                  .select("select id from fixed_event where id = ?", id)
+                  .mapTo(String.class)
+                  .list()
+                  .isEmpty());
+      default -> throw new RejectedMessageException("as instructed");
+    }
+    return Optional.empty();
+  }
+
+  @Override
+  public boolean hasEffect(Message message) {
+    return words(message)[0].equals("call");
+  }
+
+  @Override
+  public Optional<String> call(Message message, IdempotencyKey key) throws IOException {
+    HttpURLConnection request =
+        (HttpURLConnection) URI.create(words(message)[1]).toURL().openConnection();
+    request.setRequestProperty("Idempotency-Key", key.toString());
+    request.setDoOutput(true);
+    request.getOutputStream().write(message.dedupKey().id().getBytes(UTF_8));
+    request.getInputStream().close();
+    return Optional.empty();
+  }
+
+  @Override
+  public Optional<String> settle(Message message, Optional<String> result, Handle handle)
+      throws InterruptedException {
+    return handle(message, handle);
+  }
+
+  @Override
+  public Duration longestCall(Message message) {
+    return Duration.ofSeconds(2);
+  }
+
+  @Override
+  public boolean mayCallAgain(Message message) {
+    return true;
+  }
+
+  private static String[] words(Message message) {
+    return new String(message.body(), UTF_8).split(" ", 2);
+  }
+
+  private static void failIf(boolean condition) {
+    if (condition) {
+      throw new IllegalStateException("as instructed");
+    }
+  }
+}

@@ -1,0 +1,27 @@
+package dev.lanekeeper.worker.model;
+
+/**
+ * One event of a history. Immutable.
+ *
+ * @param number its place in its group, from 1
+ * @param isSequenced whether the message carries that number
+ * @param instruction the body, for {@code ModelHandler}; {@link #CALL} still lacks its URL
+ */
+record Event(String group, int number, boolean isSequenced, String instruction, Repair repair) {
+
+  static final String APPLY = "apply";
+  static final String CALL = "call";
+
+  /** What an operator does after the event has parked its group. */
+  enum Repair {
+    /** The event must not park its group. */
+    NONE,
+    FIX_AND_REDRIVE,
+    REPLACE,
+    SKIP
+  }
+
+  String id() {
+    return group + "#" + number;
+  }
+}

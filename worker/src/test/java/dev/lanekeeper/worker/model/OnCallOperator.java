@@ -1,0 +1,71 @@
+package dev.lanekeeper.worker.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lanekeeper.worker.testing.JavaProcess;
+import dev.lanekeeper.worker.testing.LedgerDatabase;
+import dev.lanekeeper.worker.testing.Programs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Repairs the groups of a history with the commands of the runbooks. Not thread-safe. */
+final class OnCallOperator {
+
+  private static final String PARKED_HEADS =
+      """
+      select event_id from held_message held
+        join message_group known on known.name = held.message_group and known.reason = held.why
+       where known.state = 'parked' and held.status = 'held'
+      """;
+
+  private final Model model;
+  private final Programs programs;
+  private final LedgerDatabase database;
+  private final Path correctedBody;
+  private final Set<String> redrivenGroups = new HashSet<>();
+
+  OnCallOperator(Model model, Programs programs, LedgerDatabase database, Path folder)
+      throws IOException {
+    this.model = model;
+    this.programs = programs;
+    this.database = database;
+    this.correctedBody = Files.writeString(folder.resolve("corrected"), Event.APPLY);
+  }
+
+  void run(String... command) {
+    String[] arguments =
+        Stream.concat(Stream.of(command), Stream.of("--reason=model")).toArray(String[]::new);
+    JavaProcess.Result result = programs.operate(database, arguments);
+    // With 65, a redrive has stopped at the next poison message, or the group was already paused.
+    assertThat(result.exitCode()).as(result.stderr()).isIn(0, 65);
+  }
+
+  /** Resumes the paused groups, and repairs the first message of each parked one. */
+  void repair() {
+    database
+        .query("select name from message_group where state = 'paused'")
+        .forEach(group -> run("groups", "resume", group));
+    database.query(PARKED_HEADS).stream().map(model::event).forEach(this::repair);
+  }
+
+  private void repair(Event head) {
+    switch (head.repair()) {
+      // A redrive makes only one attempt, so an event that fails once can stop it.
+      case NONE ->
+          assertThat(redrivenGroups).as("%s has parked its group", head).contains(head.group());
+      case FIX_AND_REDRIVE ->
+          database.execute("insert into fixed_event values ('" + head.id() + "')");
+      case REPLACE -> run("groups", "replace-head", head.group(), "--body=" + correctedBody);
+      case SKIP -> {
+        run("groups", "skip-head", head.group());
+        return;
+      }
+    }
+    redrivenGroups.add(head.group());
+    run("groups", "redrive", head.group());
+  }
+}
