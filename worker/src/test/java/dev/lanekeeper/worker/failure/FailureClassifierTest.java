@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lanekeeper.api.EnvironmentException;
 import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.api.TryAgainException;
+import dev.lanekeeper.program.jdbc.SqlFailures;
 import dev.lanekeeper.worker.failure.FailureClassifier.Kind;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
@@ -80,7 +81,10 @@ class FailureClassifierTest {
     Exception unavailable = new SQLTransientConnectionException("time-out", "08001", refused);
     Exception unexpectedCause =
         new SQLTransientConnectionException("time-out", null, new IllegalStateException());
-    for (Exception failure : List.of(exhausted, unavailable, unexpectedCause)) {
+    Exception unknownDatabase =
+        SqlFailures.noConnection(new SQLTransientConnectionException("no database", "3D000"));
+
+    for (Exception failure : List.of(exhausted, unavailable, unexpectedCause, unknownDatabase)) {
       assertThat(classifier.classify(failure)).isEqualTo(Kind.ENVIRONMENT);
     }
     assertThat(classifier.isOutage(exhausted)).isFalse();

@@ -14,11 +14,13 @@ import dev.lanekeeper.worker.store.Fate;
 import dev.lanekeeper.worker.store.Reason;
 import dev.lanekeeper.worker.testing.MySqlServer;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
+import dev.lanekeeper.worker.testing.RealErrors;
 import dev.lanekeeper.worker.testing.StepsJar;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Optional;
+import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
@@ -36,6 +38,11 @@ class MySqlIT {
     try (MySqlServer server = MySqlServer.start()) {
       for (String driver : List.of("mysql", "mariadb")) {
         guaranteesHold(server.url(driver, "through_" + driver) + "&createDatabaseIfNotExist=true");
+        Jdbi.create(server.url(driver, ""))
+            .useHandle(handle -> handle.execute("create database errors_" + driver));
+        RealErrors.verify(
+            DatabaseProduct.MARIADB,
+            server.url(driver, "errors_" + driver) + "&socketTimeout=60000");
       }
     }
   }

@@ -47,7 +47,7 @@ public final class SqlFailures {
    */
   public static SQLException noConnection(Exception failure) {
     for (Throwable cause : Causes.of(failure)) {
-      if (cause instanceof SQLTransientConnectionException same) {
+      if (cause instanceof SQLException same && isMissingConnection(same)) {
         return same;
       }
       if (cause instanceof SQLException sql) {
@@ -56,6 +56,16 @@ public final class SqlFailures {
       }
     }
     return new SQLTransientConnectionException(failure.getMessage(), failure);
+  }
+
+  /**
+   * Returns whether a pool could not provide a connection. If it could not connect, its exception
+   * has the driver's as its cause, and repeats that SQL state. MariaDB's driver uses the same type
+   * for errors of statements, but with a state and without a cause.
+   */
+  public static boolean isMissingConnection(SQLException failure) {
+    return failure instanceof SQLTransientConnectionException
+        && (failure.getSQLState() == null || failure.getCause() != null);
   }
 
   /** Returns whether a connection failed, or PostgreSQL terminated its session. */

@@ -34,20 +34,14 @@ public final class FailureClassifier {
     FAILED
   }
 
-  /**
-   * The SQL state classes for connection errors, rollbacks (deadlock, serialization), insufficient
-   * resources, operator intervention and system errors.
-   */
-  private static final Set<String> ENVIRONMENT_CLASSES = Set.of("08", "40", "53", "57", "58");
+  /** The standard SQL state classes of connection errors and rollbacks. */
+  private static final Set<String> ENVIRONMENT_CLASSES = Set.of("08", "40");
 
   /** The SQL state class of deadlocks and serialization failures. */
   private static final String ROLLBACK_CLASS = "40";
 
-  /**
-   * The SQL state class of errors that an application's trigger or routine raises. They count as
-   * failures of the message, although MariaDB's driver reports them as transient.
-   */
-  private static final String RAISED_CLASS = "45";
+  /** The error code of MariaDB and MySQL for a routine's own signal, which can have any state. */
+  private static final int SIGNAL_EXCEPTION = 1644;
 
   private final List<Dialect> dialects = Dialect.all();
 
@@ -72,7 +66,7 @@ public final class FailureClassifier {
       if (cause instanceof SQLException sql && isEnvironment(sql)) {
         String state = sql.getSQLState();
         return state == null
-            ? !isExhaustedPool(sql)
+            ? !isExhaustedPool(sql) && environmentFailure(sql).isEmpty()
             : !state.startsWith(ROLLBACK_CLASS)
                 && environmentFailure(sql)
                     .filter(reason -> reason != EnvironmentFailure.UNAVAILABLE)
@@ -160,18 +154,21 @@ public final class FailureClassifier {
         .map(SQLException.class::cast);
   }
 
+  /**
+   * Decides by the SQL state and the error code. The exception's type only counts if they do not
+   * come from a statement, because MariaDB's driver calls every state that it does not know
+   * transient.
+   */
   private boolean isEnvironment(SQLException failure) {
-    String state = failure.getSQLState();
-    if (state != null && state.startsWith(RAISED_CLASS)) {
-      return false;
-    }
-    if (failure instanceof SQLTransientException || failure instanceof SQLRecoverableException) {
+    if (environmentFailure(failure).isPresent() || SqlFailures.isMissingConnection(failure)) {
       return true;
     }
-    return environmentFailure(failure).isPresent()
-        || (state != null
-            && state.length() == 5
-            && ENVIRONMENT_CLASSES.contains(state.substring(0, 2)));
+    String state = failure.getSQLState();
+    if (state == null) {
+      return failure instanceof SQLTransientException || failure instanceof SQLRecoverableException;
+    }
+    return failure.getErrorCode() != SIGNAL_EXCEPTION
+        && ENVIRONMENT_CLASSES.stream().anyMatch(state::startsWith);
   }
 
   /** Asks all dialects, which is safe because their error codes do not conflict. */

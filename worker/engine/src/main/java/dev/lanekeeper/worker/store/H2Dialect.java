@@ -79,7 +79,9 @@ final class H2Dialect implements Dialect {
           "90121" -> // DATABASE_CALLED_AT_SHUTDOWN
           Optional.of(EnvironmentFailure.UNAVAILABLE);
       case "HYT00", // LOCK_TIMEOUT_1
-          "90131" -> // CONCURRENT_UPDATE_1
+          "90112", // ROW_NOT_FOUND_WHEN_DELETING_1
+          "90131", // CONCURRENT_UPDATE_1
+          "90143" -> // ROW_NOT_FOUND_IN_PRIMARY_INDEX
           Optional.of(EnvironmentFailure.CONTENTION);
       case "57014" -> // STATEMENT_WAS_CANCELED
           Optional.of(EnvironmentFailure.TIMEOUT);

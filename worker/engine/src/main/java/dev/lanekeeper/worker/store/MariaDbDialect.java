@@ -1,11 +1,13 @@
 package dev.lanekeeper.worker.store;
 
 import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
@@ -67,6 +69,13 @@ final class MariaDbDialect implements Dialect {
        where convert_tz(moment, '+00:00', @@global.time_zone) <> moment
       """;
 
+  /**
+   * The SQL states with which the server reports failures of the environment. A routine can signal
+   * the same error codes with a state of its own.
+   */
+  private static final Set<String> SERVER_STATES =
+      Set.of("HY000", "08S01", "40000", "40001", "70100");
+
   private static final String USED_CONNECTIONS = "show global status like 'Threads_connected'";
 
   @Override
@@ -95,6 +104,13 @@ final class MariaDbDialect implements Dialect {
    */
   @Override
   public Optional<EnvironmentFailure> environmentFailure(SQLException failure) {
+    String state = failure.getSQLState();
+    if (state == null && failure instanceof SQLTimeoutException) {
+      return Optional.of(EnvironmentFailure.TIMEOUT); // MySQL's driver has cancelled the statement.
+    }
+    if (state != null && !SERVER_STATES.contains(state)) {
+      return Optional.empty();
+    }
     return switch (failure.getErrorCode()) {
       case 1021, // ER_DISK_FULL
           1053, // ER_SERVER_SHUTDOWN

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
@@ -131,8 +132,19 @@ final class PostgresDialect implements Dialect {
           Optional.of(EnvironmentFailure.TIMEOUT);
       case "0A000" -> // feature_not_supported
           isStalePlan(failure) ? Optional.of(EnvironmentFailure.TABLE_CHANGED) : Optional.empty();
-      default -> Optional.empty();
+      default ->
+          isServerFailure(failure) ? Optional.of(EnvironmentFailure.UNAVAILABLE) : Optional.empty();
     };
+  }
+
+  /**
+   * Returns whether the state's class is insufficient resources, operator intervention or system
+   * error. An exception with an error code comes from another database, where routines may use
+   * these classes for their own errors.
+   */
+  private static boolean isServerFailure(SQLException failure) {
+    return failure.getErrorCode() == 0
+        && Stream.of("53", "57", "58").anyMatch(String.valueOf(failure.getSQLState())::startsWith);
   }
 
   /**
