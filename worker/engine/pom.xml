@@ -152,6 +152,19 @@
                     <includes>
                       <include>dev.lanekeeper.engine</include>
                     </includes>
+                    <!-- Applications implement only the functional interfaces; see package-info.java. -->
+                    <overrideCompatibilityChangeParameters>
+                      <overrideCompatibilityChangeParameter>
+                        <compatibilityChange>METHOD_ADDED_TO_INTERFACE</compatibilityChange>
+                        <binaryCompatible>true</binaryCompatible>
+                        <sourceCompatible>true</sourceCompatible>
+                      </overrideCompatibilityChangeParameter>
+                      <overrideCompatibilityChangeParameter>
+                        <compatibilityChange>METHOD_NEW_DEFAULT</compatibilityChange>
+                        <binaryCompatible>true</binaryCompatible>
+                        <sourceCompatible>true</sourceCompatible>
+                      </overrideCompatibilityChangeParameter>
+                    </overrideCompatibilityChangeParameters>
                     <ignoreMissingClasses>true</ignoreMissingClasses>
                   </parameter>
                 </configuration>

@@ -1,5 +1,7 @@
 package dev.lanekeeper.engine;
 
+import java.util.Optional;
+
 /**
  * A snapshot of a consumer's health. The counts cover the whole consumer group, lag by a few
  * seconds, and are 0 until the consumer has started. Immutable.
@@ -34,6 +36,11 @@ public interface ConsumerHealth {
 
   /** Returns false if only a restart helps: after a fatal error, or if too many threads hang. */
   boolean isAlive();
+
+  /** Returns why the consumer cannot start, while it connects in the background. */
+  default Optional<String> problem() {
+    return Optional.empty();
+  }
 
   /** Returns the number of message groups that wait for an operator. */
   long parkedGroups();

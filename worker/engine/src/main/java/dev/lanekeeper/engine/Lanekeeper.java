@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import javax.sql.DataSource;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
@@ -57,7 +58,8 @@ public interface Lanekeeper extends AutoCloseable {
 
   /**
    * Checks the database and the broker, and returns when all consumers receive in the background.
-   * Consumers that are already running are not affected.
+   * Consumers that are already running are not affected. See also {@link
+   * Builder#connectInBackground}.
    *
    * @throws LanekeeperException if a consumer cannot start; all consumers are then stopped
    */
@@ -115,6 +117,14 @@ public interface Lanekeeper extends AutoCloseable {
      */
     Builder relay(String... topics);
 
+    /**
+     * Sets whether {@link Lanekeeper#start} returns although the broker is unavailable; by default
+     * it throws. The consumers then connect in the background, and report the reason as their
+     * {@link ConsumerHealth#problem}. A wrong set-up or an unavailable database still stops the
+     * start.
+     */
+    Builder connectInBackground(boolean enabled);
+
     /** Publishes metrics to this registry, with the tag {@code consumer_group}. */
     Builder meterRegistry(MeterRegistry registry);
 
@@ -154,5 +164,23 @@ public interface Lanekeeper extends AutoCloseable {
 
     /** Sets the thread-safe handler, and the name that operators see. */
     ConsumerBuilder handler(String name, MessageHandler handler);
+
+    /**
+     * Stores this consumer's tables in another database than that of {@link #builder}. The
+     * builder's {@link Builder#transactions} then do not apply to it. The outbox stays where it is.
+     */
+    ConsumerBuilder dataSource(DataSource dataSource);
+
+    /** Runs this consumer's handler in the transactions of a framework, on its data source. */
+    ConsumerBuilder transactions(TransactionProvider provider);
+
+    /**
+     * Redrives the groups that were parked because another version of the application did not know
+     * a message's type, as in a rolling deployment.
+     *
+     * @param rejection a part of the error with which handlers reject an unknown type
+     * @param isKnown returns whether this consumer's handler knows a type
+     */
+    ConsumerBuilder redriveKnownTypes(String rejection, Predicate<String> isKnown);
   }
 }

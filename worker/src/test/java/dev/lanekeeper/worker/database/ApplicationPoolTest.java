@@ -113,7 +113,8 @@ class ApplicationPoolTest {
 
   private static HikariDataSource pool(DatabaseProduct product, boolean autoCommit) {
     HikariDataSource pool = new HikariDataSource();
-    pool.setJdbcUrl(TestDatabases.newUrl(product));
+    pool.setJdbcUrl(
+        TestDatabases.newUrl(product) + (product == DatabaseProduct.H2 ? ";MODE=PostgreSQL" : ""));
     pool.setMaximumPoolSize(1);
     pool.setAutoCommit(autoCommit);
     pool.setTransactionIsolation("TRANSACTION_SERIALIZABLE");

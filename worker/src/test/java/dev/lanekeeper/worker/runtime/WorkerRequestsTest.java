@@ -250,6 +250,7 @@ class WorkerRequestsTest {
             CONSUMER_GROUP,
             TestRequests.actions(fixture),
             List.of(),
+            Optional.empty(),
             isPaused::get,
             new GroupMetrics(new SimpleMeterRegistry()),
             new CircuitBreaker(

@@ -1,11 +1,14 @@
 package dev.lanekeeper.worker.testing;
 
+import com.alibaba.druid.filter.stat.StatFilter;
 import com.alibaba.druid.pool.DruidDataSource;
+import com.alibaba.druid.wall.WallFilter;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.lanekeeper.engine.TransactionProvider;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.function.IntSupplier;
 import javax.sql.DataSource;
 
@@ -16,17 +19,22 @@ public record ApplicationPool(DataSource dataSource, IntSupplier activeConnectio
   public enum Kind {
     HIKARI,
     HIKARI_WITHOUT_AUTO_COMMIT,
-    DRUID
+    DRUID,
+    /** Druid with the filters stat and wall, except on H2. */
+    DRUID_WITH_WALL
   }
 
   public static ApplicationPool open(Kind kind, String url, int size) {
     String fullUrl = url.startsWith("jdbc:h2:") ? url + ";MODE=PostgreSQL" : url;
-    if (kind == Kind.DRUID) {
+    if (kind == Kind.DRUID || kind == Kind.DRUID_WITH_WALL) {
       DruidDataSource pool = new DruidDataSource();
       pool.setUrl(fullUrl);
       pool.setMaxActive(size);
       pool.setMaxWait(5000);
       pool.setValidationQuery("select 1");
+      if (kind == Kind.DRUID_WITH_WALL && !url.startsWith("jdbc:h2:")) {
+        pool.setProxyFilters(List.of(new StatFilter(), new WallFilter()));
+      }
       return new ApplicationPool(pool, pool::getActiveCount, pool::close);
     }
     HikariConfig config = new HikariConfig();

@@ -25,19 +25,21 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@ParameterizedClass
+@ValueSource(strings = {"PostgreSQL", "MySQL", "MySQL;DATABASE_TO_LOWER=TRUE"})
 class TestConsumerTest {
-  private final JdbcDataSource dataSource = dataSource();
-  private final Handle database = Jdbi.open(dataSource);
+  private final JdbcDataSource dataSource = new JdbcDataSource();
+  private final Handle database;
   private final List<String> calls = new ArrayList<>();
   private Optional<Exception> failure = Optional.empty();
 
-  private static JdbcDataSource dataSource() {
-    JdbcDataSource source = new JdbcDataSource();
-    source.setURL("jdbc:h2:mem:" + UUID.randomUUID() + ";MODE=PostgreSQL");
-    return source;
+  TestConsumerTest(String mode) {
+    dataSource.setURL("jdbc:h2:mem:" + UUID.randomUUID() + ";MODE=" + mode);
+    database = Jdbi.open(dataSource);
   }
 
   @AfterEach

@@ -20,6 +20,7 @@ final class BorrowedConnections implements ConnectionFactory {
   private final SessionSetup setup;
   private final Duration socketTimeout;
   private final BooleanSupplier isShared;
+  private final ConnectionWaits waits;
 
   /**
    * Creates a connection factory.
@@ -31,7 +32,9 @@ final class BorrowedConnections implements ConnectionFactory {
       DataSource dataSource,
       DatabaseProduct product,
       SessionSettings settings,
-      BooleanSupplier isShared) {
+      BooleanSupplier isShared,
+      ConnectionWaits waits) {
+    this.waits = waits;
     this.dataSource = dataSource;
     this.setup = SessionSetup.of(product, settings);
     this.socketTimeout = settings.socketTimeout();
@@ -58,10 +61,16 @@ final class BorrowedConnections implements ConnectionFactory {
   }
 
   private Connection borrow() throws SQLException {
+    waits.began();
+    boolean succeeded = false;
     try {
-      return dataSource.getConnection();
+      Connection connection = dataSource.getConnection();
+      succeeded = true;
+      return connection;
     } catch (SQLException failure) {
       throw isShared.getAsBoolean() ? SqlFailures.noConnection(failure) : failure;
+    } finally {
+      waits.ended(succeeded);
     }
   }
 

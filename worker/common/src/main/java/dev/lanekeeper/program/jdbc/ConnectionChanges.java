@@ -79,6 +79,11 @@ public final class ConnectionChanges implements AutoCloseable {
       }
     } catch (SQLException | RuntimeException failure) {
       undos.clear();
+      if (!SqlFailures.isConnectionFailure(failure) && !isClosed()) {
+        log.warn(
+            "discarding a connection whose settings cannot be restored: {}",
+            SqlFailures.firstLine(failure.getMessage()));
+      }
       try {
         connection.abort(Runnable::run);
         // This call is meant to fail on the aborted connection. The pool sees the exception, and
@@ -87,6 +92,14 @@ public final class ConnectionChanges implements AutoCloseable {
       } catch (SQLException | RuntimeException closed) {
         log.debug("discarded a connection whose settings could not be restored", failure);
       }
+    }
+  }
+
+  private boolean isClosed() {
+    try {
+      return connection.isClosed();
+    } catch (SQLException unusable) {
+      return true;
     }
   }
 }

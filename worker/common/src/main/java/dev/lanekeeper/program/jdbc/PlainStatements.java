@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 
 /**
  * Runs statements on a connection without Jdbi, and therefore without translating them to the
@@ -15,6 +16,19 @@ public final class PlainStatements {
   public static void execute(Connection connection, String sql) throws SQLException {
     try (Statement statement = connection.createStatement()) {
       statement.execute(sql);
+    }
+  }
+
+  /**
+   * Runs statements in one round trip. A batch passes SQL firewalls such as Druid's, which refuse a
+   * text with several statements.
+   */
+  static void executeAll(Connection connection, List<String> statements) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      for (String sql : statements) {
+        statement.addBatch(sql);
+      }
+      statement.executeBatch();
     }
   }
 

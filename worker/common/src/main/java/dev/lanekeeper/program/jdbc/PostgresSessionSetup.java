@@ -4,8 +4,9 @@ import static dev.lanekeeper.program.jdbc.PlainStatements.execute;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
-import java.util.StringJoiner;
 
 /**
  * Sets up sessions of PostgreSQL. A session that is shared with other clients is changed only
@@ -26,13 +27,11 @@ final class PostgresSessionSetup implements SessionSetup {
       """;
 
   private final String sessionSql;
-  private final String transactionSql;
+  private final List<String> transactionSql;
 
   PostgresSessionSetup(SessionSettings settings) {
-    this.sessionSql =
-        "set default_transaction_isolation = 'read committed'; " + sql(settings, false);
-    this.transactionSql =
-        "set local transaction_isolation = 'read committed'; " + sql(settings, true);
+    this.sessionSql = String.join("; ", statements(settings, false));
+    this.transactionSql = statements(settings, true);
   }
 
   @Override
@@ -45,30 +44,31 @@ final class PostgresSessionSetup implements SessionSetup {
     return TransactionPreamble.wrap(connection, transactionSql);
   }
 
-  private static String sql(SessionSettings settings, boolean local) {
+  private static List<String> statements(SessionSettings settings, boolean local) {
     String set = local ? "set local " : "set ";
-    StringJoiner sql = new StringJoiner("; ");
+    List<String> sql = new ArrayList<>();
+    sql.add(set + (local ? "" : "default_") + "transaction_isolation = 'read committed'");
     sql.add(set + "lock_timeout = " + settings.lockTimeout().toMillis());
     sql.add(set + "statement_timeout = " + settings.statementTimeout().toMillis());
     sql.add(
         set
             + "idle_in_transaction_session_timeout = "
             + settings.idleInTransactionTimeout().toMillis());
-    settings.timeZone().id().ifPresent(id -> sql.add(set + "time zone " + zone(id)));
+    settings.timeZone().id().ifPresent(id -> sql.add(set + "timezone = '" + zone(id) + "'"));
     settings
         .schema()
         .map(schema -> schema.expression(DatabaseProduct.POSTGRESQL))
         .ifPresent(name -> sql.add(String.format(Locale.ROOT, APPEND_TO_SEARCH_PATH, name, local)));
-    return sql.toString();
+    return List.copyOf(sql);
   }
 
   /**
-   * Formats a time zone for SQL. An offset becomes an interval, because PostgreSQL would read the
-   * string '+08:00' as eight hours west of UTC.
+   * Formats a time zone for PostgreSQL, which reads an offset as POSIX does: '+08:00' is eight
+   * hours west of UTC. The name in angle brackets is only a label.
    */
   private static String zone(String id) {
     return Character.isLetter(id.charAt(0))
-        ? "'" + id + "'"
-        : "interval '" + id + "' hour to minute";
+        ? id
+        : "<" + id + ">" + (id.startsWith("+") ? "-" : "+") + id.substring(1);
   }
 }

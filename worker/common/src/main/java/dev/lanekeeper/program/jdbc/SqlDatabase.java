@@ -3,6 +3,7 @@ package dev.lanekeeper.program.jdbc;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import javax.sql.DataSource;
@@ -27,6 +28,8 @@ public class SqlDatabase {
   private final DataSource dataSource;
   private final SessionSettings settings;
   private final BooleanSupplier isShared;
+  private final StatementTranslator translator;
+  private final ConnectionWaits waits = new ConnectionWaits();
   private final Jdbi jdbi;
   private final Jdbi reading;
 
@@ -43,12 +46,29 @@ public class SqlDatabase {
       SessionSettings settings,
       BooleanSupplier isShared,
       Optional<ConnectionFactory> transactions) {
+    this(
+        product,
+        dataSource,
+        settings,
+        isShared,
+        transactions,
+        new StatementTranslator(product, settings.schema()));
+  }
+
+  private SqlDatabase(
+      DatabaseProduct product,
+      DataSource dataSource,
+      SessionSettings settings,
+      BooleanSupplier isShared,
+      Optional<ConnectionFactory> transactions,
+      StatementTranslator translator) {
+    this.translator = translator;
     this.product = product;
     this.dataSource = dataSource;
     this.settings = settings;
     this.isShared = isShared;
     ConnectionFactory connections =
-        new BorrowedConnections(dataSource, product, settings, isShared);
+        new BorrowedConnections(dataSource, product, settings, isShared, waits);
     this.reading = createJdbi(connections);
     this.jdbi = createJdbi(new GuardedConnections(transactions.orElse(connections), product));
   }
@@ -75,15 +95,18 @@ public class SqlDatabase {
                           "the data source connects to "
                               + productName
                               + "; use a driver of H2, PostgreSQL, MariaDB or MySQL"));
-      return new SqlDatabase(product, dataSource, settings, () -> true, Optional.empty());
+      StatementTranslator translator =
+          product == DatabaseProduct.H2
+              ? new StatementTranslator(
+                  product, settings.schema(), H2Mode.of(connection)::translate)
+              : new StatementTranslator(product, settings.schema());
+      return new SqlDatabase(
+          product, dataSource, settings, () -> true, Optional.empty(), translator);
     }
   }
 
   private Jdbi createJdbi(ConnectionFactory connections) {
-    Jdbi created =
-        Jdbi.create(connections)
-            .setSqlParser(PARSER)
-            .setTemplateEngine(new StatementTranslator(product, settings.schema()));
+    Jdbi created = Jdbi.create(connections).setSqlParser(PARSER).setTemplateEngine(translator);
     if (product == DatabaseProduct.MARIADB) {
       created.registerArgument(new TimeArguments());
       created.setStatementBuilderFactory(connection -> new UtcStatementBuilder());
@@ -139,12 +162,13 @@ public class SqlDatabase {
   /** Returns a Jdbi instance without the statement, idle and socket timeouts, for migrations. */
   public final Jdbi withoutTimeLimits() {
     return createJdbi(
-        new BorrowedConnections(dataSource, product, settings.withoutTimeLimits(), () -> true));
+        new BorrowedConnections(
+            dataSource, product, settings.withoutTimeLimits(), () -> true, waits));
   }
 
   /** Adapts one of Lanekeeper's statements for use with plain JDBC. The result is not cached. */
   public final String translate(String sql) {
-    return new StatementTranslator(product, settings.schema()).translate(sql);
+    return translator.translate(sql);
   }
 
   /** Returns the configured schema, or empty for the session's current schema. */
@@ -159,6 +183,11 @@ public class SqlDatabase {
   /** Returns whether other clients may use the same sessions. */
   public final boolean sharesSessions() {
     return isShared.getAsBoolean();
+  }
+
+  /** Returns for how long the pool has provided no connection, although it was asked. */
+  public final Duration waitForConnection() {
+    return waits.length();
   }
 
   /** Returns the maximum number of connections. */

@@ -2,6 +2,7 @@ package dev.lanekeeper.program.jdbc;
 
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jdbi.v3.core.config.ConfigRegistry;
 import org.jdbi.v3.core.statement.DefinedAttributeTemplateEngine;
@@ -17,11 +18,21 @@ final class StatementTranslator implements TemplateEngine.Parsing {
 
   private static final Pattern TEMPLATE_SYNTAX = Pattern.compile("<\\w|\\\\");
 
-  private final DatabaseProduct product;
+  private final UnaryOperator<String> syntax;
   private final Optional<TableQualifier> qualifier;
 
   StatementTranslator(DatabaseProduct product, Optional<SchemaName> schema) {
-    this.product = product;
+    this(
+        product,
+        schema,
+        product == DatabaseProduct.MARIADB
+            ? MariaDbTranslator::translate
+            : UnaryOperator.identity());
+  }
+
+  StatementTranslator(
+      DatabaseProduct product, Optional<SchemaName> schema, UnaryOperator<String> syntax) {
+    this.syntax = syntax;
     this.qualifier = schema.map(name -> new TableQualifier(product, name));
   }
 
@@ -37,6 +48,6 @@ final class StatementTranslator implements TemplateEngine.Parsing {
 
   String translate(String sql) {
     String qualified = qualifier.map(tables -> tables.qualify(sql)).orElse(sql);
-    return product == DatabaseProduct.MARIADB ? MariaDbTranslator.translate(qualified) : qualified;
+    return syntax.apply(qualified);
   }
 }

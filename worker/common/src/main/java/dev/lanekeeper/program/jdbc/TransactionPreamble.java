@@ -9,24 +9,25 @@ import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection proxy that runs a fixed SQL text at the start of each transaction. In auto-commit
+ * A connection proxy that runs fixed statements at the start of each transaction. In auto-commit
  * mode, each statement gets a transaction of its own for this purpose. Not thread-safe.
  */
 final class TransactionPreamble implements InvocationHandler {
   private final Connection connection;
-  private final String sql;
+  private final List<String> statements;
   private boolean begun;
 
-  private TransactionPreamble(Connection connection, String sql) {
+  private TransactionPreamble(Connection connection, List<String> statements) {
     this.connection = connection;
-    this.sql = sql;
+    this.statements = statements;
   }
 
-  static Connection wrap(Connection connection, String sql) {
-    return proxy(Connection.class, new TransactionPreamble(connection, sql));
+  static Connection wrap(Connection connection, List<String> statements) {
+    return proxy(Connection.class, new TransactionPreamble(connection, statements));
   }
 
   @Override
@@ -72,7 +73,7 @@ final class TransactionPreamble implements InvocationHandler {
     statement.setFetchSize(0);
     try (ConnectionChanges changes = new ConnectionChanges(connection)) {
       changes.setAutoCommit(false);
-      PlainStatements.execute(connection, sql);
+      PlainStatements.executeAll(connection, statements);
       Object result = call(statement, method, arguments);
       connection.commit();
       return result;
@@ -81,7 +82,7 @@ final class TransactionPreamble implements InvocationHandler {
 
   private void begin() throws SQLException {
     if (!begun && !connection.getAutoCommit()) {
-      PlainStatements.execute(connection, sql);
+      PlainStatements.executeAll(connection, statements);
       begun = true;
     }
   }

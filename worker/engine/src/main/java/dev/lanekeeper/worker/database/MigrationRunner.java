@@ -5,6 +5,7 @@ import static dev.lanekeeper.program.jdbc.PlainStatements.query;
 
 import dev.lanekeeper.program.jdbc.ConnectionChanges;
 import dev.lanekeeper.program.jdbc.DatabaseProduct;
+import dev.lanekeeper.program.jdbc.Wrappers;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -40,7 +41,7 @@ final class MigrationRunner {
     try (ConnectionChanges changes = new ConnectionChanges(connection)) {
       begin(changes);
       for (String statement : script.prepare(history)) {
-        execute(connection, statement);
+        execute(forDefinitions(), statement);
       }
       connection.commit();
     }
@@ -76,7 +77,7 @@ final class MigrationRunner {
    */
   private void executeUnlessDone(Migration migration, String statement) throws SQLException {
     try {
-      execute(connection, statement);
+      execute(forDefinitions(), statement);
     } catch (SQLException failure) {
       String reason = "migration " + migration + ": " + failure.getMessage();
       if (script.product() != DatabaseProduct.MARIADB
@@ -85,6 +86,16 @@ final class MigrationRunner {
       }
       log.info("skipping a change that an earlier run has made: {}", reason);
     }
+  }
+
+  /**
+   * Returns the connection for the script's statements. On PostgreSQL this is the driver's own,
+   * because Druid's SQL firewall cannot parse partial indexes and storage parameters.
+   */
+  private Connection forDefinitions() throws SQLException {
+    return script.product() == DatabaseProduct.POSTGRESQL
+        ? Wrappers.physical(connection)
+        : connection;
   }
 
   /** Begins a transaction, and waits until no other process migrates the schema. */
@@ -110,7 +121,7 @@ final class MigrationRunner {
                     "select get_lock(" + name + ", " + MAX_LOCK_WAIT.toSeconds() + ")"))) {
           throw new SQLException("another process is migrating it; try again when it has ended");
         }
-        changes.onClose(() -> execute(connection, "do release_lock(" + name + ")"));
+        changes.onClose(() -> execute(connection, "select release_lock(" + name + ")"));
         restoreSchemaOnClose(changes, query(connection, "select coalesce(database(), '')"));
       }
     }

@@ -15,6 +15,9 @@ import java.util.function.Supplier;
  * remaining checks still run. Writes nothing to the broker or the database. Not thread-safe.
  */
 public final class Doctor {
+  /** Precedes the exception in the finding of a check that has thrown one. */
+  public static final String CHECK_FAILED = "the check failed: ";
+
   private final List<Check> checks;
 
   Doctor(List<Check> checks) {
@@ -147,8 +150,7 @@ public final class Doctor {
       } catch (ProgramException failure) {
         findings.add(failed(check, failure));
       } catch (RuntimeException failure) { // One failed check must not hide the others.
-        findings.add(
-            Finding.unknown(check.name(), "the check failed: " + failure, "it may be wrong"));
+        findings.add(Finding.unknown(check.name(), CHECK_FAILED + failure, "it may be wrong"));
       }
     }
     return new Diagnosis(findings);

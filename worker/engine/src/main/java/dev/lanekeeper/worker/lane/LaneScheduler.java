@@ -68,7 +68,7 @@ public final class LaneScheduler {
     this.settings = settings;
     this.nanoTime = nanoTime;
     this.capacity = new Capacity(threads.getMaximumPoolSize(), settings.connections(), nanoTime);
-    this.workerPool = new WorkerPool(threads, settings.connections(), capacity, onFatal);
+    this.workerPool = new WorkerPool(threads, settings, capacity, onFatal);
     this.lanes =
         new Lanes(
             capacity,

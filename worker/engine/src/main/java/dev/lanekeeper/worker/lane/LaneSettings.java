@@ -13,9 +13,14 @@ import java.util.OptionalDouble;
  *     nothing
  * @param maxDeferred the maximum number of deferred messages per group
  * @param maxRate the maximum number of attempts per second
+ * @param budget the further limit for connections that this worker shares with other consumers
  */
 public record LaneSettings(
-    int connections, Optional<Duration> deferAfter, int maxDeferred, OptionalDouble maxRate) {
+    int connections,
+    Optional<Duration> deferAfter,
+    int maxDeferred,
+    OptionalDouble maxRate,
+    ConnectionBudget.Share budget) {
 
   /**
    * Settings that never defer messages, so that a message is acknowledged only after its fate is
@@ -24,4 +29,14 @@ public record LaneSettings(
    */
   public static final LaneSettings STRICT =
       new LaneSettings(Integer.MAX_VALUE, Optional.empty(), 0, OptionalDouble.empty());
+
+  /** Creates the settings of a worker that has its pool to itself. */
+  public LaneSettings(
+      int connections, Optional<Duration> deferAfter, int maxDeferred, OptionalDouble maxRate) {
+    this(connections, deferAfter, maxDeferred, maxRate, ConnectionBudget.unlimited());
+  }
+
+  public LaneSettings withBudget(ConnectionBudget.Share shared) {
+    return new LaneSettings(connections, deferAfter, maxDeferred, maxRate, shared);
+  }
 }

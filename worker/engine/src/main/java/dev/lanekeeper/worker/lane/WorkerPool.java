@@ -16,6 +16,7 @@ final class WorkerPool {
 
   private final ThreadPoolExecutor threads;
   private final Semaphore connections;
+  private final ConnectionBudget.Share budget;
   private final Capacity capacity;
   private final Consumer<Throwable> onFatal;
   private final AtomicInteger busy = new AtomicInteger();
@@ -27,9 +28,13 @@ final class WorkerPool {
    * @param onFatal receives the exceptions of tasks
    */
   WorkerPool(
-      ThreadPoolExecutor threads, int connections, Capacity capacity, Consumer<Throwable> onFatal) {
+      ThreadPoolExecutor threads,
+      LaneSettings settings,
+      Capacity capacity,
+      Consumer<Throwable> onFatal) {
     this.threads = threads;
-    this.connections = new Semaphore(connections, true);
+    this.connections = new Semaphore(settings.connections(), true);
+    this.budget = settings.budget();
     this.capacity = capacity;
     this.onFatal = onFatal;
   }
@@ -38,7 +43,7 @@ final class WorkerPool {
   void execute(Consumer<Slot> task) {
     threads.execute(
         () -> {
-          connections.acquireUninterruptibly();
+          acquirePermit();
           busy.incrementAndGet();
           Slot slot = new Slot();
           try {
@@ -56,6 +61,16 @@ final class WorkerPool {
   /** Returns the number of running tasks. */
   int busy() {
     return busy.get();
+  }
+
+  private void acquirePermit() {
+    connections.acquireUninterruptibly();
+    budget.acquire();
+  }
+
+  private void releasePermit() {
+    budget.release();
+    connections.release();
   }
 
   private synchronized void resize(int change) {
@@ -85,14 +100,14 @@ final class WorkerPool {
     public void releaseConnection() {
       hasConnection = false;
       capacity.addExternalCalls(1);
-      connections.release();
+      releasePermit();
     }
 
     @Override
     public void acquireConnection() {
       if (!abandoned) {
         capacity.addExternalCalls(-1);
-        connections.acquireUninterruptibly();
+        acquirePermit();
         hasConnection = true;
       }
     }
@@ -109,7 +124,7 @@ final class WorkerPool {
     private void free() {
       busy.decrementAndGet();
       if (hasConnection) {
-        connections.release();
+        releasePermit();
       } else {
         capacity.addExternalCalls(-1);
       }

@@ -1,6 +1,7 @@
 package dev.lanekeeper.worker.loss;
 
 import dev.lanekeeper.api.EnvironmentException;
+import dev.lanekeeper.program.jdbc.Wrappers;
 import dev.lanekeeper.worker.consumer.CommitLoss;
 import dev.lanekeeper.worker.message.QueueOffset;
 import dev.lanekeeper.worker.store.CommitGuard;
@@ -117,7 +118,7 @@ public final class LossGuard implements CommitGuard {
 
   private static Connection physicalConnection(Handle handle) {
     try {
-      return handle.getConnection().unwrap(Connection.class);
+      return Wrappers.physical(handle.getConnection());
     } catch (SQLException failure) {
       throw new ConnectionException(failure);
     }

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.program.jdbc.SqlDatabase;
 import dev.lanekeeper.program.jdbc.SqlFailures;
 import dev.lanekeeper.worker.settings.ConsumerSettings;
@@ -16,9 +15,6 @@ import javax.sql.DataSource;
  * application's pool. Thread-safe.
  */
 public record ApplicationHost(DataSource dataSource) implements Host {
-  private static final String H2_MODE =
-      "select setting_value from information_schema.settings where setting_name = 'MODE'";
-
   public ApplicationHost {
     requireNonNull(dataSource, "dataSource");
   }
@@ -26,9 +22,7 @@ public record ApplicationHost(DataSource dataSource) implements Host {
   @Override
   public SqlDatabase database(ConsumerSettings settings) {
     try {
-      SqlDatabase database = SqlDatabase.borrowing(dataSource, settings.session());
-      requirePostgresMode(database);
-      return database;
+      return SqlDatabase.borrowing(dataSource, settings.session());
     } catch (IllegalArgumentException unsupported) {
       throw new ProgramException(
           ExitCode.CONFIGURATION, String.valueOf(unsupported.getMessage()), unsupported);
@@ -54,17 +48,5 @@ public record ApplicationHost(DataSource dataSource) implements Host {
   @Override
   public boolean stopsWhenIdle() {
     return false;
-  }
-
-  private static void requirePostgresMode(SqlDatabase database) {
-    if (database.product() == DatabaseProduct.H2
-        && !database
-            .reading()
-            .withHandle(handle -> handle.select(H2_MODE).mapTo(String.class).one())
-            .equalsIgnoreCase("PostgreSQL")) {
-      throw new ProgramException(
-          ExitCode.CONFIGURATION,
-          "H2 has to accept PostgreSQL's syntax; add ;MODE=PostgreSQL to its JDBC URL");
-    }
   }
 }

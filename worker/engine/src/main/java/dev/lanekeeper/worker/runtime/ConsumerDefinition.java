@@ -1,8 +1,10 @@
 package dev.lanekeeper.worker.runtime;
 
 import dev.lanekeeper.api.MessageHandler;
+import dev.lanekeeper.worker.operate.request.KnownTypes;
 import dev.lanekeeper.worker.settings.ConsumerSettings;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
@@ -16,5 +18,6 @@ record ConsumerDefinition(
     String consumerGroup,
     MessageHandler handler,
     List<String> handlerNames,
+    Optional<KnownTypes> knownTypes,
     ConsumerSettings settings,
     UnaryOperator<String> spelling) {}

@@ -11,6 +11,7 @@ import dev.lanekeeper.program.broker.BrokerConnection;
 import dev.lanekeeper.program.settings.Problems;
 import dev.lanekeeper.program.settings.Suggestion;
 import dev.lanekeeper.program.tracing.MessageSpans;
+import dev.lanekeeper.worker.operate.request.KnownTypes;
 import dev.lanekeeper.worker.settings.ConsumerSettings;
 import dev.lanekeeper.worker.settings.EngineSetting;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -26,9 +27,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import javax.sql.DataSource;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -43,6 +47,7 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
   private final List<ConsumerScope> consumers = new ArrayList<>();
   private Optional<ClientConfiguration> client = Optional.empty();
   private Optional<Set<String>> relayTopics = Optional.empty();
+  private boolean connectsInBackground;
   private MeterRegistry registry = new SimpleMeterRegistry();
   private MessageSpans spans = MessageSpans.OFF;
   private Optional<TransactionProvider> transactions = Optional.empty();
@@ -77,6 +82,12 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
   @Override
   public EngineBuilder relay(String... topics) {
     relayTopics = Optional.of(Set.copyOf(List.of(topics)));
+    return this;
+  }
+
+  @Override
+  public EngineBuilder connectInBackground(boolean enabled) {
+    connectsInBackground = enabled;
     return this;
   }
 
@@ -120,14 +131,48 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
     Optional<BrokerConnection> broker =
         ApiFailures.call(spelling, () -> client.map(BrokerConnection::of));
     validate(broker.map(BrokerConnection::requestTimeout).orElse(Duration.ZERO));
-    EngineContext context =
-        new EngineContext(host, broker, registry, spans, transactions, onFatal, consumers.size());
+    Map<Host, SharedPool> pools = new HashMap<>();
+    BiFunction<Host, Optional<TransactionProvider>, EngineContext> context =
+        (place, provider) ->
+            new EngineContext(
+                place,
+                broker,
+                registry,
+                spans,
+                provider,
+                onFatal,
+                pools.computeIfAbsent(place, this::pool),
+                consumers.size());
     return new EngineRuntime(
         host,
         settings(entries),
         spelling,
-        new OutboxRuntime(context, settings(entries), relayTopics),
-        consumers.stream().map(consumer -> new EngineConsumer(context, define(consumer))).toList());
+        new OutboxRuntime(context.apply(host, transactions), settings(entries), relayTopics),
+        consumers.stream()
+            .map(
+                consumer ->
+                    new EngineConsumer(
+                        context.apply(hostOf(consumer), transactionsOf(consumer)),
+                        define(consumer)))
+            .toList(),
+        connectsInBackground);
+  }
+
+  private Host hostOf(ConsumerScope consumer) {
+    return consumer.host.orElse(host);
+  }
+
+  private Optional<TransactionProvider> transactionsOf(ConsumerScope consumer) {
+    return consumer.transactions.or(
+        () -> hostOf(consumer).equals(host) ? transactions : Optional.empty());
+  }
+
+  private SharedPool pool(Host place) {
+    return new SharedPool(
+        consumers.stream()
+            .filter(consumer -> hostOf(consumer).equals(place))
+            .map(consumer -> settings(concat(entries, consumer.entries)))
+            .toList());
   }
 
   private void validate(Duration requestTimeout) {
@@ -188,6 +233,8 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
         consumer.group,
         handler,
         List.of(consumer.handlerName.split(",", -1)),
+        consumer.knownTypes.map(
+            known -> known.and(settings(given).keyRules().keys().ignoredTypes())),
         settings(given),
         spelling(given));
   }
@@ -228,6 +275,9 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
     private final String group;
     private String handlerName = DEFAULT_HANDLER_NAME;
     private @Nullable MessageHandler handler;
+    private Optional<Host> host = Optional.empty();
+    private Optional<TransactionProvider> transactions = Optional.empty();
+    private Optional<KnownTypes> knownTypes = Optional.empty();
 
     ConsumerScope(String topic, String group) {
       this.topic = requireNonNull(topic, "topic");
@@ -248,6 +298,24 @@ public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
     public ConsumerScope handler(String name, MessageHandler handler) {
       this.handlerName = requireNonNull(name, "name");
       this.handler = requireNonNull(handler, "handler");
+      return this;
+    }
+
+    @Override
+    public ConsumerScope dataSource(DataSource dataSource) {
+      host = Optional.of(new ApplicationHost(dataSource));
+      return this;
+    }
+
+    @Override
+    public ConsumerScope transactions(TransactionProvider provider) {
+      transactions = Optional.of(provider);
+      return this;
+    }
+
+    @Override
+    public ConsumerScope redriveKnownTypes(String rejection, Predicate<String> isKnown) {
+      knownTypes = Optional.of(new KnownTypes(rejection, isKnown));
       return this;
     }
   }

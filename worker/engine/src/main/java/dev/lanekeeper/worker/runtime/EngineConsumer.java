@@ -3,14 +3,19 @@ package dev.lanekeeper.worker.runtime;
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.engine.ConsumerHealth;
 import dev.lanekeeper.engine.LaneConsumer;
+import dev.lanekeeper.engine.LanekeeperException;
 import dev.lanekeeper.engine.Operations;
 import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.Listeners;
 import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.broker.BrokerConnection;
+import dev.lanekeeper.program.broker.BrokerProbe;
+import dev.lanekeeper.program.broker.ClientFailure;
 import dev.lanekeeper.program.broker.NameServers;
+import dev.lanekeeper.program.broker.ProbeResult;
 import dev.lanekeeper.program.jdbc.SqlDatabase;
 import dev.lanekeeper.worker.backlog.StartOffsets;
+import dev.lanekeeper.worker.consumer.KnownBrokers;
 import dev.lanekeeper.worker.database.Schema;
 import dev.lanekeeper.worker.doctor.CheckContext;
 import dev.lanekeeper.worker.doctor.Doctor;
@@ -22,10 +27,12 @@ import dev.lanekeeper.worker.process.ProcessListener;
 import dev.lanekeeper.worker.settings.ConsumerSettings;
 import dev.lanekeeper.worker.settings.EngineSetting;
 import dev.lanekeeper.worker.settings.PoolSizes;
+import dev.lanekeeper.worker.transaction.TrialTransaction;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.jdbi.v3.core.JdbiException;
 
 /**
  * One consumer of an engine. Each start checks the database and the broker, and creates a new
@@ -35,6 +42,7 @@ public final class EngineConsumer implements LaneConsumer {
   private final EngineContext context;
   private final ConsumerDefinition definition;
   private volatile Optional<WorkerRuntime> worker = Optional.empty();
+  private volatile Optional<BackgroundStart> backgroundStart = Optional.empty();
 
   EngineConsumer(EngineContext context, ConsumerDefinition definition) {
     this.context = context;
@@ -53,7 +61,10 @@ public final class EngineConsumer implements LaneConsumer {
 
   @Override
   public ConsumerHealth health() {
-    return worker.map(WorkerRuntime::snapshot).orElse(HealthSnapshot.NOT_STARTED);
+    return backgroundStart
+        .flatMap(BackgroundStart::health)
+        .or(() -> worker.map(WorkerRuntime::snapshot))
+        .orElse(HealthSnapshot.NOT_STARTED);
   }
 
   @Override
@@ -100,12 +111,18 @@ public final class EngineConsumer implements LaneConsumer {
       schema.migrate();
     }
     schema.requireCurrent();
+    if (!context.host().isDedicated()) {
+      TrialTransaction.run(database, context.transactions(), consumerGroup(), topic());
+    }
     new PreflightCheck(settings.preflight(), definition.spelling())
         .run(() -> Doctor.examineForStart(broker, database, checkContext));
     checkContext
         .nameServers()
         .ifPresent(nameServers -> storeStartOffsets(nameServers, database, checkContext));
     SecondTopicWarning.log(database, consumerGroup(), topic());
+    if (!context.host().isDedicated()) {
+      context.pool().logConcurrency(definition, settings, database);
+    }
     return new WorkerRuntime(context, definition, settings, database);
   }
 
@@ -119,12 +136,10 @@ public final class EngineConsumer implements LaneConsumer {
       // context.
       settings = settings.withDefault(EngineSetting.MESSAGES_PER_TRANSACTION, 1);
     }
-    // By default, handlers use half of the connection pool. The other half is for the application,
-    // and for handlers that nest transactions.
-    int share = Math.max(1, PoolSizes.of(settings) / 2 / context.consumerCount());
     return context.host().isDedicated()
         ? settings
-        : settings.withDefault(EngineSetting.CONCURRENCY, share);
+        : settings.withDefault(
+            EngineSetting.CONCURRENCY, SharedPool.defaultConcurrency(PoolSizes.of(settings)));
   }
 
   private void storeStartOffsets(
@@ -140,6 +155,62 @@ public final class EngineConsumer implements LaneConsumer {
 
   void start() {
     ApiFailures.run(definition.spelling(), worker.orElseThrow()::start);
+  }
+
+  /**
+   * Returns whether a start has failed only because the broker is unavailable. A proxy does not
+   * know the topics of a broker that is down, so an unknown topic counts if it has existed before.
+   */
+  boolean isBrokerOutage(LanekeeperException failure) {
+    if (failure.category() != LanekeeperException.Category.UNAVAILABLE
+        || String.valueOf(failure.getMessage()).contains(Doctor.CHECK_FAILED)) {
+      return false;
+    }
+    try {
+      return hasKnownBrokers() || !isTopicUnknown();
+    } catch (ProgramException | JdbiException databaseFailure) {
+      return false;
+    }
+  }
+
+  private boolean hasKnownBrokers() {
+    return !database()
+        .reading()
+        .withHandle(handle -> new KnownBrokers().list(handle, consumerGroup(), topic()))
+        .isEmpty();
+  }
+
+  private boolean isTopicUnknown() {
+    BrokerConnection broker = context.requireBroker();
+    return isProxyListening()
+        && new BrokerProbe(broker.clientConfiguration(), broker.requestTimeout())
+                .route(broker.endpoints().toString(), topic())
+            instanceof ProbeResult.Failed<?> failed
+        && failed.kind() == ClientFailure.TOPIC_NOT_FOUND;
+  }
+
+  boolean isProxyListening() {
+    return context.requireBroker().endpoints().isListening();
+  }
+
+  /** Discards a worker that could not connect, and returns a retry that has not begun yet. */
+  BackgroundStart postponeStart(LanekeeperException outage) {
+    worker.ifPresent(WorkerRuntime::stop);
+    BackgroundStart retry = new BackgroundStart(this, outage);
+    backgroundStart = Optional.of(retry);
+    return retry;
+  }
+
+  boolean isConnecting() {
+    return backgroundStart.flatMap(BackgroundStart::health).isPresent();
+  }
+
+  void stopConnecting() {
+    backgroundStart.ifPresent(BackgroundStart::cancel);
+  }
+
+  boolean runsOn(Host host) {
+    return context.host().equals(host);
   }
 
   Optional<WorkerRuntime> worker() {

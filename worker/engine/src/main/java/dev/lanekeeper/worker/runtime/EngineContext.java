@@ -9,7 +9,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** The dependencies that the consumers of one engine share. Immutable. */
+/** The dependencies of a consumer or the outbox. Most are shared within an engine. Immutable. */
 record EngineContext(
     Host host,
     Optional<BrokerConnection> broker,
@@ -17,6 +17,7 @@ record EngineContext(
     MessageSpans spans,
     Optional<TransactionProvider> transactions,
     Consumer<Throwable> onFatal,
+    SharedPool pool,
     int consumerCount) {
   BrokerConnection requireBroker() {
     return broker.orElseThrow(

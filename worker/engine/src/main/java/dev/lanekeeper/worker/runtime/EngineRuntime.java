@@ -3,9 +3,12 @@ package dev.lanekeeper.worker.runtime;
 import dev.lanekeeper.api.Outbox;
 import dev.lanekeeper.engine.LaneConsumer;
 import dev.lanekeeper.engine.Lanekeeper;
+import dev.lanekeeper.engine.LanekeeperException;
 import dev.lanekeeper.worker.database.Schema;
 import dev.lanekeeper.worker.settings.ConsumerSettings;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** Starts and stops the consumers and the outbox relay of one engine together. Thread-safe. */
@@ -15,13 +18,16 @@ public final class EngineRuntime implements Lanekeeper {
   private final UnaryOperator<String> spelling;
   private final OutboxRuntime outboxRuntime;
   private final List<EngineConsumer> consumers;
+  private final boolean connectsInBackground;
 
   EngineRuntime(
       Host host,
       ConsumerSettings sharedSettings,
       UnaryOperator<String> spelling,
       OutboxRuntime outboxRuntime,
-      List<EngineConsumer> consumers) {
+      List<EngineConsumer> consumers,
+      boolean connectsInBackground) {
+    this.connectsInBackground = connectsInBackground;
     this.host = host;
     this.sharedSettings = sharedSettings;
     this.spelling = spelling;
@@ -31,26 +37,51 @@ public final class EngineRuntime implements Lanekeeper {
 
   @Override
   public int migrate() {
-    return consumers.isEmpty()
-        ? ApiFailures.call(spelling, () -> new Schema(host.database(sharedSettings)).migrate())
-        : consumers.stream().mapToInt(EngineConsumer::migrate).sum();
+    int applied = consumers.stream().mapToInt(EngineConsumer::migrate).sum();
+    // If all consumers have other data sources, the outbox still needs its tables.
+    return consumers.stream().anyMatch(consumer -> consumer.runsOn(host))
+        ? applied
+        : applied
+            + ApiFailures.call(spelling, () -> new Schema(host.database(sharedSettings)).migrate());
   }
 
   @Override
   public synchronized void start() {
     try {
       // Run the startup checks of all consumers first, so that none receives if a check fails.
-      consumers.forEach(EngineConsumer::prepare);
+      List<BackgroundStart> postponed = new ArrayList<>();
+      List<EngineConsumer> prepared = new ArrayList<>();
+      for (EngineConsumer consumer : consumers) {
+        if (!consumer.isConnecting()) {
+          attempt(consumer, consumer::prepare)
+              .ifPresentOrElse(postponed::add, () -> prepared.add(consumer));
+        }
+      }
       ApiFailures.run(spelling, outboxRuntime::start);
-      consumers.forEach(EngineConsumer::start);
+      prepared.forEach(consumer -> attempt(consumer, consumer::start).ifPresent(postponed::add));
+      postponed.forEach(BackgroundStart::begin);
     } catch (RuntimeException | Error failure) {
       stop();
       throw failure;
     }
   }
 
+  /** Runs a step of a consumer's start, and returns a retry if it may wait for the broker. */
+  private Optional<BackgroundStart> attempt(EngineConsumer consumer, Runnable step) {
+    try {
+      step.run();
+      return Optional.empty();
+    } catch (LanekeeperException failure) {
+      if (!connectsInBackground || !consumer.isBrokerOutage(failure)) {
+        throw failure;
+      }
+      return Optional.of(consumer.postponeStart(failure));
+    }
+  }
+
   @Override
   public synchronized boolean stop() {
+    consumers.forEach(EngineConsumer::stopConnecting);
     List<WorkerRuntime> workers =
         consumers.stream().flatMap(consumer -> consumer.worker().stream()).toList();
     // Signal all workers before waiting for any, so that they stop in parallel.

@@ -1,6 +1,7 @@
 package dev.lanekeeper.worker.runtime;
 
 import dev.lanekeeper.engine.ConsumerHealth;
+import java.util.Optional;
 
 /** The health of a consumer at one moment. Immutable. */
 record HealthSnapshot(
@@ -8,9 +9,16 @@ record HealthSnapshot(
     boolean isAlive,
     long parkedGroups,
     long heldMessages,
-    long deadLetters)
+    long deadLetters,
+    Optional<String> problem)
     implements ConsumerHealth {
-  static final HealthSnapshot NOT_STARTED = new HealthSnapshot(State.STOPPED, true, 0, 0, 0);
+  static final HealthSnapshot NOT_STARTED =
+      new HealthSnapshot(State.STOPPED, true, 0, 0, 0, Optional.empty());
+
+  /** Returns the health of a consumer that tries to start in the background. */
+  static HealthSnapshot connecting(State state, String problem) {
+    return new HealthSnapshot(state, true, 0, 0, 0, Optional.of(problem));
+  }
 
   @Override
   public boolean isReady() {

@@ -3,10 +3,12 @@ package dev.lanekeeper.worker.runtime;
 import dev.lanekeeper.program.jdbc.SqlDatabase;
 import dev.lanekeeper.worker.observe.GroupMetrics;
 import dev.lanekeeper.worker.operate.request.AutomaticRedrives;
+import dev.lanekeeper.worker.operate.request.KnownTypes;
 import dev.lanekeeper.worker.operate.request.RequestActions;
 import dev.lanekeeper.worker.operate.request.RequestRunner;
 import dev.lanekeeper.worker.receive.CircuitBreaker;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
@@ -38,6 +40,7 @@ final class RequestTasks {
       String consumerGroup,
       RequestActions actions,
       List<Duration> redriveAfter,
+      Optional<KnownTypes> knownTypes,
       BooleanSupplier isPaused,
       GroupMetrics metrics,
       CircuitBreaker circuitBreaker,
@@ -49,10 +52,14 @@ final class RequestTasks {
             "requests", List.of(() -> runner.poll(actions, onFatal)), circuitBreaker, onFatal);
     AutomaticRedrives redrives =
         new AutomaticRedrives(database.jdbi(), consumerGroup, runner, actions, redriveAfter);
-    List<Runnable> steps =
-        List.of(redrives::run, () -> metrics.setExhaustedRedrives(redrives.exhausted()));
+    List<Runnable> steps = new ArrayList<>();
+    knownTypes.ifPresent(types -> steps.add(() -> redrives.redriveKnownTypes(types)));
+    if (!redriveAfter.isEmpty()) {
+      steps.add(redrives::run);
+      steps.add(() -> metrics.setExhaustedRedrives(redrives.exhausted()));
+    }
     this.redriving =
-        redriveAfter.isEmpty()
+        steps.isEmpty()
             ? Optional.empty()
             : Optional.of(new MaintenanceTask("parked groups", steps, circuitBreaker, onFatal));
   }

@@ -90,6 +90,7 @@ final class WorkerParts {
   final CircuitBreaker receiveBreaker;
   final Recovery recovery;
   final Optional<BacklogWatch> backlog;
+  final ConnectionWatch connectionWatch;
   final String description;
   private final HealthReport healthReport;
 
@@ -194,9 +195,11 @@ final class WorkerParts {
     this.lanes =
         new LaneScheduler(
             group,
-            settings.lanes(
-                PoolSizes.handlers(
-                    database.product(), settings.concurrency(), PoolSizes.of(settings))),
+            settings
+                .lanes(
+                    PoolSizes.handlers(
+                        database.product(), settings.concurrency(), PoolSizes.of(settings)))
+                .withBudget(context.pool().share(settings)),
             processing,
             new CrashDetection(System::nanoTime, heartbeat::mayHaveCrashed),
             threads.handlers(settings.concurrency()),
@@ -214,6 +217,7 @@ final class WorkerParts {
             group,
             pipeline.actions(),
             settings.redriveAfter(),
+            consumer.knownTypes(),
             this::isPaused,
             groupMetrics,
             processingBreaker,
@@ -331,6 +335,8 @@ final class WorkerParts {
                         registry,
                         brokers,
                         () -> isOutage() || isPaused()));
+    this.connectionWatch =
+        new ConnectionWatch(database::waitForConnection, this::isPaused, processingBreaker);
     this.healthReport =
         new HealthReport(outageLog, pause::isPaused, brokers, backlog, processing.watchdog());
     this.description =

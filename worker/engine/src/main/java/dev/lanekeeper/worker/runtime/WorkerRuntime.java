@@ -17,6 +17,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
@@ -101,6 +102,8 @@ public final class WorkerRuntime {
         .scheduleWithFixedDelay(
             this::checkLiveness, 0, LIVENESS_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     if (!context.host().isDedicated()) {
+      // The own pool of worker.jar has a short timeout.
+      parts.connectionWatch.start(threads);
       LogEvent.RECEIVING.line().log("receiving: {}", description());
     }
   }
@@ -214,7 +217,8 @@ public final class WorkerRuntime {
         !failed.get() && parts.health.isAlive(),
         counts.groups().getOrDefault(GroupState.PARKED, 0L),
         counts.held(),
-        counts.dead());
+        counts.dead(),
+        Optional.empty());
   }
 
   private State state() {

@@ -32,7 +32,12 @@ public final class PoolSizes {
   public static int handlers(DatabaseProduct product, int concurrency, int connections) {
     return Dialect.of(product).hasOneTransactionAtATime()
         ? 1
-        : Math.min(concurrency, connections - RESERVED_CONNECTIONS);
+        : Math.min(concurrency, forHandlers(connections));
+  }
+
+  /** Returns how many connections of a pool handlers may take. */
+  public static int forHandlers(int connections) {
+    return connections - RESERVED_CONNECTIONS;
   }
 
   static int requireValid(int size) {

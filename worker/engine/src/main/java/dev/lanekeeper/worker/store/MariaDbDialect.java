@@ -63,10 +63,9 @@ final class MariaDbDialect implements Dialect {
   private static final String SERVER_ZONE_UNLESS_UTC =
       """
       select if(@@global.time_zone = 'SYSTEM', @@system_time_zone, @@global.time_zone)
-        from (select utc_timestamp() as moment
-              union all
-              select utc_timestamp() + interval 6 month) moments
-       where convert_tz(moment, '+00:00', @@global.time_zone) <> moment
+        from (select utc_timestamp() as today, utc_timestamp() + interval 6 month as later) moments
+       where convert_tz(today, '+00:00', @@global.time_zone) <> today
+          or convert_tz(later, '+00:00', @@global.time_zone) <> later
       """;
 
   /**

@@ -42,8 +42,8 @@ final class PostgresDialect implements Dialect {
   private static final String GRANTS =
       """
       select format('grant usage on schema %1$I to %2$I;'
-                    ' grant select, insert, update, delete on all tables in schema %1$I to %2$I;'
-                    ' grant usage on all sequences in schema %1$I to %2$I',
+                    || ' grant select, insert, update, delete on all tables in schema %1$I to %2$I;'
+                    || ' grant usage on all sequences in schema %1$I to %2$I',
                     coalesce(:schema, current_schema(), 'public'), current_user)
       """;
 
@@ -78,9 +78,10 @@ final class PostgresDialect implements Dialect {
       select quote_ident(nspname)
         from pg_class
         join pg_namespace on pg_namespace.oid = relnamespace
+       cross join (select coalesce(:schema, current_schema()) as name) place
        where relname = :history
          and relkind = 'r'
-         and nspname is distinct from coalesce(:schema, current_schema())
+         and nspname is distinct from place.name
        order by nspname
       """;
 
@@ -90,13 +91,12 @@ final class PostgresDialect implements Dialect {
   private static final String SETTINGS =
       "select name from pg_settings where name = any(:names) and setting = :value order by name";
 
+  /** Counts the current connection as free. */
   private static final String FREE_CONNECTIONS =
       """
       select current_setting('max_connections')::int
            - current_setting('superuser_reserved_connections')::int
-           - (select count(*) from pg_stat_activity
-              where backend_type = 'client backend'
-                and pid <> pg_backend_pid())
+           - (select count(*) - 1 from pg_stat_activity where backend_type = 'client backend')
       """;
 
   private static final String[] TIMEOUTS = {

@@ -1,7 +1,10 @@
 package dev.lanekeeper.worker.store;
 
+import dev.lanekeeper.program.jdbc.PlainStatements;
+import java.sql.Connection;
+import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
-import java.sql.Statement;
+import java.sql.Savepoint;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.transaction.TransactionException;
 
@@ -25,11 +28,12 @@ public enum TransactionCheck {
         """;
 
     @Override
-    public boolean isSameTransaction(Handle handle, IncomingMessage message) {
-      return Columns.bindAttempt(handle.createQuery(WRITTEN_BY_THIS_TRANSACTION), message)
-          .map((row, context) -> row.getBoolean(1))
-          .findOne()
-          .orElse(false);
+    public Mark mark(Handle handle, IncomingMessage message) {
+      return () ->
+          Columns.bindAttempt(handle.createQuery(WRITTEN_BY_THIS_TRANSACTION), message)
+              .map((row, context) -> row.getBoolean(1))
+              .findOne()
+              .orElse(false);
     }
   },
 
@@ -46,36 +50,40 @@ public enum TransactionCheck {
         """;
 
     @Override
-    public void mark(Handle handle) {
+    public Mark mark(Handle handle, IncomingMessage message) {
       handle.execute("update message_group set held_count = 0 where false");
-    }
-
-    @Override
-    public boolean isSameTransaction(Handle handle, IncomingMessage message) {
-      return handle.createQuery(GROUP_LOCKS).mapTo(Long.class).one() > 0;
+      return () -> handle.createQuery(GROUP_LOCKS).mapTo(Long.class).one() > 0;
     }
   },
 
   /**
    * The check for MariaDB and MySQL: sets a savepoint, which disappears when the transaction ends.
+   * It uses the methods of JDBC, because SQL firewalls such as Druid's refuse the statements.
    */
   SAVEPOINT {
     private static final int ER_SP_DOES_NOT_EXIST = 1305;
 
-    @Override
-    public void mark(Handle handle) {
-      execute(handle, "savepoint lanekeeper_handler");
-    }
+    private static final String NAME = "lanekeeper_handler";
 
     @Override
-    public boolean isSameTransaction(Handle handle, IncomingMessage message) {
-      return execute(handle, "release savepoint lanekeeper_handler");
+    public Mark mark(Handle handle, IncomingMessage message) {
+      Connection connection = handle.getConnection();
+      try {
+        Savepoint savepoint = connection.setSavepoint(NAME);
+        return () -> release(connection, savepoint);
+      } catch (SQLException failure) {
+        throw new TransactionException("the transaction cannot be marked", failure);
+      }
     }
 
-    /** Executes a savepoint statement, and returns false if the savepoint does not exist. */
-    private boolean execute(Handle handle, String sql) {
-      try (Statement statement = handle.getConnection().createStatement()) {
-        statement.execute(sql);
+    /** Releases a savepoint, and returns false if it does not exist. */
+    private boolean release(Connection connection, Savepoint savepoint) {
+      try {
+        if (mayIgnoreRelease(connection.getMetaData())) {
+          PlainStatements.execute(connection, "release savepoint " + NAME);
+        } else {
+          connection.releaseSavepoint(savepoint);
+        }
         return true;
       } catch (SQLException failure) {
         if (failure.getErrorCode() == ER_SP_DOES_NOT_EXIST) {
@@ -84,15 +92,25 @@ public enum TransactionCheck {
         throw new TransactionException("the transaction cannot be verified", failure);
       }
     }
+
+    /** In old versions of MySQL Connector/J, {@code releaseSavepoint} does nothing. */
+    private boolean mayIgnoreRelease(DatabaseMetaData driver) throws SQLException {
+      int major = driver.getDriverMajorVersion();
+      return driver.getDriverName().startsWith("MySQL")
+          && (major < 8 || (major == 8 && driver.getDriverMinorVersion() == 0));
+    }
   };
 
-  /** Marks the current transaction before a handler runs, so that it can be recognized later. */
-  public void mark(Handle handle) {}
+  /** A mark by which a transaction can be recognized. */
+  public interface Mark {
+    /** Returns whether the marked transaction is still open. Throws if it can only roll back. */
+    boolean isSameTransaction();
+  }
 
   /**
-   * Returns whether the marked transaction is still open. Throws if it can only roll back.
+   * Marks the current transaction before a handler runs.
    *
-   * @param message a message whose inbox row the marked transaction has written
+   * @param message a message whose inbox row the transaction has written
    */
-  public abstract boolean isSameTransaction(Handle handle, IncomingMessage message);
+  public abstract Mark mark(Handle handle, IncomingMessage message);
 }

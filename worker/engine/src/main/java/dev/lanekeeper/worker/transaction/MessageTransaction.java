@@ -1,6 +1,7 @@
 package dev.lanekeeper.worker.transaction;
 
 import dev.lanekeeper.program.jdbc.GuardedConnection;
+import dev.lanekeeper.program.jdbc.Wrappers;
 import dev.lanekeeper.program.settings.Passwords;
 import dev.lanekeeper.worker.message.ErrorText;
 import dev.lanekeeper.worker.store.CommitGuard;
@@ -87,7 +88,7 @@ public final class MessageTransaction {
    */
   public void abort() {
     try (handle;
-        Connection physical = connection.unwrap(Connection.class)) {
+        Connection physical = Wrappers.physical(connection)) {
       physical.abort(Runnable::run);
     } catch (SQLException | RuntimeException failure) {
       log.debug("an aborted connection did not close cleanly", failure);
@@ -112,21 +113,21 @@ public final class MessageTransaction {
       Consumer<Throwable> onUnverified)
       throws Exception {
     CommitGuard.of(handle).ifPresent(guard -> guard.expectApplied(handle, first));
-    check.mark(handle);
+    TransactionCheck.Mark mark = check.mark(handle, first);
     this.onUnverified = onUnverified;
     try {
       runGuarded(handlers);
     } catch (Exception failure) {
       throw BrokenTransactionException.explain(failure);
     }
-    Runnable verification = () -> verify(check, first);
+    Runnable verification = () -> verify(mark);
     ProvidedTransaction.of(connection)
         .ifPresentOrElse(provided -> provided.verifyBeforeCommit(verification), verification);
   }
 
-  private void verify(TransactionCheck check, IncomingMessage first) {
+  private void verify(TransactionCheck.Mark mark) {
     try {
-      if (!check.isSameTransaction(handle, first)) {
+      if (!mark.isSameTransaction()) {
         throw BrokenTransactionException.ended();
       }
     } catch (RuntimeException failure) {

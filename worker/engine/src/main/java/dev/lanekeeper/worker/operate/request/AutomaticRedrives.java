@@ -6,13 +6,14 @@ import dev.lanekeeper.worker.store.GroupKey;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
 /**
  * Creates and executes a redrive request for each parked group that is due, which means that its
- * {@code --redrive-after} delay has passed. Several workers may do this at once; only one of them
- * takes each group. Thread-safe.
+ * {@code --redrive-after} delay has passed, or that this worker knows the type which another has
+ * rejected. Several workers may do this at once; only one of them takes each group. Thread-safe.
  */
 public final class AutomaticRedrives {
   private final Jdbi jdbi;
@@ -58,22 +59,42 @@ public final class AutomaticRedrives {
     for (GroupKey key :
         jdbi.withHandle(
             handle -> schedule.due(handle, consumerGroup, redrives, delays.get(redrives)))) {
-      Request request = Request.of(Request.Kind.AUTOMATIC_REDRIVE, operator, Request.Limits.NONE);
-      if (runner.mayRun()
-          && jdbi.inTransaction(handle -> submit(handle, request, key, redrives))
-          && RequestRunner.join(runner.start(request, actions))
-              == RequestProgress.State.UNAVAILABLE) {
+      if (!redrive(
+          operator, handle -> schedule.claim(handle, key, redrives, delays.get(redrives)))) {
         return;
       }
     }
   }
 
+  /** Redrives the groups that another worker has parked for a type that this worker knows. */
+  public void redriveKnownTypes(KnownTypes types) {
+    String rejection = types.rejection();
+    Operator operator = new Operator("worker", "this worker knows the message's type");
+    List<String> rejected =
+        jdbi.withHandle(handle -> schedule.rejectedTypes(handle, consumerGroup, rejection));
+    for (String type : rejected.stream().filter(types.isKnown()).toList()) {
+      for (GroupKey key :
+          jdbi.withHandle(handle -> schedule.rejected(handle, consumerGroup, rejection, type))) {
+        if (!redrive(operator, handle -> schedule.claimRejected(handle, key, rejection, type))) {
+          return;
+        }
+      }
+    }
+  }
+
   /**
-   * Stores a group's redrive request and reserves it for this worker. Returns false if another
-   * worker has taken the group.
+   * Redrives a group unless another worker has taken it. Returns false if the database or a service
+   * is unavailable.
    */
-  private boolean submit(Handle handle, Request request, GroupKey key, int redrives) {
-    Optional<BlockedGroup> group = schedule.claim(handle, key, redrives, delays.get(redrives));
+  private boolean redrive(Operator operator, Function<Handle, Optional<BlockedGroup>> claim) {
+    Request request = Request.of(Request.Kind.AUTOMATIC_REDRIVE, operator, Request.Limits.NONE);
+    return !runner.mayRun()
+        || !jdbi.inTransaction(handle -> submit(handle, request, claim.apply(handle)))
+        || RequestRunner.join(runner.start(request, actions)) != RequestProgress.State.UNAVAILABLE;
+  }
+
+  /** Stores the redrive request for a claimed group, and reserves it for this worker. */
+  private boolean submit(Handle handle, Request request, Optional<BlockedGroup> group) {
     if (group.isEmpty()) {
       return false;
     }

@@ -21,7 +21,7 @@ import org.jdbi.v3.core.statement.Query;
  * and thread-safe.
  */
 final class RedriveSchedule {
-  private static final String ELIGIBLE =
+  private static final String PARKED_HEADS =
       """
         from message_group known
         join held_message held
@@ -37,17 +37,17 @@ final class RedriveSchedule {
                           where other.consumer_group = known.consumer_group
                             and other.topic = known.topic and other.message_group = known.name
                             and other.status = 'held' and other.why = 'partly applied')
+      """;
+  private static final String ELIGIBLE =
+      PARKED_HEADS
+          + """
          and (known.reason in ('attempts', 'unfinished redrive')
               or (known.reason = 'unknown effect' and
       """
           + WorkerSettings.MAY_CALL_AGAIN
           + "))\n";
-  private static final String DUE =
-      "select known.topic, known.name\n"
-          + ELIGIBLE
-          + """
-         and coalesce(held.redrives, 0) = :redrives and known.changed_at < :before
-         and (held.redriven_at is null or held.redriven_at < :before)
+  private static final String NOT_REQUESTED =
+      """
          and not exists (select 1
                            from request_item item
                            join operator_request request on request.id = item.request_id
@@ -57,6 +57,37 @@ final class RedriveSchedule {
       """
           + RequestRows.IS_OPEN
           + ")\n";
+  private static final String DUE =
+      "select known.topic, known.name\n"
+          + ELIGIBLE
+          + """
+         and coalesce(held.redrives, 0) = :redrives and known.changed_at < :before
+         and (held.redriven_at is null or held.redriven_at < :before)
+      """
+          + NOT_REQUESTED;
+
+  /**
+   * Limits the redrives of a message whose type was unknown. One usually suffices, but a worker
+   * that does not know the type can take over the request of one that stops.
+   */
+  private static final int MAX_TYPE_REDRIVES = 5;
+
+  private static final String REJECTED =
+      PARKED_HEADS
+          + """
+         and known.reason = 'rejected' and position(:rejection in held.last_error) > 0
+         and coalesce(held.redrives, 0) < :redrives
+      """
+          + NOT_REQUESTED;
+  private static final String REJECTED_TYPES =
+      "select distinct held.type\n" + REJECTED + " and held.type is not null";
+  private static final String REJECTED_OF_TYPE =
+      "select known.topic, known.name\n" + REJECTED + " and held.type = :type";
+  private static final String OLDEST_REJECTED =
+      REJECTED_OF_TYPE
+          + " order by coalesce(held.redriven_at, known.changed_at) fetch first 1000 rows only";
+  private static final String IS_REJECTED =
+      REJECTED_OF_TYPE + " and known.topic = :topic and known.name = :message_group";
 
   /**
    * Selects the due groups, least recently tried first. Groups that stay due because their handler
@@ -104,6 +135,44 @@ final class RedriveSchedule {
         .mapTo(String.class)
         .findOne()
         .flatMap(due -> updateHead(handle, key, 0));
+  }
+
+  /** Returns the types of the messages that block a group after the given rejection. */
+  List<String> rejectedTypes(Handle handle, String consumerGroup, String rejection) {
+    return rejectedQuery(handle, REJECTED_TYPES, consumerGroup, rejection)
+        .mapTo(String.class)
+        .list();
+  }
+
+  /** Returns up to 1,000 groups that a message of this type blocks after the given rejection. */
+  List<GroupKey> rejected(Handle handle, String consumerGroup, String rejection, String type) {
+    return rejectedQuery(handle, OLDEST_REJECTED, consumerGroup, rejection)
+        .bind("type", type)
+        .map(
+            (row, context) ->
+                new GroupKey(consumerGroup, row.getString("topic"), row.getString("name")))
+        .list();
+  }
+
+  /** Locks a group, and returns it if it is still among those that {@link #rejected} finds. */
+  Optional<BlockedGroup> claimRejected(Handle handle, GroupKey key, String rejection, String type) {
+    groups.lock(handle, key);
+    return rejectedQuery(handle, IS_REJECTED, key.consumerGroup(), rejection)
+        .bind("type", type)
+        .bind("topic", key.topic())
+        .bind("message_group", key.name())
+        .mapTo(String.class)
+        .findOne()
+        .flatMap(due -> updateHead(handle, key, 0));
+  }
+
+  private static Query rejectedQuery(
+      Handle handle, String sql, String consumerGroup, String rejection) {
+    return handle
+        .createQuery(sql)
+        .bind("consumer_group", consumerGroup)
+        .bind("rejection", rejection)
+        .bind("redrives", MAX_TYPE_REDRIVES);
   }
 
   /** Locks a group and increments its number of failed redrives. */
