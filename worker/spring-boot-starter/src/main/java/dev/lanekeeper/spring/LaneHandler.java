@@ -15,7 +15,7 @@ import java.lang.annotation.Target;
  *
  * <p>The method may take a {@link Message} and one payload, in any order. A {@code byte[]} or
  * {@code String} payload is the body as it was sent. The {@link PayloadConverter} reads other
- * types. An unreadable body is not retried.
+ * types. An unreadable body is not retried, nor is a payload that fails Bean Validation.
  */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)

@@ -47,4 +47,17 @@ public @interface LaneListener {
 
   /** The tags to receive, such as {@code purchase || refund}. The default is all tags. */
   String tags() default "";
+
+  /**
+   * The database that has this listener's inbox, and to which its handlers write: the name of a
+   * {@code DataSource} bean, or of a data source of dynamic-datasource as in {@code @DS}. The
+   * default is the data source of the {@link #transactionManager}.
+   */
+  String dataSource() default "";
+
+  /**
+   * The name of the transaction manager bean. The default is the manager of the {@link
+   * #dataSource}, or else the primary one.
+   */
+  String transactionManager() default "";
 }

@@ -5,11 +5,18 @@ import static java.util.Objects.requireNonNull;
 
 import dev.lanekeeper.api.Outbox;
 import dev.lanekeeper.api.OutboxMessage;
+import dev.lanekeeper.program.jdbc.ConnectionChanges;
+import dev.lanekeeper.spring.internal.CompletedTransactions;
 import java.io.IOException;
 import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -21,6 +28,9 @@ import org.springframework.util.function.SingletonSupplier;
  * Thread-safe.
  */
 public class OutboxTemplate {
+  private static final Logger log = LoggerFactory.getLogger(OutboxTemplate.class);
+
+  private final AtomicBoolean hasWarned = new AtomicBoolean();
   private final Supplier<Outbox> outbox;
   private final DataSource dataSource;
   private final JdbcTemplate jdbc;
@@ -47,7 +57,7 @@ public class OutboxTemplate {
 
   /**
    * Writes a message in the current transaction, whose commit wakes the relay that sends it to
-   * RocketMQ.
+   * RocketMQ. In an after-commit action, commits the message in a transaction of its own.
    *
    * @return the sequence number of the message in its group, from 1
    * @throws IllegalTransactionStateException if there is no transaction on the data source
@@ -55,15 +65,16 @@ public class OutboxTemplate {
    * @throws DataAccessException if a statement fails
    */
   public long send(OutboxMessage message) {
-    // Also require active synchronization, because Spring still reports a finished transaction as
-    // active in its after-commit actions.
+    if (CompletedTransactions.isCompleted(dataSource)) {
+      return sendSeparately(message);
+    }
     if (!TransactionSynchronizationManager.isActualTransactionActive()
         || !TransactionSynchronizationManager.isSynchronizationActive()
         || !TransactionSynchronizationManager.hasResource(dataSource)) {
       throw new IllegalTransactionStateException(
           "cannot send "
               + message
-              + " without a transaction; call send from a @Transactional method");
+              + " without a transaction on the primary DataSource; call send from a @Transactional method");
     }
     Outbox target = outbox.get();
     long sequence =
@@ -71,6 +82,39 @@ public class OutboxTemplate {
     TransactionSynchronizationManager.registerSynchronization(
         new RelayWakeUp(target, message.topic()));
     return sequence;
+  }
+
+  private long sendSeparately(OutboxMessage message) {
+    if (hasWarned.compareAndSet(false, true)) {
+      log.warn(
+          "{} is sent after its transaction has ended, which is not atomic: a crash in between loses the message. Call send inside the transaction; this is logged once",
+          message);
+    }
+    Outbox target = outbox.get();
+    long sequence;
+    if (TransactionSynchronizationManager.isCurrentTransactionReadOnly()) {
+      try (Connection writable = dataSource.getConnection()) {
+        sequence = commit(writable, target, message);
+      } catch (SQLException failure) {
+        throw new UncategorizedSQLException("sending " + message, null, failure);
+      }
+    } else {
+      // Use the connection that the thread still has. Threads that each wait for a second one
+      // could exhaust the pool.
+      sequence = requireNonNull(jdbc.execute((Connection bound) -> commit(bound, target, message)));
+    }
+    target.wakeRelay(message.topic());
+    return sequence;
+  }
+
+  private static long commit(Connection connection, Outbox target, OutboxMessage message)
+      throws SQLException {
+    try (ConnectionChanges changes = new ConnectionChanges(connection)) {
+      changes.setAutoCommit(false);
+      long sequence = target.send(connection, message);
+      connection.commit();
+      return sequence;
+    }
   }
 
   /**

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Converts between payloads and message bodies. A bean of this type replaces the default, which
- * uses the application's Jackson mapper. Implementations must be thread-safe.
+ * uses Jackson. Implementations must be thread-safe.
  */
 public interface PayloadConverter {
   /** Reads a body. An exception or a null result rejects the message. */

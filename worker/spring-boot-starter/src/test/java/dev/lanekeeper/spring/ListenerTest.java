@@ -14,6 +14,8 @@ import dev.lanekeeper.testkit.DeliveryResult;
 import dev.lanekeeper.testkit.SentMessage;
 import dev.lanekeeper.testkit.TestConsumer;
 import dev.lanekeeper.testkit.TestMessage;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.Positive;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +34,7 @@ import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.validation.annotation.Validated;
 
 /** How messages reach the methods of a listener. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -52,13 +55,14 @@ class ListenerTest {
   private final TestConsumer points =
       TestConsumer.of(context.getBean(Lanekeeper.class), "Shop_Points");
 
-  record Purchase(int totalCents) {}
+  record Purchase(@Positive int totalCents) {}
 
   static class Calls {
     final List<String> list = new ArrayList<>();
   }
 
   @Transactional
+  @Validated
   @LaneListener(topic = "${shop.topic}", consumerGroup = "Shop_Points", dedupKey = "message-id")
   static class Points {
     private final List<String> calls;
@@ -68,7 +72,7 @@ class ListenerTest {
     }
 
     @LaneHandler("purchase")
-    void purchase(Purchase purchase) {
+    void purchase(@Valid Purchase purchase) {
       calls.add(MDC.get("group") + " pays " + purchase.totalCents());
     }
 
@@ -143,6 +147,7 @@ class ListenerTest {
   @CsvSource({
     "purchase, {, is not a valid",
     "purchase, null, its value is null",
+    "purchase, {\"total_cents\": -1}, the payload is not valid: purchase.purchase.totalCents",
     "gift, {}, no @LaneHandler method"
   })
   void unusableMessageIsParkedWithoutRetries(String type, String body, String error) {

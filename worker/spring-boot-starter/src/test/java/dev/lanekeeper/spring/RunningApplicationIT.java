@@ -3,26 +3,38 @@ package dev.lanekeeper.spring;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.zaxxer.hikari.HikariDataSource;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.engine.ConsumerHealth;
 import dev.lanekeeper.engine.LaneConsumer;
 import dev.lanekeeper.engine.Lanekeeper;
+import dev.lanekeeper.testkit.DeliveryResult;
+import dev.lanekeeper.testkit.TestConsumer;
+import dev.lanekeeper.testkit.TestMessage;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.jdbi.v3.core.Handle;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -31,8 +43,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.boot.ApplicationArguments;
 import org.springframework.boot.ApplicationRunner;
+import org.springframework.boot.actuate.health.Health;
 import org.springframework.boot.actuate.health.HealthIndicator;
 import org.springframework.boot.actuate.health.Status;
+import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -42,6 +56,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /**
  * An application with a pool of four connections, which receives its own outbox through a broker.
+ * It starts before the broker.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(240)
@@ -51,6 +66,41 @@ class RunningApplicationIT {
   private Process broker;
   private ConfigurableApplicationContext context;
   private LaneConsumer consumer;
+  private String url;
+  private String endpoints;
+  private Health healthWithoutBroker;
+  @AutoClose private final RecordedLog log = new RecordedLog();
+
+  /** Blocks two messages until both are running. */
+  @LaneListener(topic = "gifts", consumerGroup = "gifts")
+  static class Gifts {
+    final CountDownLatch running = new CountDownLatch(2);
+    final List<String> vouchers = new CopyOnWriteArrayList<>();
+
+    @LaneHandler("gift")
+    void gift() throws InterruptedException {
+      running.countDown();
+      running.await();
+    }
+
+    @LaneHandler("voucher")
+    void voucher(String body) {
+      vouchers.add(body);
+    }
+  }
+
+  /** The previous version of {@link Gifts}. */
+  @LaneListener(topic = "gifts", consumerGroup = "gifts")
+  static class OldGifts {
+    @LaneHandler("gift")
+    void gift() {}
+  }
+
+  @LaneListener(topic = "misspelled", consumerGroup = "points")
+  static class WrongTopic {
+    @LaneHandler
+    void on() {}
+  }
 
   /** Records its transactions, and needs a second connection for each message. */
   @LaneListener(topic = "shop", consumerGroup = "points")
@@ -107,6 +157,22 @@ class RunningApplicationIT {
 
   @BeforeAll
   void start(@TempDir Path folder) throws IOException {
+    int port = freePort();
+    url = TestApplications.newPostgresUrl();
+    endpoints = "127.0.0.1:" + port;
+    context =
+        application(Points.class, Gifts.class, StateProbe.class)
+            .initializers(initialized -> log.attach())
+            .properties(
+                "spring.datasource.hikari.maximum-pool-size=4",
+                "lanekeeper.outage-threshold=2s",
+                // Only a commit can wake this relay.
+                "lanekeeper.relay-topics=shop,gifts",
+                "lanekeeper.relay-poll=1h",
+                "lanekeeper.relay-lease=3h")
+            .run("--lanekeeper.auto-startup=true");
+    consumer = context.getBean(Lanekeeper.class).consumer("points");
+    healthWithoutBroker = health();
     broker =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -116,29 +182,44 @@ class RunningApplicationIT {
                 "--data",
                 folder.toString(),
                 "--port",
-                "0",
+                String.valueOf(port),
                 "--topic",
                 "shop:4",
                 "--group",
                 "points:orderly",
+                "--topic",
+                "gifts:1",
+                "--group",
+                "gifts:orderly",
                 "--with-parent")
             .redirectError(ProcessBuilder.Redirect.DISCARD)
             .start();
-    String url = TestApplications.newPostgresUrl();
-    String ready = requireNonNull(broker.inputReader(UTF_8).readLine(), "the broker did not start");
-    context =
-        TestApplications.withoutJpa(Points.class, StateProbe.class)
-            .properties(
-                "spring.datasource.url=" + url,
-                "spring.datasource.hikari.maximum-pool-size=4",
-                "lanekeeper.endpoints=" + ready.replaceAll(".*endpoints=(\\S+).*", "$1"),
-                "lanekeeper.migrate=true",
-                // Only a commit can wake this relay.
-                "lanekeeper.relay-topics=shop",
-                "lanekeeper.relay-poll=1h",
-                "lanekeeper.relay-lease=3h")
-            .run("--lanekeeper.auto-startup=true");
-    consumer = context.getBean(Lanekeeper.class).consumer("points");
+    requireNonNull(broker.inputReader(UTF_8).readLine(), "the broker did not start");
+    awaitStatus(Status.UP);
+  }
+
+  private static int freePort() throws IOException {
+    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      return socket.getLocalPort();
+    }
+  }
+
+  private SpringApplicationBuilder application(Class<?>... beans) {
+    return TestApplications.withoutJpa(beans)
+        .properties(
+            "spring.datasource.url=" + url,
+            "lanekeeper.endpoints=" + endpoints,
+            "lanekeeper.migrate=true");
+  }
+
+  private Health health() {
+    return context.getBean("lanekeeperHealthIndicator", HealthIndicator.class).health();
+  }
+
+  private void awaitStatus(Status status) {
+    await()
+        .atMost(TIMEOUT)
+        .untilAsserted(() -> assertThat(health()).returns(status, Health::getStatus));
   }
 
   @AfterAll
@@ -154,9 +235,77 @@ class RunningApplicationIT {
   }
 
   @Test
+  void healthNamesTheUnavailableBroker() {
+    assertThat(healthWithoutBroker.getStatus()).isEqualTo(Status.UNKNOWN);
+    assertThat(healthWithoutBroker.toString())
+        .contains("state=STARTING", "no RocketMQ proxy at " + endpoints);
+    assertThat(health().toString()).doesNotContain("problem");
+  }
+
+  @Test
+  void topicThatHasNeverExistedStopsTheStart() {
+    assertThatThrownBy(() -> application(WrongTopic.class).run("--lanekeeper.auto-startup=true"))
+        .hasMessageContaining("topic 'misspelled' does not exist");
+  }
+
+  @Test
+  void idleListenerHoldsBackNoConnection() throws InterruptedException {
+    send("gifts", "gift", 2);
+
+    assertThat(context.getBean(Gifts.class).running.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS))
+        .isTrue();
+    assertThat(log.linesWith("consumer group gifts has a concurrency"))
+        .first()
+        .asString()
+        .endsWith("of 2; the handlers on its pool share 2 of 4 connections");
+  }
+
+  @Test
+  void groupThatAnOldInstanceParkedForItsTypeIsRedriven() {
+    try (ConfigurableApplicationContext old = application(OldGifts.class).run()) {
+      TestConsumer gifts = TestConsumer.of(old.getBean(Lanekeeper.class), "gifts");
+      assertThat(gifts.deliver(TestMessage.event("bob", "unknown", "0")))
+          .isEqualTo(DeliveryResult.PARKED);
+      assertThat(gifts.deliver(TestMessage.event("ada", "voucher", "1")))
+          .isEqualTo(DeliveryResult.PARKED);
+      gifts.deliver(TestMessage.event("ada", "voucher", "2"));
+
+      await().atMost(TIMEOUT).until(() -> gifts.parkedGroups().equals(List.of("bob")));
+    }
+
+    assertThat(context.getBean(Gifts.class).vouchers).containsExactly("1", "2");
+    assertThat(
+            context
+                .getBean(JdbcTemplate.class)
+                .queryForList(
+                    "select message_group from held_message where redriven_at is not null",
+                    String.class))
+        .isEmpty();
+  }
+
+  @Test
+  void waitingForAConnectionIsAnOutageBeforeThePoolGivesUp() throws SQLException {
+    HikariDataSource pool = context.getBean(HikariDataSource.class);
+    pool.getHikariConfigMXBean().setConnectionTimeout(TIMEOUT.multipliedBy(2).toMillis());
+    List<Connection> all = new ArrayList<>();
+    try {
+      while (all.size() < pool.getMaximumPoolSize()) {
+        all.add(pool.getConnection());
+      }
+      awaitStatus(Status.DOWN);
+    } finally {
+      for (Connection connection : all) {
+        connection.close();
+      }
+    }
+
+    awaitStatus(Status.UP);
+  }
+
+  @Test
   void handlersUseHalfOfThePoolAndShareNoTransaction() {
     Points points = context.getBean(Points.class);
-    send("purchase", 100);
+    send("shop", "purchase", 100);
 
     await().atMost(TIMEOUT).until(() -> points.transactions.size() >= 100);
     assertThat(points.transactions).hasSize(100).doesNotHaveDuplicates();
@@ -165,11 +314,11 @@ class RunningApplicationIT {
 
   @Test
   void parkedGroupLeavesTheServiceHealthy() {
-    HealthIndicator indicator = context.getBean("lanekeeperHealthIndicator", HealthIndicator.class);
-    send("invalid", 1);
+    send("shop", "invalid", 1);
 
-    await().atMost(TIMEOUT).until(() -> indicator.health().toString().contains("parkedGroups=1"));
-    assertThat(indicator.health().getStatus()).isEqualTo(Status.UP);
+    await().atMost(TIMEOUT).until(() -> consumer.health().parkedGroups() == 1);
+    assertThat(health().getDetails().get("points")).asString().contains("parkedGroups=1");
+    assertThat(health().getStatus()).isEqualTo(Status.UP);
   }
 
   @Test
@@ -203,13 +352,13 @@ class RunningApplicationIT {
             Integer.class);
   }
 
-  private void send(String type, int count) {
+  private void send(String topic, String type, int count) {
     OutboxTemplate outbox = context.getBean(OutboxTemplate.class);
     context
         .getBean(TransactionTemplate.class)
         .executeWithoutResult(
             status ->
                 IntStream.range(0, count)
-                    .forEach(index -> outbox.send("shop", type + index % 20, type, "{}")));
+                    .forEach(index -> outbox.send(topic, type + index % 20, type, "{}")));
   }
 }

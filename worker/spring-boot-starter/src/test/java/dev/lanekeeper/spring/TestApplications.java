@@ -30,9 +30,7 @@ public final class TestApplications {
   public static SpringApplicationBuilder withJpa(Class<?>... beans) {
     return new SpringApplicationBuilder(Root.class)
         .sources(beans)
-        .properties(
-            "spring.datasource.url=jdbc:h2:mem:" + newName() + ";MODE=PostgreSQL",
-            "spring.jpa.hibernate.ddl-auto=none");
+        .properties("spring.datasource.url=" + newH2Url(), "spring.jpa.hibernate.ddl-auto=none");
   }
 
   /** Returns an application on a new H2 database, with the JDBC transaction manager. */
@@ -41,6 +39,10 @@ public final class TestApplications {
         .properties(
             "spring.autoconfigure.exclude=org.springframework.boot.autoconfigure.orm.jpa.HibernateJpaAutoConfiguration,"
                 + "org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfiguration");
+  }
+
+  static String newH2Url() {
+    return "jdbc:h2:mem:" + newName() + ";MODE=PostgreSQL";
   }
 
   static String newPostgresUrl() {

@@ -316,6 +316,59 @@ class TransactionPitfallsTest {
     assertThat(application.rows("select sequence from outbox")).containsExactly("1");
   }
 
+  @Test
+  void messagesSentAfterTheCommitAreStoredWithOneWarning() {
+    TransactionTemplate transaction = application.bean(TransactionTemplate.class);
+    try (RecordedLog log = new RecordedLog()) {
+      transaction.executeWithoutResult(status -> afterCommit(this::send));
+      application.deliver(call -> afterCommit(this::send));
+      // @TransactionalEventListener runs in afterCompletion.
+      transaction.executeWithoutResult(status -> afterCompletion(this::send));
+      transaction.executeWithoutResult(
+          status -> afterCompletion(() -> transaction.executeWithoutResult(inner -> send())));
+      TransactionTemplate readOnly =
+          new TransactionTemplate(application.bean(PlatformTransactionManager.class));
+      readOnly.setReadOnly(true);
+      readOnly.executeWithoutResult(status -> afterCommit(this::send));
+
+      assertThat(application.rows("select sequence from outbox")).hasSize(5);
+      assertThat(log.linesWith("not atomic")).singleElement().asString().startsWith("WARN");
+    }
+  }
+
+  @Test
+  void messageOfANewTransactionAfterTheCommitRollsBackWithIt() {
+    TransactionTemplate separate =
+        new TransactionTemplate(application.bean(PlatformTransactionManager.class));
+    separate.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+    Runnable sendAndRollBack =
+        () ->
+            separate.executeWithoutResult(
+                status -> {
+                  send();
+                  status.setRollbackOnly();
+                });
+    separate.executeWithoutResult(status -> afterCommit(sendAndRollBack));
+    application.deliver(
+        call -> {
+          separate.executeWithoutResult(status -> write("audit"));
+          send();
+          failIf(true);
+        });
+
+    assertThat(application.rows("select sequence from outbox")).isEmpty();
+  }
+
+  private static void afterCompletion(Runnable action) {
+    TransactionSynchronizationManager.registerSynchronization(
+        new TransactionSynchronization() {
+          @Override
+          public void afterCompletion(int status) {
+            action.run();
+          }
+        });
+  }
+
   private void send() {
     application
         .bean(OutboxTemplate.class)

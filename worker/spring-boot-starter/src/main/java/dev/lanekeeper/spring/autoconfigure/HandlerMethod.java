@@ -35,6 +35,8 @@ final class HandlerMethod {
           TransactionDefinition.PROPAGATION_NOT_SUPPORTED,
           TransactionDefinition.PROPAGATION_NEVER);
 
+  private static final Set<Type> UNCONVERTED = Set.of(Message.class, byte[].class, String.class);
+
   private final Object bean;
   private final Method method;
   private final List<Type> parameters;
@@ -65,6 +67,10 @@ final class HandlerMethod {
               + " would run outside the message's transaction, so its work could be repeated or lost.",
           "Remove @Async, and use the default propagation of @Transactional.");
     }
+    if (converter instanceof JacksonConverter jackson) {
+      // Choose the mappers now, so that the choice and its problems appear at the start.
+      parameters.stream().filter(type -> !UNCONVERTED.contains(type)).forEach(jackson::formatOf);
+    }
     ReflectionUtils.makeAccessible(method);
   }
 
@@ -77,10 +83,19 @@ final class HandlerMethod {
   }
 
   void invoke(Message message) throws Exception {
+    Object[] arguments = parameters.stream().map(type -> argument(type, message)).toArray();
     try {
-      method.invoke(bean, parameters.stream().map(type -> argument(type, message)).toArray());
-    } catch (InvocationTargetException failure) {
-      ReflectionUtils.rethrowException(failure.getTargetException());
+      method.invoke(bean, arguments);
+    } catch (InvocationTargetException thrown) {
+      Throwable failure = thrown.getTargetException();
+      for (Object argument : arguments) {
+        if (!(argument instanceof Message)
+            && PayloadValidation.rejects(failure, method, argument)) {
+          throw new RejectedMessageException(
+              "the payload is not valid: " + failure.getMessage(), failure);
+        }
+      }
+      ReflectionUtils.rethrowException(failure);
     }
   }
 

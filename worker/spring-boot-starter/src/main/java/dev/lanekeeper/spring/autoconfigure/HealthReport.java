@@ -19,8 +19,7 @@ record HealthReport(String status, Map<String, Object> details) {
       ConsumerHealth health = consumer.health();
       down |= !health.isAlive() || health.state() == ConsumerHealth.State.OUTAGE;
       ready &= health.isReady();
-      details.put(
-          consumer.consumerGroup(),
+      Map<String, Object> own =
           new TreeMap<>(
               Map.of(
                   "topic",
@@ -32,7 +31,9 @@ record HealthReport(String status, Map<String, Object> details) {
                   "heldMessages",
                   health.heldMessages(),
                   "deadLetters",
-                  health.deadLetters())));
+                  health.deadLetters()));
+      health.problem().ifPresent(problem -> own.put("problem", problem));
+      details.put(consumer.consumerGroup(), own);
     }
     if (down) {
       return new HealthReport("DOWN", details);

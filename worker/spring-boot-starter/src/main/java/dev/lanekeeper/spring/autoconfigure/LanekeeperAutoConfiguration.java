@@ -1,5 +1,6 @@
 package dev.lanekeeper.spring.autoconfigure;
 
+import dev.lanekeeper.api.OutboxMessage;
 import dev.lanekeeper.engine.Lanekeeper;
 import dev.lanekeeper.engine.MessageInterceptor;
 import dev.lanekeeper.spring.LanekeeperCustomizer;
@@ -7,6 +8,7 @@ import dev.lanekeeper.spring.OutboxTemplate;
 import dev.lanekeeper.spring.PayloadConverter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
+import java.util.Set;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,7 +21,6 @@ import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitializat
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
-import org.springframework.transaction.PlatformTransactionManager;
 
 /**
  * Builds the engine from the application's listeners, properties, data source and transaction
@@ -33,23 +34,31 @@ public final class LanekeeperAutoConfiguration {
 
   private final ApplicationContext context;
   private final LanekeeperProperties properties;
+  private final ListenerDatabases databases;
 
   LanekeeperAutoConfiguration(ApplicationContext context) {
     this.context = context;
     this.properties = new LanekeeperProperties(context.getEnvironment());
+    this.databases = new ListenerDatabases(context, Set.copyOf(properties.list("replica-keys")));
   }
 
   @Bean
   @ConditionalOnMissingBean
   PayloadConverter lanekeeperPayloadConverter() {
-    return JacksonConverters.of(context);
+    return new JacksonConverter(context);
   }
 
   @Bean
   @ConditionalOnMissingBean
   OutboxTemplate outboxTemplate(ObjectProvider<Lanekeeper> engine, PayloadConverter converter) {
-    return new OutboxTemplate(
-        () -> engine.getObject().outbox(), SetupChecks.dataSource(context), converter);
+    DataSource dataSource = SetupChecks.dataSource(context);
+    return new OutboxTemplate(() -> engine.getObject().outbox(), dataSource, converter) {
+      @Override
+      public long send(OutboxMessage message) {
+        databases.requireOutboxDatabase(dataSource);
+        return super.send(message);
+      }
+    };
   }
 
   /**
@@ -65,19 +74,20 @@ public final class LanekeeperAutoConfiguration {
       ObjectProvider<MessageInterceptor> interceptors,
       ObjectProvider<LanekeeperCustomizer> customizers) {
     SetupChecks.checkClassPath();
-    DataSource dataSource = SetupChecks.dataSource(context);
-    PlatformTransactionManager manager =
-        SetupChecks.unique(context, PlatformTransactionManager.class);
-    SetupChecks.checkTransactions(context, manager, dataSource);
+    ListenerDatabase primary = databases.primary();
+    DataSource dataSource = primary.dataSource();
+    databases.watchTransactions(dataSource);
 
     Lanekeeper.Builder builder =
         Lanekeeper.builder(dataSource)
             .broker(properties.broker())
-            .transactions(SpringTransaction.provider(manager, dataSource))
+            .connectInBackground(
+                properties.find("connect-in-background", Boolean.class).orElse(true))
+            .transactions(SpringTransaction.provider(primary))
             .settingNames(name -> LanekeeperProperties.PREFIX + name);
     properties.configure(builder);
     if (properties.find("relay-enabled", Boolean.class).orElse(true)) {
-      builder.relay(properties.find("relay-topics", String[].class).orElse(new String[0]));
+      builder.relay(properties.list("relay-topics").toArray(String[]::new));
     }
     registry.ifUnique(builder::meterRegistry);
     interceptors.orderedStream().forEach(builder::interceptor);
@@ -106,6 +116,13 @@ public final class LanekeeperAutoConfiguration {
           listener.consumerGroup(),
           consumer -> {
             listener.configure(consumer, converter);
+            databases
+                .of(listener)
+                .ifPresent(
+                    own ->
+                        consumer
+                            .dataSource(own.pool())
+                            .transactions(SpringTransaction.provider(own)));
             properties.configure(consumer, listener.consumerGroup());
             consumer.interceptor(SpringTransaction::flushAfter);
           });

@@ -19,7 +19,7 @@ final class LanekeeperFailureAnalyzer extends AbstractFailureAnalyzer<RuntimeExc
     }
     String action =
         failure.category() == LanekeeperException.Category.UNAVAILABLE
-            ? "Check the database and lanekeeper.endpoints. To start without a broker, set lanekeeper.auto-startup=false."
+            ? "Check the database, the topic and lanekeeper.endpoints. To start without listeners, set lanekeeper.auto-startup=false."
             : "Correct each problem above, and start the application again.";
     return new FailureAnalysis(
         "Lanekeeper cannot start:\n\n" + failure.getMessage(), action, failure);

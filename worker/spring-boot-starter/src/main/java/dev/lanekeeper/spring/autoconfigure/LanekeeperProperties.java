@@ -2,6 +2,7 @@ package dev.lanekeeper.spring.autoconfigure;
 
 import dev.lanekeeper.engine.Configurable;
 import dev.lanekeeper.engine.Lanekeeper;
+import dev.lanekeeper.program.broker.Endpoints;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,6 +12,8 @@ import java.util.stream.Stream;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
 import org.apache.rocketmq.client.apis.ClientConfigurationBuilder;
 import org.apache.rocketmq.client.apis.StaticSessionCredentialsProvider;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
@@ -20,6 +23,7 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyS
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.UnboundElementsSourceFilter;
 import org.springframework.boot.origin.PropertySourceOrigin;
+import org.springframework.boot.origin.SystemEnvironmentOrigin;
 import org.springframework.core.env.Environment;
 
 /**
@@ -27,6 +31,8 @@ import org.springframework.core.env.Environment;
  * and checks exist only in the engine. Thread-safe.
  */
 final class LanekeeperProperties {
+  private static final Logger log = LoggerFactory.getLogger(LanekeeperProperties.class);
+
   static final String PREFIX = "lanekeeper.";
 
   /** The properties that the starter reads itself. */
@@ -34,6 +40,7 @@ final class LanekeeperProperties {
       Set.of(
           "enabled",
           "auto-startup",
+          "connect-in-background",
           "endpoints",
           "namespace",
           "tls",
@@ -41,7 +48,8 @@ final class LanekeeperProperties {
           "access-key",
           "secret-key",
           "relay-enabled",
-          "relay-topics");
+          "relay-topics",
+          "replica-keys");
 
   /**
    * The settings that accept the value {@code off}. YAML reads it as {@code false}, so it must be
@@ -64,11 +72,15 @@ final class LanekeeperProperties {
     return Optional.ofNullable(binder.bind(PREFIX + name, type).orElse(null));
   }
 
+  List<String> list(String name) {
+    return find(name, String[].class).map(List::of).orElse(List.of());
+  }
+
   ClientConfiguration broker() {
+    String endpoints = find("endpoints", String.class).orElse("127.0.0.1:8081");
+    boolean tls = find("tls", Boolean.class).orElse(false);
     ClientConfigurationBuilder client =
-        ClientConfiguration.newBuilder()
-            .setEndpoints(find("endpoints", String.class).orElse("127.0.0.1:8081"))
-            .enableSsl(find("tls", Boolean.class).orElse(false));
+        ClientConfiguration.newBuilder().setEndpoints(endpoints).enableSsl(tls);
     find("namespace", String.class).ifPresent(client::setNamespace);
     find("request-timeout", Duration.class).ifPresent(client::setRequestTimeout);
     String accessKey = find("access-key", String.class).orElse("");
@@ -80,8 +92,21 @@ final class LanekeeperProperties {
     }
     if (!accessKey.isEmpty()) {
       client.setCredentialProvider(new StaticSessionCredentialsProvider(accessKey, secretKey));
+      if (!tls && isRemote(endpoints)) {
+        log.warn(
+            "the access key and all messages go to {} without encryption; set lanekeeper.tls=true",
+            endpoints);
+      }
     }
     return client.build();
+  }
+
+  private static boolean isRemote(String endpoints) {
+    try {
+      return !Endpoints.parseHosts(endpoints).areLoopback();
+    } catch (IllegalArgumentException otherFormat) {
+      return true;
+    }
   }
 
   /** Applies the settings for all consumers. */
@@ -154,6 +179,10 @@ final class LanekeeperProperties {
       ConfigurationProperty property = source.getConfigurationProperty(name);
       if (property != null && property.getOrigin() instanceof PropertySourceOrigin origin) {
         return origin.getPropertyName();
+      }
+      // Spring Boot 3.2 reports environment variables with this origin.
+      if (property != null && property.getOrigin() instanceof SystemEnvironmentOrigin origin) {
+        return origin.getProperty();
       }
     }
     return name.toString();

@@ -2,10 +2,12 @@ package dev.lanekeeper.spring.autoconfigure;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.engine.Lanekeeper;
 import dev.lanekeeper.spring.LaneListener;
 import dev.lanekeeper.spring.PayloadConverter;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.context.ApplicationContext;
@@ -34,9 +36,21 @@ record ListenerBean(String name, Object bean, LaneListener annotation, Environme
     return resolve("consumerGroup", annotation.consumerGroup());
   }
 
+  Optional<String> dataSource() {
+    return find("dataSource", annotation.dataSource());
+  }
+
+  Optional<String> transactionManager() {
+    return find("transactionManager", annotation.transactionManager());
+  }
+
   /** Sets the consumer's handler, and the settings from the annotation. */
   void configure(Lanekeeper.ConsumerBuilder consumer, PayloadConverter converter) {
-    consumer.handler(name, MethodDispatcher.handlerOf(bean, converter, environment));
+    MessageHandler handler = MethodDispatcher.handlerOf(bean, converter, environment);
+    consumer.handler(name, handler);
+    if (handler instanceof MethodDispatcher methods) {
+      consumer.redriveKnownTypes(MethodDispatcher.UNKNOWN_TYPE, methods::knows);
+    }
     set(consumer, "groupKey", annotation.groupKey());
     set(consumer, "dedupKey", annotation.dedupKey());
     set(consumer, "sequenceKey", annotation.sequenceKey());
@@ -45,10 +59,11 @@ record ListenerBean(String name, Object bean, LaneListener annotation, Environme
   }
 
   private void set(Lanekeeper.ConsumerBuilder consumer, String attribute, String text) {
-    String value = resolve(attribute, text);
-    if (!value.isEmpty()) {
-      consumer.set(attribute, value, origin(attribute));
-    }
+    find(attribute, text).ifPresent(value -> consumer.set(attribute, value, origin(attribute)));
+  }
+
+  private Optional<String> find(String attribute, String text) {
+    return Optional.of(resolve(attribute, text)).filter(value -> !value.isEmpty());
   }
 
   private String resolve(String attribute, String text) {
@@ -60,7 +75,7 @@ record ListenerBean(String name, Object bean, LaneListener annotation, Environme
     }
   }
 
-  private String origin(String attribute) {
+  String origin(String attribute) {
     return "@LaneListener(" + attribute + ") of bean '" + name + "'";
   }
 }

@@ -17,6 +17,9 @@ import org.springframework.core.env.Environment;
 
 /** Passes each message to the {@link LaneHandler} method for its type. Thread-safe. */
 final class MethodDispatcher implements MessageHandler {
+  /** Begins the error for an unknown type. Other instances search for it, so it must not change. */
+  static final String UNKNOWN_TYPE = "no @LaneHandler method handles the type";
+
   private static final String OTHER_TYPES = "*";
 
   private final Map<String, HandlerMethod> methods;
@@ -61,16 +64,21 @@ final class MethodDispatcher implements MessageHandler {
     return bean instanceof MessageHandler handler ? handler : new MethodDispatcher(methods);
   }
 
+  boolean knows(String type) {
+    return methods.containsKey(type) || methods.containsKey(OTHER_TYPES);
+  }
+
   @Override
   public Optional<String> handle(Message message, Handle handle) throws Exception {
     HandlerMethod method = methods.getOrDefault(message.type(), methods.get(OTHER_TYPES));
     if (method == null) {
       throw new RejectedMessageException(
-          "no @LaneHandler method handles the type '"
+          UNKNOWN_TYPE
+              + " '"
               + message.type()
               + "', only "
               + methods.keySet()
-              + "; add a method, or list the type in lanekeeper.ignore-types");
+              + "; an instance with such a method redrives the group by itself. To skip the type, list it in lanekeeper.ignore-types");
     }
     method.invoke(message);
     return Optional.empty();

@@ -5,8 +5,8 @@ import static java.util.Objects.requireNonNull;
 import apache.rocketmq.v2.Resource;
 import jakarta.persistence.EntityManagerFactory;
 import java.util.List;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
-import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.orm.jpa.EntityManagerFactoryInfo;
@@ -20,6 +20,12 @@ import org.springframework.util.ClassUtils;
  * Stateless.
  */
 final class SetupChecks {
+  static final boolean HAS_JPA =
+      Stream.of(
+              "org.springframework.orm.jpa.EntityManagerFactoryInfo",
+              "jakarta.persistence.EntityManagerFactory")
+          .allMatch(name -> ClassUtils.isPresent(name, SetupChecks.class.getClassLoader()));
+
   private SetupChecks() {}
 
   /**
@@ -27,12 +33,12 @@ final class SetupChecks {
    * statements must not join a transaction.
    */
   static DataSource dataSource(ApplicationContext context) {
-    return requireNonNull(unwrap(unique(context, DataSource.class)));
+    return unwrap(unique(context, DataSource.class));
   }
 
-  private static @Nullable DataSource unwrap(@Nullable DataSource dataSource) {
+  static DataSource unwrap(DataSource dataSource) {
     return dataSource instanceof TransactionAwareDataSourceProxy proxy
-        ? proxy.getTargetDataSource()
+        ? requireNonNull(proxy.getTargetDataSource())
         : dataSource;
   }
 
@@ -65,15 +71,14 @@ final class SetupChecks {
                 throw new SetupException(
                     "The "
                         + name
-                        + " does not manage the primary DataSource, so a listener's work would not commit together with the inbox.",
-                    "Make a JdbcTransactionManager or JpaTransactionManager for that DataSource @Primary, with transaction synchronization.");
+                        + " does not manage "
+                        + (dataSource.equals(dataSource(context))
+                            ? "the primary DataSource"
+                            : "the DataSource that a listener names")
+                        + ", so a listener's work would not commit together with the inbox.",
+                    "Define a JdbcTransactionManager or JpaTransactionManager for that DataSource, with transaction synchronization. Mark it @Primary, or name it with @LaneListener(transactionManager).");
               }
-              if (ClassUtils.isPresent(
-                      "org.springframework.orm.jpa.EntityManagerFactoryInfo",
-                      context.getClassLoader())
-                  && ClassUtils.isPresent(
-                      "jakarta.persistence.EntityManagerFactory", context.getClassLoader())
-                  && Jpa.isOutsideTransaction(context, dataSource)) {
+              if (HAS_JPA && Jpa.isOutsideTransaction(context, dataSource)) {
                 throw new SetupException(
                     "The application uses JPA, but the "
                         + name
@@ -102,6 +107,7 @@ final class SetupChecks {
           .filter(
               factory ->
                   factory instanceof EntityManagerFactoryInfo info
+                      && info.getDataSource() != null
                       && dataSource.equals(unwrap(info.getDataSource())))
           .anyMatch(factory -> !TransactionSynchronizationManager.hasResource(factory));
     }

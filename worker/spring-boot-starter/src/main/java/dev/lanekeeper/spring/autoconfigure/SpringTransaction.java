@@ -12,7 +12,7 @@ import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import javax.sql.DataSource;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,31 +32,44 @@ final class SpringTransaction
   private static final Logger log = LoggerFactory.getLogger(SpringTransaction.class);
 
   private final PlatformTransactionManager manager;
-  private final DataSource dataSource;
   private final TransactionStatus status;
+  private final Connection connection;
+  private final Optional<RoutingGuard> routing;
+  private final Runnable endSelection;
   private final TransactionProvider.Callbacks callbacks;
   private @Nullable Throwable firstFailure;
   private boolean committed;
 
   private SpringTransaction(
-      PlatformTransactionManager manager,
-      DataSource dataSource,
-      TransactionProvider.Callbacks callbacks) {
-    this.manager = manager;
-    this.dataSource = dataSource;
+      ListenerDatabase database, Runnable endSelection, TransactionProvider.Callbacks callbacks) {
+    this.manager = database.manager();
+    this.endSelection = endSelection;
     this.callbacks = callbacks;
     this.status = manager.getTransaction(definition());
+    try {
+      Object holder = TransactionSynchronizationManager.getResource(database.dataSource());
+      this.connection = ((ConnectionHolder) requireNonNull(holder)).getConnection();
+      this.routing =
+          database.router().map(router -> new RoutingGuard(router, database.replicaKeys()));
+      routing.ifPresent(guard -> guard.install(database.dataSource()));
+    } catch (RuntimeException failure) {
+      manager.rollback(status);
+      throw failure;
+    }
   }
 
-  /**
-   * Returns a provider that runs the transactions of handlers through the given Spring transaction
-   * manager. The manager must have passed {@link SetupChecks#checkTransactions}.
-   */
-  static TransactionProvider provider(PlatformTransactionManager manager, DataSource dataSource) {
+  /** Returns a provider that runs the transactions of handlers in a listener's database. */
+  static TransactionProvider provider(ListenerDatabase database) {
     return callbacks -> {
-      SpringTransaction transaction = new SpringTransaction(manager, dataSource, callbacks);
-      TransactionSynchronizationManager.registerSynchronization(transaction);
-      return transaction;
+      Runnable endSelection = database.select();
+      try {
+        SpringTransaction transaction = new SpringTransaction(database, endSelection, callbacks);
+        TransactionSynchronizationManager.registerSynchronization(transaction);
+        return transaction;
+      } catch (RuntimeException failure) {
+        endSelection.run();
+        throw failure;
+      }
     };
   }
 
@@ -87,6 +100,7 @@ final class SpringTransaction
   }
 
   private void flushChanges() {
+    routing.ifPresent(RoutingGuard::requireNoViolation);
     if (status.isRollbackOnly()) {
       throw new IllegalStateException(
           "the transaction is marked rollback-only, usually because the handler caught an exception from a @Transactional method or from JPA; let it propagate, or declare noRollbackFor");
@@ -96,9 +110,7 @@ final class SpringTransaction
 
   @Override
   public Connection connection() {
-    return ((ConnectionHolder)
-            requireNonNull(TransactionSynchronizationManager.getResource(dataSource)))
-        .getConnection();
+    return connection;
   }
 
   @Override
@@ -113,6 +125,8 @@ final class SpringTransaction
         ReflectionUtils.rethrowException(Objects.requireNonNullElse(firstFailure, failure));
       }
       log.warn("an after-commit action failed; its transaction is committed", failure);
+    } finally {
+      endSelection.run();
     }
     if (!committed) {
       throw new IllegalStateException("the transaction manager rolled back instead of committing");
@@ -162,7 +176,11 @@ final class SpringTransaction
 
   @Override
   public void rollback() {
-    manager.rollback(status);
+    try {
+      manager.rollback(status);
+    } finally {
+      endSelection.run();
+    }
   }
 
   @Override

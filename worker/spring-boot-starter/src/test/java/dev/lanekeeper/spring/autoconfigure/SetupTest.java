@@ -2,7 +2,6 @@ package dev.lanekeeper.spring.autoconfigure;
 
 import static dev.lanekeeper.spring.TestApplications.withJpa;
 import static dev.lanekeeper.spring.TestApplications.withoutJpa;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -10,19 +9,26 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import dev.lanekeeper.engine.Lanekeeper;
 import dev.lanekeeper.spring.LaneHandler;
 import dev.lanekeeper.spring.LaneListener;
-import java.io.IOException;
+import dev.lanekeeper.spring.RecordedLog;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.SpringApplication;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.boot.diagnostics.FailureAnalyzer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.core.io.support.SpringFactoriesLoader;
@@ -32,7 +38,6 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.json.JsonMapper;
 
 /** What the starter reads at the start, and what it reports about mistakes. */
@@ -75,8 +80,6 @@ class SetupTest {
     @LaneHandler("a")
     void second() {}
   }
-
-  record Purchase(int totalCents) {}
 
   @Test
   void jpaUnderTheJdbcManagerStopsTheStart() {
@@ -131,26 +134,48 @@ class SetupTest {
                   assertThatThrownBy(
                           () ->
                               MethodDispatcher.handlerOf(
-                                  bean, JacksonConverters.of(context), context.getEnvironment()))
+                                  bean, new JacksonConverter(context), context.getEnvironment()))
                       .isInstanceOf(SetupException.class)
                       .hasMessageContaining(error));
     }
   }
 
   @Test
-  void mapperOfJackson3IsUsed() throws IOException {
-    try (GenericApplicationContext context = new GenericApplicationContext()) {
-      context.registerBean(
-          JsonMapper.class,
-          () ->
-              JsonMapper.builder()
-                  .propertyNamingStrategy(PropertyNamingStrategies.KEBAB_CASE)
-                  .build());
-      context.refresh();
+  void springBoot2IsRefusedInOneSentence() {
+    assertThatThrownBy(() -> BootVersionCheck.check("2.7.18"))
+        .hasMessageStartingWith(
+            "Lanekeeper's starter does not support Spring Boot 2.7.18; it needs 3.2 or later.");
+    assertThat(new SpringApplication().getInitializers())
+        .hasAtLeastOneElementOfType(BootVersionCheck.class);
+    List.of("3.2.0", "3.10.1", "4.0.0").forEach(BootVersionCheck::check);
+  }
 
-      assertThat(JacksonConverters.of(context).write(new Purchase(5)))
-          .asString(UTF_8)
-          .contains("total-cents");
+  /** Only builds the client's configuration, which opens no connection. */
+  @ParameterizedTest
+  @CsvSource({
+    "192.0.2.1:8081, key, false, 1",
+    "192.0.2.1:8081, key, true, 0",
+    "192.0.2.1:8081, '', false, 0",
+    "127.0.0.1:8081, key, false, 0"
+  })
+  void credentialsForARemoteProxyWithoutTlsCauseAWarning(
+      String endpoints, String key, boolean tls, int warnings) {
+    Map<String, Object> properties =
+        new HashMap<>(
+            Map.of(
+                "lanekeeper.endpoints", endpoints,
+                "lanekeeper.access-key", key,
+                "lanekeeper.secret-key", key));
+    if (tls) {
+      properties.put("lanekeeper.tls", true);
+    }
+    StandardEnvironment environment = new StandardEnvironment();
+    environment.getPropertySources().addFirst(new MapPropertySource("test", properties));
+    ConfigurationPropertySources.attach(environment);
+
+    try (RecordedLog log = new RecordedLog()) {
+      assertThat(new LanekeeperProperties(environment).broker().isSslEnabled()).isEqualTo(tls);
+      assertThat(log.linesWith("lanekeeper.tls=true")).hasSize(warnings);
     }
   }
 

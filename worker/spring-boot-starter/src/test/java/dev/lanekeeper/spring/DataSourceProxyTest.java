@@ -1,0 +1,62 @@
+package dev.lanekeeper.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.lanekeeper.engine.Lanekeeper;
+import dev.lanekeeper.program.jdbc.SqlDatabase;
+import dev.lanekeeper.worker.loss.LossGuard;
+import dev.lanekeeper.worker.loss.LossSettings;
+import dev.lanekeeper.worker.runtime.ApplicationHost;
+import dev.lanekeeper.worker.settings.ConsumerSettings;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jdbi.v3.core.statement.SqlLogger;
+import org.jdbi.v3.core.statement.StatementContext;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
+
+/** The engine behind the proxy of {@code spring.datasource.connection-fetch=lazy}. */
+class DataSourceProxyTest {
+  @AutoClose private final HikariDataSource pool = new HikariDataSource();
+  private final SqlDatabase database;
+
+  DataSourceProxyTest() {
+    pool.setJdbcUrl(TestApplications.newH2Url());
+    pool.setMaximumPoolSize(1);
+    database =
+        new ApplicationHost(new LazyConnectionDataSourceProxy(pool))
+            .database(new ConsumerSettings(Map.of()));
+  }
+
+  @Test
+  void sizeOfThePoolIsFound() {
+    assertThat(database.poolSize()).isOne();
+  }
+
+  @Test
+  void eachPhysicalConnectionIsAuditedOnce() {
+    Lanekeeper.builder(pool).build().migrate();
+    LossGuard guard =
+        new LossGuard(
+            new LossSettings("points", "shop", "worker", false, Optional.empty()),
+            System::nanoTime);
+    AtomicInteger statements = new AtomicInteger();
+    database
+        .jdbi()
+        .setSqlLogger(
+            new SqlLogger() {
+              @Override
+              public void logAfterExecution(StatementContext context) {
+                statements.incrementAndGet();
+              }
+            });
+
+    database.jdbi().useTransaction(guard::requireNoLoss);
+    assertThat(statements.getAndSet(0)).isPositive();
+    database.jdbi().useTransaction(guard::requireNoLoss);
+    assertThat(statements).hasValue(0);
+  }
+}
