@@ -22,9 +22,9 @@
     <module>worker/samples/embedded</module>
     <module>worker/spring-boot-starter</module>
     <module>worker/samples/spring-shop</module>
-    <module>worker/spring-test-service/boot3</module>
-    <module>worker/spring-test-service/boot4</module>
-    <module>worker/spring-test-producer</module>
+    <module>worker/spring-boot-starter/test-service/boot3</module>
+    <module>worker/spring-boot-starter/test-service/boot4</module>
+    <module>worker/spring-boot-starter/test-producer</module>
     <module>worker</module>
     <module>ops/benchmark</module>
   </modules>

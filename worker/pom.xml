@@ -339,9 +339,9 @@
             <lanekeeper.jar.local-broker>${project.basedir}/../ops/local-broker/target/local-broker.jar</lanekeeper.jar.local-broker>
             <lanekeeper.jar.points-handler>${project.basedir}/samples/points/target/points-handler.jar</lanekeeper.jar.points-handler>
             <lanekeeper.jar.mirror-handler>${project.basedir}/samples/mirror/target/mirror-handler.jar</lanekeeper.jar.mirror-handler>
-            <lanekeeper.jar.spring-test-producer>${project.basedir}/spring-test-producer/target/spring-test-producer.jar</lanekeeper.jar.spring-test-producer>
-            <lanekeeper.jar.spring-test-service-boot3>${project.basedir}/spring-test-service/boot3/target/service.jar</lanekeeper.jar.spring-test-service-boot3>
-            <lanekeeper.jar.spring-test-service-boot4>${project.basedir}/spring-test-service/boot4/target/service.jar</lanekeeper.jar.spring-test-service-boot4>
+            <lanekeeper.jar.spring-test-producer>${project.basedir}/spring-boot-starter/test-producer/target/spring-test-producer.jar</lanekeeper.jar.spring-test-producer>
+            <lanekeeper.jar.spring-test-service-boot3>${project.basedir}/spring-boot-starter/test-service/boot3/target/service.jar</lanekeeper.jar.spring-test-service-boot3>
+            <lanekeeper.jar.spring-test-service-boot4>${project.basedir}/spring-boot-starter/test-service/boot4/target/service.jar</lanekeeper.jar.spring-test-service-boot4>
             <lanekeeper.maven>offline ${settings.offline}</lanekeeper.maven>
             <lanekeeper.image.rocketmq>${lanekeeper.image.rocketmq}</lanekeeper.image.rocketmq>
             <!-- The model check uses the RocketMQ client directly, which would log to the terminal and to $HOME/logs. -->

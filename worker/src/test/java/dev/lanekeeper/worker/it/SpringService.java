@@ -25,7 +25,7 @@ import org.jdbi.v3.core.Jdbi;
 final class SpringService implements AutoCloseable {
   static final Duration TIMEOUT = Duration.ofMinutes(4);
   private static final Path TABLES =
-      Path.of("spring-test-service/src/main/resources/db/migration/V1__steps.sql");
+      Path.of("spring-boot-starter/test-service/src/main/resources/db/migration/V1__steps.sql");
 
   private final String topic = "spring-" + UUID.randomUUID();
   private final List<JavaProcess> instances = new ArrayList<>();
