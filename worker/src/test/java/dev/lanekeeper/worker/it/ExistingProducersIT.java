@@ -45,7 +45,7 @@ class ExistingProducersIT {
   /** A stream with its number of wanted messages, and its settings from the manual. */
   private enum Source {
     ORDERS(200, "--dedup-key json:/id --tags step"),
-    CANAL(408, "--dedup-key message-id --type-key json:/type"),
+    CANAL(408, "--dedup-key message-id --type-key json:/type --ignore-types null"),
     DEBEZIUM(
         442,
         "--dedup-key json:/source/lsn,key --group-key key --sequence-key json:/source/lsn --sequence-rule rising");

@@ -109,7 +109,8 @@ class KeyRulesTest {
   @Test
   void messageWithAnUnstorableGroupStaysInItsQueue() {
     Decoder decoder = new Decoder("tests", rules(ID + "--group-key json:/g").keys());
-    for (String group : List.of("x".repeat(251), "a\\u0000", "\\ud800", QueueGroup.UNKNOWN)) {
+    for (String group :
+        List.of("x".repeat(251) + "\\ud800", "a\\u0000", "\\ud800", QueueGroup.UNKNOWN)) {
       RawMessage grouped = decoder.grouped(plain("", "{'g':'" + group + "'}"));
 
       assertThat(grouped.messageGroup()).isEqualTo("lanekeeper:queue:broker-a:0");

@@ -44,6 +44,12 @@ public record ConsumerRules(Map<Rule, String> values) {
     return values.getOrDefault(rule, rule.defaultValue());
   }
 
+  /** Returns whether these rules have all the given values, whose keys are names of options. */
+  public boolean includes(Map<String, String> options) {
+    return Stream.of(Rule.values())
+        .allMatch(rule -> rule.isSame(get(rule), options.getOrDefault(rule.option(), get(rule))));
+  }
+
   /** Returns a copy in which one rule is set. */
   public ConsumerRules with(Rule rule, String value) {
     return new ConsumerRules(Map.of(rule, value)).orElse(this);

@@ -14,6 +14,11 @@ import java.util.function.Supplier;
  * Immutable and thread-safe.
  */
 public final class Decoder {
+  /**
+   * The type of a message whose type is read from its body, if that body is the JSON value null.
+   */
+  static final String NULL_TYPE = "null";
+
   private final String consumerGroup;
   private final KeyRules rules;
   private final boolean readsStructuredEvents;
@@ -102,21 +107,28 @@ public final class Decoder {
   private String type(Event event) {
     return rules
         .typeKey()
-        .map(rule -> KeyLimit.TYPE.check(rule.key(event.raw())))
+        .map(
+            rule ->
+                rule.readsBody() && ChangeEvents.hasNullBody(event.raw())
+                    ? NULL_TYPE
+                    : KeyLimit.TYPE.check(rule.key(event.raw())))
         .orElseGet(event::type);
   }
 
   /**
    * Returns the dedup key. A structured CloudEvent that lacks the fields of {@code --dedup-key} is
-   * identified by its own source and id.
+   * identified by its own source and id, and a snapshot row that lacks them by its message id.
    */
   private DedupKey dedupKey(Event event) {
     RawMessage raw = event.raw();
+    if (rules.dedupKey().filter(rule -> isSnapshotRowWithout(rule, raw)).isPresent()) {
+      return raw.messageIdDedupKey();
+    }
     DedupKey key =
         rules
             .dedupKey()
             .filter(rule -> event.format() != MessageFormat.STRUCTURED || rule.isPresentIn(raw))
-            .map(rule -> new DedupKey(raw.topic(), rule.key(raw)))
+            .map(rule -> new DedupKey(raw.topic(), rule.key(raw, KeyLimit.ID)))
             .orElseGet(event::identity);
     KeyLimit.SOURCE.check(key.source());
     KeyLimit.ID.check(key.id());
@@ -124,13 +136,23 @@ public final class Decoder {
   }
 
   private OptionalLong sequence(Event event) {
-    if (!hasSequence(event.raw())) {
+    if (!hasSequence(event.raw())
+        || rules
+            .sequenceKey()
+            .filter(rule -> isSnapshotRowWithout(rule, event.raw()))
+            .isPresent()) {
       return OptionalLong.empty();
     }
     return rules
         .sequenceKey()
         .map(rule -> OptionalLong.of(SequenceNumbers.read(rule, event.raw(), rules.minSequence())))
         .orElseGet(() -> event.extensions().sequence(rules.minSequence()));
+  }
+
+  private static boolean isSnapshotRowWithout(KeyExpression position, RawMessage raw) {
+    return position.readsBody()
+        && !position.isPresentIn(raw)
+        && ChangeEvents.isIncrementalSnapshot(raw);
   }
 
   private boolean hasSequence(RawMessage raw) {

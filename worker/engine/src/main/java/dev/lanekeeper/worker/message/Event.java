@@ -170,7 +170,7 @@ record Event(
             + (attributes.containsKey(MessageAttributes.SPEC_VERSION)
                 ? ": every CloudEvent needs one"
                 : ", so it is not a CloudEvent, which --dedup-key cloudevents needs. "
-                    + ProducerHints.describe(raw, "--dedup-key")));
+                    + ProducerHints.describe(raw, "--dedup-key", KeyRules.CLOUD_EVENTS)));
   }
 
   /**

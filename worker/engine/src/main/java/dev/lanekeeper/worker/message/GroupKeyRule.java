@@ -34,7 +34,7 @@ public sealed interface GroupKeyRule {
   record ByFields(KeyExpression fields) implements GroupKeyRule {
     @Override
     public String groupOf(RawMessage raw) {
-      String group = KeyLimit.MESSAGE_GROUP.check(fields.key(raw));
+      String group = KeyLimit.MESSAGE_GROUP.check(fields.key(raw, KeyLimit.MESSAGE_GROUP));
       if (QueueGroup.matches(group)) {
         throw new UndecodableMessageException(
             "the value of " + fields + " starts with the reserved prefix " + QueueGroup.PREFIX);

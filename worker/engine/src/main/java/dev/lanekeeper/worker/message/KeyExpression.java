@@ -103,11 +103,31 @@ public final class KeyExpression {
    * @throws UndecodableMessageException if a value is missing
    */
   String key(RawMessage raw) {
-    List<String> values = values(raw);
-    if (values.size() > 1) {
-      values.replaceAll(value -> value.replace("%", "%25").replace("/", "%2F"));
+    return join(values(raw));
+  }
+
+  /**
+   * Returns the key, abbreviated if it exceeds the limit.
+   *
+   * @throws UndecodableMessageException if a value is missing
+   */
+  String key(RawMessage raw, KeyLimit limit) {
+    String key = key(raw);
+    if (limit.fits(key)) {
+      return key;
     }
-    return String.join("/", values);
+    // Versions that left keys unsorted refused long ones, so no stored key depends on their order.
+    List<String> values = readsKeysAsSent() ? List.of(MessageKeys.sorted(key)) : values(raw);
+    return limit.abbreviate(
+        join(values), join(values.stream().map(ChangeEvents::withoutSchema).toList()));
+  }
+
+  private static String join(List<String> values) {
+    return values.size() == 1
+        ? values.get(0)
+        : String.join(
+            "/",
+            values.stream().map(value -> value.replace("%", "%25").replace("/", "%2F")).toList());
   }
 
   private UndecodableMessageException missing(MessageField field, RawMessage raw) {
@@ -117,12 +137,16 @@ public final class KeyExpression {
             + ", which "
             + this
             + " needs. "
-            + ProducerHints.describe(raw, option));
+            + ProducerHints.describe(raw, option, value()));
   }
 
   /** Returns this expression as a command-line option, such as {@code --dedup-key key}. */
   @Override
   public String toString() {
-    return option + " " + String.join(",", fields.stream().map(MessageField::name).toList());
+    return option + " " + value();
+  }
+
+  private String value() {
+    return String.join(",", fields.stream().map(MessageField::name).toList());
   }
 }

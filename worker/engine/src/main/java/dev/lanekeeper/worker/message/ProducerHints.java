@@ -64,8 +64,9 @@ public final class ProducerHints {
    * description is logged.
    *
    * @param option the option whose configured field is missing from the message
+   * @param value the value of that option
    */
-  static String describe(RawMessage raw, String option) {
+  static String describe(RawMessage raw, String option, String value) {
     String tag = raw.tag();
     JsonNode json = raw.content().json();
     return "The message has "
@@ -78,10 +79,10 @@ public final class ProducerHints {
         + (json.isMissingNode()
             ? "a body that is not valid JSON"
             : names("JSON fields", pointers(json)))
-        + advice(raw, option);
+        + advice(raw, option, value);
   }
 
-  private static String advice(RawMessage raw, String option) {
+  private static String advice(RawMessage raw, String option, String value) {
     Optional<Hint> hint = changeStream(raw);
     if (hint.isEmpty() && option.equals(DEDUP_KEY) && !isCloudEvent(raw)) {
       if (!raw.keys().isBlank()) {
@@ -91,7 +92,9 @@ public final class ProducerHints {
       }
       hint = suggest(raw, false);
     }
-    return hint.map(
+    // Settings that include the failing one would not help.
+    return hint.filter(found -> !value.equals(found.options().get(option)))
+        .map(
             found ->
                 ". It looks like "
                     + found.producer()
@@ -123,14 +126,21 @@ public final class ProducerHints {
 
   private static Optional<Hint> changeStream(RawMessage raw) {
     JsonNode json = raw.content().json();
-    if (json.has("isDdl") && json.has("table") && json.has("es")) {
+    if (ChangeEvents.hasNullBody(raw)
+        || (json.has("isDdl") && json.has("table") && json.has("es"))) {
       return Optional.of(
           new Hint(
               "Canal's flat JSON",
-              Map.of(DEDUP_KEY, "message-id", "--type-key", "json:/type"),
+              Map.of(
+                  DEDUP_KEY,
+                  "message-id",
+                  "--type-key",
+                  "json:/type",
+                  "--ignore-types",
+                  Decoder.NULL_TYPE),
               "Canal has no event id, so a change that it sends again is applied again"));
     }
-    String pointer = json.has("payload") ? "/payload/source" : "/source";
+    String pointer = ChangeEvents.sourcePointer(raw);
     JsonNode source = json.at(pointer);
     return Stream.of(List.of("lsn"), List.of("file", "pos", "row"))
         .filter(fields -> source.has("connector") && fields.stream().allMatch(source::has))

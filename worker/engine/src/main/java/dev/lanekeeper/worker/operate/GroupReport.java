@@ -1,5 +1,7 @@
 package dev.lanekeeper.worker.operate;
 
+import dev.lanekeeper.worker.consumer.ConsumerRules;
+import dev.lanekeeper.worker.consumer.RecordedRules;
 import dev.lanekeeper.worker.message.ProducerHints;
 import dev.lanekeeper.worker.operate.blocked.GroupHeads;
 import dev.lanekeeper.worker.store.Columns;
@@ -216,10 +218,13 @@ public final class GroupReport {
     // error names that option.
     boolean needsOtherRules =
         !head.hasKeys() && head.lastError().orElse("").contains("--dedup-key");
-    return needsOtherRules
-        ? ProducerHints.suggest(
+    if (!needsOtherRules) {
+      return Optional.empty();
+    }
+    ConsumerRules inUse = new RecordedRules().read(handle, key.consumerGroup());
+    return ProducerHints.suggest(
             head.raw(), !new HeldKeys().keysRepeat(handle, key.consumerGroup(), key.topic()))
-        : Optional.empty();
+        .filter(hint -> !inUse.includes(hint.options()));
   }
 
   private static Group group(ResultSet row) throws SQLException {

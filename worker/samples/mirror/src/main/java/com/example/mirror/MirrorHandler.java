@@ -20,6 +20,9 @@ public final class MirrorHandler implements MessageHandler {
   public Optional<String> handle(Message message, Handle handle) {
     try {
       JsonNode json = JsonMapper.shared().readTree(message.body());
+      if (json.isNull()) {
+        return Optional.empty(); // Canal sends this body to queues for which it has no change.
+      }
       if (json.has("isDdl")) {
         applyCanal(json, handle);
       } else {

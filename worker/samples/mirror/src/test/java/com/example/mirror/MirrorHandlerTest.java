@@ -66,6 +66,13 @@ class MirrorHandlerTest {
   }
 
   @Test
+  void nullBodyOfCanalChangesNothing() {
+    apply("null");
+
+    assertThat(consumer.failures()).isEmpty();
+  }
+
+  @Test
   void otherTablesAreNotCopied() {
     apply("{'source':{'table':'orders'},'op':'c','after':{'id':1,'qty':5}}");
     apply("{'isDdl':false,'table':'orders','type':'INSERT','data':[{'id':'1','qty':'5'}]}");
