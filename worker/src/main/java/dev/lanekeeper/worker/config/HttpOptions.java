@@ -48,6 +48,14 @@ public final class HttpOptions {
   private Duration responseTimeout = Duration.ofSeconds(30);
 
   @Option(
+      names = "--http-retry-statuses",
+      paramLabel = "STATUS",
+      split = ",",
+      description =
+          "Further HTTP statuses that fail an attempt instead of rejecting the message, such as 401,404 behind a gateway. The message is then retried, and --redrive-after includes it. 408, 409, 425, 429 and 5xx are always retried.")
+  private List<Integer> retryStatuses = new ArrayList<>();
+
+  @Option(
       names = "--http-secret-file",
       paramLabel = "FILE",
       description =
@@ -98,11 +106,15 @@ public final class HttpOptions {
     require(
         resultLimit >= 0 && resultLimit <= MAX_RESULT_LIMIT,
         "--http-result-limit has to be 0 to " + MAX_RESULT_LIMIT);
+    require(
+        retryStatuses.stream().allMatch(status -> status >= 400 && status <= 599),
+        "--http-retry-statuses takes statuses from 400 to 599, such as 401,404");
     return new HttpSettings(
         target(),
         connectTimeout,
         responseTimeout,
         resultLimit,
+        Set.copyOf(retryStatuses),
         Optional.ofNullable(secretFile).map(HttpOptions::signature),
         allowPrivate);
   }

@@ -40,6 +40,7 @@ class HttpOptionsTest {
     "--http-url=https://ho st/, is malformed",
     "--http-response-timeout=0s, have to be above 0",
     "--http-connect-timeout=0s, have to be above 0",
+    "--http-retry-statuses=200, takes statuses from 400 to 599",
     "--http-result-limit=1000001, has to be 0 to 1000000",
     "--http-secret-file=nowhere, --http-secret-file nowhere cannot be used: there is no such file"
   })

@@ -9,11 +9,20 @@ import dev.lanekeeper.worker.operate.blocked.BlockedGroup;
 import dev.lanekeeper.worker.store.GroupKey;
 import dev.lanekeeper.worker.store.Reason;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Explains why a group is blocked, and suggests commands that fix it. */
 public final class Explanation {
   private static final String REDRIVE = "groups redrive";
   private static final String SKIP_HEAD = "groups skip-head";
+
+  /**
+   * Matches the HTTP handler's error for a refusal that a gateway or a deployment can cause. Only
+   * 400 and 422 blame the content.
+   */
+  private static final Pattern REFUSED_REQUEST =
+      Pattern.compile("https?://\\S+ answered (?!400|422)(4\\d\\d)\\b");
 
   private final GroupReport.Detail detail;
   private final GroupReport.Group group;
@@ -186,6 +195,10 @@ public final class Explanation {
   }
 
   private Advice rejected(String name, String error) {
+    Matcher request = REFUSED_REQUEST.matcher(error);
+    if (request.find()) {
+      return withOtherContent(refusedRequest(name, error, request.group(1)));
+    }
     Advice advice =
         new Advice(name + " can never succeed as it is: " + sentence(error) + heldMessages());
     if (detail.hint().isPresent()) {
@@ -195,7 +208,20 @@ public final class Explanation {
     return withOtherContent(
         advice
             .option("To correct it:", replaceHead(), redrive())
-            .option("Or, to continue without it:", skipHead()));
+            .option("Or, to continue without it:", skipHead())
+            .option(
+                "If the message is right, fix the handler or its settings, and redrive the group."));
+  }
+
+  private Advice refusedRequest(String name, String error, String status) {
+    return new Advice(
+            "The request for " + name + " was refused: " + sentence(error) + heldMessages())
+        .option("The cause may be a gateway, a deployment or credentials. Fix it, then:", redrive())
+        .option(
+            "To retry this status in future, also with --redrive-after, start the workers with --http-retry-statuses "
+                + status
+                + ".")
+        .option("Or, to continue without it:", skipHead());
   }
 
   private Advice withOtherRules(Advice advice, ProducerHints.Hint hint) {

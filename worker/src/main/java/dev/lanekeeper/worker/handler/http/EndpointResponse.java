@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpResponse;
@@ -90,14 +91,15 @@ final class EndpointResponse {
    * leaves the outcome unknown, because gateways such as Envoy also send it if the endpoint
    * disconnects during a request.
    *
-   * @throws RejectedMessageException if the request can never succeed
+   * @param retriedStatuses further client errors that mean that a later attempt may succeed
+   * @throws RejectedMessageException if the endpoint has refused the request
    * @throws EnvironmentException if the endpoint is busy or unavailable; the request was not
    *     processed, unless the cause is an {@link UnknownOutcomeException}
    * @throws UnknownOutcomeException if the request may have been processed: the endpoint failed, a
    *     gateway lost its response, or the response is a redirect other than 307 and 308
    * @throws TryAgainException if the request was not processed for another reason
    */
-  Optional<String> result() {
+  Optional<String> result(Set<Integer> retriedStatuses) {
     if (status / 100 == 2) {
       return Optional.of(body.text()).filter(text -> !text.isEmpty());
     }
@@ -113,7 +115,7 @@ final class EndpointResponse {
       throw new EnvironmentException(
           toString(), delay == null ? CONFLICT_RETRY_DELAY : delay, unknownOutcome);
     }
-    if (status == 408 || status == 425) {
+    if (status == 408 || status == 425 || (status / 100 == 4 && retriedStatuses.contains(status))) {
       throw new TryAgainException(toString(), delay, null);
     }
     if (status / 100 == 4) {

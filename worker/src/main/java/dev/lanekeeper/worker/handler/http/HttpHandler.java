@@ -78,7 +78,7 @@ public final class HttpHandler implements EffectHandler, AutoCloseable {
       EndpointResponse response =
           send(target, requests.of(target, message, key), message.body(), remaining);
       if (!response.isRedirect()) {
-        return response.result();
+        return response.result(settings.retriedStatuses());
       }
       if (redirects == MAX_REDIRECTS) {
         throw new TryAgainException(response + ", after " + redirects + " redirects", null, null);

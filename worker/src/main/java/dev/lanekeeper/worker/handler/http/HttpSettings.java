@@ -3,6 +3,7 @@ package dev.lanekeeper.worker.handler.http;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The settings of the HTTP handler. Immutable.
@@ -12,6 +13,7 @@ import java.util.Optional;
  * @param responseTimeout the timeout for the response headers, including redirects; it applies
  *     again to the body
  * @param resultLimit how many bytes of a response are kept
+ * @param retriedStatuses the statuses that fail an attempt instead of rejecting the message
  * @param signature signs each request, if a secret is configured
  * @param allowPrivate whether addresses that are not public may be called
  */
@@ -20,5 +22,6 @@ public record HttpSettings(
     Duration connectTimeout,
     Duration responseTimeout,
     int resultLimit,
+    Set<Integer> retriedStatuses,
     Optional<Signature> signature,
     boolean allowPrivate) {}

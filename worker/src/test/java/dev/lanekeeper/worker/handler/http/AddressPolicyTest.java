@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -115,7 +116,7 @@ class AddressPolicyTest {
   private static HttpHandler handler(URI url, AddressPolicy.Resolver resolver) {
     Duration timeout = Duration.ofSeconds(20);
     return new HttpHandler(
-        new HttpSettings(url, timeout, timeout, 100, Optional.empty(), false),
+        new HttpSettings(url, timeout, timeout, 100, Set.of(), Optional.empty(), false),
         new AddressPolicy(false, resolver),
         System::nanoTime,
         Instant::now);

@@ -11,6 +11,9 @@ import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.effect.OnUnknownEffect;
 import dev.lanekeeper.worker.failure.FailureClassifier;
 import dev.lanekeeper.worker.message.RawMessage;
+import dev.lanekeeper.worker.operate.CommandHints;
+import dev.lanekeeper.worker.operate.Explanation;
+import dev.lanekeeper.worker.operate.GroupReport;
 import dev.lanekeeper.worker.process.OnExhausted;
 import dev.lanekeeper.worker.process.Outcome;
 import dev.lanekeeper.worker.process.ProcessingState;
@@ -40,6 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests the HTTP handler against a real server, through the whole processing pipeline. */
 class HttpHandlerTest {
   private static final String SECRET = "a secret of more than 24 bytes";
+  private static final int RETRIED_STATUS = 403;
   private static final Duration LONG_TIMEOUT = Duration.ofSeconds(20);
 
   /** Long enough for a response on a busy machine. Tests of stalled endpoints wait this long. */
@@ -295,6 +299,31 @@ class HttpHandlerTest {
   }
 
   @Test
+  void chosenStatusUsesAllAttemptsAndQualifiesForAutomaticRedrives() {
+    for (int attempt = 0; attempt < ProcessingFixture.MAX_ATTEMPTS; attempt++) {
+      endpoint.answers(Endpoint.status(RETRIED_STATUS));
+    }
+
+    assertThat(fixture.processWithRetries(sequenced("A", 1)))
+        .isEqualTo(new Outcome.Parked(Fate.HELD, Reason.ATTEMPTS));
+    assertThat(endpoint.requests()).hasSize(ProcessingFixture.MAX_ATTEMPTS);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {401, 404})
+  void refusalOfAGatewayIsExplainedWithARedrive(int status) {
+    endpoint.answers(Endpoint.status(status));
+    fixture.process(sequenced("A", 1));
+
+    GroupReport.Detail group =
+        new GroupReport(fixture.database().jdbi()).show(ProcessingFixture.key("A")).orElseThrow();
+
+    assertThat(Explanation.of(group, CommandHints.PLAIN))
+        .contains("groups redrive", "--http-retry-statuses " + status)
+        .doesNotContain("never succeed");
+  }
+
+  @Test
   void retryAfterMayBeADate() {
     endpoint.answers(Endpoint.status(503, "Retry-After", "Wed, 21 Oct 2015 07:28:00 GMT"));
     assertThat(fixture.process(sequenced("A", 1)))
@@ -413,6 +442,7 @@ class HttpHandlerTest {
                         timeout,
                         timeout,
                         resultLimit,
+                        Set.of(RETRIED_STATUS),
                         Optional.of(Signature.of(SECRET)),
                         true))
             .create();

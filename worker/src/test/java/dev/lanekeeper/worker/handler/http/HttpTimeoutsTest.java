@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
@@ -202,6 +203,6 @@ class HttpTimeoutsTest {
 
   private static HttpSettings settings(URI url, Duration connectTimeout, Duration responseTimeout) {
     return new HttpSettings(
-        url, connectTimeout, responseTimeout, 1_000_000, Optional.empty(), true);
+        url, connectTimeout, responseTimeout, 1_000_000, Set.of(), Optional.empty(), true);
   }
 }
