@@ -1,5 +1,6 @@
 package dev.lanekeeper.program;
 
+import dev.lanekeeper.program.jdbc.SqlFailures;
 import dev.lanekeeper.program.settings.Passwords;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -26,6 +27,12 @@ final class FailureReport {
           .lines()
           .forEach(problem -> err.println("error: " + Passwords.masked(problem)));
       exitCode = expected.exitCode();
+    } else if (SqlFailures.isUnavailable(failure)) {
+      err.println(
+          "error: the database became unavailable ("
+              + SqlFailures.reason(failure).orElse("no reason given")
+              + "); run the command again when it is back");
+      exitCode = ExitCode.UNAVAILABLE;
     } else {
       err.println(
           String.format(

@@ -2,6 +2,7 @@ package dev.lanekeeper.worker.cli;
 
 import dev.lanekeeper.engine.LanekeeperException;
 import dev.lanekeeper.program.ExitCode;
+import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.StallDetector;
 import dev.lanekeeper.program.StopSignal;
 import dev.lanekeeper.program.database.Database;
@@ -26,6 +27,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.jdbi.v3.core.JdbiException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -72,9 +74,19 @@ final class WorkerProcess implements Host {
         server.ifPresent(EmbeddedServer::close);
       }
     } catch (LanekeeperException failure) {
-      // Unwrap the exception, because its cause determines the exit code.
-      throw failure.getCause() instanceof RuntimeException cause ? cause : failure;
+      throw withExitCode(failure);
     }
+  }
+
+  private static RuntimeException withExitCode(LanekeeperException failure) {
+    if (failure.getCause() instanceof JdbiException cause) {
+      boolean isUnavailable = failure.category() == LanekeeperException.Category.UNAVAILABLE;
+      return new ProgramException(
+          isUnavailable ? ExitCode.UNAVAILABLE : ExitCode.CONFIGURATION,
+          String.valueOf(failure.getMessage()),
+          cause);
+    }
+    return failure.getCause() instanceof RuntimeException cause ? cause : failure;
   }
 
   /**

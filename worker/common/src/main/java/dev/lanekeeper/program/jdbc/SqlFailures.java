@@ -6,10 +6,17 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Interprets the exceptions of drivers and pools. Stateless. */
 public final class SqlFailures {
+  /** PostgreSQL's crash_shutdown and cannot_connect_now. */
+  private static final Set<String> SHUTDOWN_STATES = Set.of("57P02", "57P03");
+
+  /** MariaDB's ER_CONNECTION_KILLED, and H2's broken connection and closed database. */
+  private static final Set<Integer> SHUTDOWN_CODES = Set.of(1927, 90067, 90098, 90121);
+
   private SqlFailures() {}
 
   /**
@@ -66,6 +73,20 @@ public final class SqlFailures {
   public static boolean isMissingConnection(SQLException failure) {
     return failure instanceof SQLTransientConnectionException
         && (failure.getSQLState() == null || failure.getCause() != null);
+  }
+
+  /**
+   * Returns whether the database cannot be reached, has crashed, or is shutting down or starting.
+   */
+  public static boolean isUnavailable(Throwable failure) {
+    return isConnectionFailure(failure)
+        || Causes.of(failure).stream()
+            .anyMatch(
+                cause ->
+                    cause instanceof SQLException sql
+                        && (isMissingConnection(sql)
+                            || SHUTDOWN_STATES.contains(String.valueOf(sql.getSQLState()))
+                            || SHUTDOWN_CODES.contains(sql.getErrorCode())));
   }
 
   /** Returns whether a connection failed, or PostgreSQL terminated its session. */

@@ -5,6 +5,7 @@ import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.jdbc.SchemaName;
 import dev.lanekeeper.program.jdbc.SqlDatabase;
+import dev.lanekeeper.program.jdbc.SqlFailures;
 import dev.lanekeeper.worker.store.Dialect;
 import dev.lanekeeper.worker.store.EnvironmentFailure;
 import java.sql.SQLException;
@@ -48,7 +49,7 @@ final class SchemaFailure {
       reason +=
           "; run the command again when long transactions have ended, or raise --lock-timeout";
     }
-    boolean unavailable = sql.getSQLState() == null || sql.getSQLState().startsWith("08");
+    boolean unavailable = sql.getSQLState() == null || SqlFailures.isUnavailable(sql);
     return new ProgramException(
         unavailable ? ExitCode.UNAVAILABLE : ExitCode.CONFIGURATION, reason, failure);
   }
