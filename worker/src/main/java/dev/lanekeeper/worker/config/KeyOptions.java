@@ -23,6 +23,15 @@ final class KeyOptions {
   private String dedupKey = "cloudevents";
 
   @Option(
+      names = "--dedup-compare",
+      paramLabel = "content|id",
+      defaultValue = "content",
+      description =
+          "What a message with a known dedup key is compared by: content or id. With content, another body or type is a conflict that parks the group. With id, it is a duplicate. Use id if a resend has a new timestamp, and ids are never reused. Default: ${DEFAULT-VALUE}.")
+  @InSection(Section.RARE)
+  private String dedupCompare = "content";
+
+  @Option(
       names = "--group-key",
       paramLabel = "RULE",
       description =

@@ -66,6 +66,26 @@ class ExistingStreamsTest {
   }
 
   @Test
+  void resendWithANewTimestampIsADuplicateIfOnlyTheIdIsCompared() {
+    use("--dedup-key json:/id");
+    deliver(plain("", "{\"id\":1,\"at\":1}"), plain("", "{\"id\":1,\"at\":2}"));
+    assertThat(fixture.query("select last_error from held_message"))
+        .singleElement()
+        .asString()
+        .contains("--dedup-compare id");
+
+    use("--dedup-key json:/id --dedup-compare id");
+    fixture
+        .processing()
+        .heldMessages()
+        .redriveNext(ProcessingFixture.key(QueueGroup.name("broker-a", 0)), "ann");
+
+    assertThat(deliver(plain("", "{\"id\":1,\"at\":3}"), plain("", "{\"id\":2,\"at\":3}")))
+        .containsExactly(DUPLICATE, APPLIED);
+    assertNothingIsHeld();
+  }
+
+  @Test
   void keysThatWereStoredUnsortedAreFoundInAnyOrder() {
     fixture.uses(rules("--dedup-key key").with(Rule.KEY_ORDER, Rule.KEYS_AS_SENT));
     deliver(plain("b a", "{}"), plain("g c a f b e d", "{}"));

@@ -94,6 +94,7 @@ public record ConsumerRules(Map<Rule, String> values) {
         new KeyRules(
             KeyRules.parseGroupKey(get(Rule.GROUP_KEY)),
             KeyRules.parseDedupKey(get(Rule.DEDUP_KEY)),
+            comparesContent(),
             KeyRules.parseKey(Rule.SEQUENCE_KEY.option(), get(Rule.SEQUENCE_KEY)),
             KeyRules.parseKey(Rule.TYPE_KEY.option(), get(Rule.TYPE_KEY)),
             sequences.rule(),
@@ -126,6 +127,14 @@ public record ConsumerRules(Map<Rule, String> values) {
           default -> throw invalid(Rule.FIRST_SEQUENCE, "0, 1 or any");
         };
     return new SequencePolicy(rule, first);
+  }
+
+  private boolean comparesContent() {
+    return switch (get(Rule.DEDUP_COMPARE)) {
+      case "content" -> true;
+      case "id" -> false;
+      default -> throw invalid(Rule.DEDUP_COMPARE, "content or id");
+    };
   }
 
   private IllegalArgumentException invalid(Rule rule, String expected) {

@@ -20,6 +20,10 @@ public enum Rule {
       KeyRules.CLOUD_EVENTS,
       "Known messages are recorded under their old keys. If one is sent or delivered again, it is"
           + " not recognized and can be applied twice"),
+  DEDUP_COMPARE(
+      "content",
+      "Parked conflicts stay parked until you redrive them. With id, a message with a known dedup"
+          + " key is a duplicate, whatever it contains"),
   SEQUENCE_KEY(
       KeyRules.CLOUD_EVENTS,
       "Known groups keep their last number. New numbers that do not continue it wait or are not"

@@ -210,6 +210,7 @@ public final class Decoder {
         rules.sequenceRule(),
         rules.ignoredTypes().contains(type),
         hasUnsortedKeys,
+        rules.comparesContent(),
         Optional.empty());
   }
 
@@ -239,6 +240,7 @@ public final class Decoder {
         rules.sequenceRule(),
         false,
         false,
+        rules.comparesContent(),
         Optional.of(problem));
   }
 }

@@ -7,12 +7,15 @@ import java.util.Set;
  * The rules for extracting the group, dedup key, sequence number and type from a message. Where no
  * field is configured, the corresponding CloudEvents attribute is used. Immutable.
  *
+ * @param comparesContent whether a known dedup key with other content is a conflict, and not a
+ *     duplicate
  * @param minSequence the lowest valid sequence number, 0 or 1
  * @param ignoredTypes the types that are recorded as ignored without calling the handler
  */
 public record KeyRules(
     GroupKeyRule groupKey,
     Optional<KeyExpression> dedupKey,
+    boolean comparesContent,
     Optional<KeyExpression> sequenceKey,
     Optional<KeyExpression> typeKey,
     SequenceRule sequenceRule,
@@ -29,6 +32,7 @@ public record KeyRules(
       new KeyRules(
           new GroupKeyRule.ByQueue(),
           Optional.empty(),
+          true,
           Optional.empty(),
           Optional.empty(),
           SequenceRule.CONSECUTIVE,
@@ -90,6 +94,7 @@ public record KeyRules(
     return new KeyRules(
         group,
         dedupKey.map(KeyExpression::withKeysAsSent),
+        comparesContent,
         sequenceKey,
         typeKey,
         sequenceRule,

@@ -40,6 +40,7 @@ public enum EngineSetting {
   CAUTIOUS_START(Durations::parse, "5m"),
   INBOX_BODY(SettingValues.oneOf(InboxBody.class), "keep"),
   DEDUP_KEY(text -> text, "cloudevents"),
+  DEDUP_COMPARE(text -> text, "content"),
   GROUP_KEY(text -> text, null),
   SEQUENCE_KEY(text -> text, "cloudevents"),
   TYPE_KEY(text -> text, "cloudevents"),

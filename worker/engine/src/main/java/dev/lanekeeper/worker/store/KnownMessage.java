@@ -65,9 +65,11 @@ public record KnownMessage(
     return dedupKey.source().equals(SKIPPED_GAP);
   }
 
-  /** Returns whether the incoming message has the same dedup key and content. */
+  /**
+   * Returns whether the incoming message has the same dedup key and, if it is compared, content.
+   */
   public boolean isSame(IncomingMessage incoming) {
-    return hasKeyOf(incoming) && hasContentOf(incoming);
+    return hasKeyOf(incoming) && (!incoming.decoded().comparesContent() || hasContentOf(incoming));
   }
 
   /**
@@ -123,7 +125,9 @@ public record KnownMessage(
         + where
         + " under the same dedup key"
         + (hasTypeOf(incoming)
-            ? ": " + fingerprints(incoming)
+            ? ": "
+                + fingerprints(incoming)
+                + ". If each resend has a new timestamp, set --dedup-compare id"
             : ": its type is \""
                 + type.orElse("")
                 + "\", this one's is \""
