@@ -62,7 +62,7 @@ class SpringBenchmarkIT {
   }
 
   private Figures measure(String profile, TestBroker broker, String url) throws IOException {
-    try (SpringService service = new SpringService(folder, 3, broker, 16, url)) {
+    try (SpringService service = new SpringService(folder, 4, broker, 16, url)) {
       JavaProcess instance =
           service.start(
               List.of("-XX:TieredStopAtLevel=4", "-Xms1g"),

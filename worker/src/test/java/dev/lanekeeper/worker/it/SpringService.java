@@ -46,10 +46,13 @@ final class SpringService implements AutoCloseable {
     broker.createGroup(topic, true);
     try (JarFile content = new JarFile(jar.toFile())) {
       if (content.stream().noneMatch(entry -> entry.getName().contains("flyway-core"))) {
-        Jdbi.create(url)
-            .useHandle(handle -> handle.createScript(Files.readString(TABLES)).execute());
+        createTables(url);
       }
     }
+  }
+
+  static void createTables(String url) throws IOException {
+    Jdbi.create(url).useHandle(handle -> handle.createScript(Files.readString(TABLES)).execute());
   }
 
   /** Returns the name of both the topic and the consumer group. */

@@ -31,7 +31,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Kills the instances of a packaged Spring Boot service while they consume a stream with resends.
- * {@code -Dservice.all=true} runs each version on each database, with more kills.
+ * Version 3 is the oldest supported release with MyBatis-Plus, dynamic-datasource and Druid's SQL
+ * firewall; version 4 is the newest with JPA. {@code -Dservice.all=true} runs each version on each
+ * database, with more kills.
  */
 @ExtendWith(BrokerExtension.class)
 class SpringServiceIT {
@@ -40,11 +42,21 @@ class SpringServiceIT {
   private static final int CUSTOMERS = 8;
   private static final int STEPS_PER_KILL = 8;
   private static final int STEPS = (KILLS + 1) * STEPS_PER_KILL;
-  private static final List<String> WRITERS = List.of("mybatis", "jpa", "jdbc", "outbox");
 
   @TempDir Path folder = Path.of("");
+  private String reportUrl = "";
 
-  record Combination(int bootVersion, DatabaseProduct product) {}
+  record Combination(int bootVersion, DatabaseProduct product) {
+    boolean hasReportDatabase() {
+      return bootVersion == 3;
+    }
+
+    List<String> writers() {
+      return hasReportDatabase()
+          ? List.of("mybatis", "jdbc", "outbox")
+          : List.of("mybatis", "jpa", "jdbc", "outbox");
+    }
+  }
 
   static Stream<Combination> combinations() {
     return Stream.of(
@@ -60,6 +72,10 @@ class SpringServiceIT {
   void rowsOfAllWritersAreAppliedOnceAndInOrder(Combination combination, TestBroker broker)
       throws Exception {
     String url = TestDatabases.newUrl(combination.product());
+    if (combination.hasReportDatabase()) {
+      reportUrl = TestDatabases.newUrl(combination.product());
+      SpringService.createTables(reportUrl);
+    }
     try (SpringService service =
             new SpringService(folder, combination.bootVersion(), broker, 4, url);
         Handle database = Jdbi.open(url)) {
@@ -74,16 +90,32 @@ class SpringServiceIT {
       }
       database.execute("update test_control set last_step = ?", STEPS);
       awaitNumber(database, "select 1 from message_group where name = 'c0' and state = 'parked'");
+      assertThat(TestDatabases.query(Jdbi.create(url), "select last_error from held_message"))
+          .singleElement()
+          .asString()
+          .contains(
+              combination.hasReportDatabase() ? "meant for the data source 'report'" : "rejected");
       database.execute("update test_control set rejected_customer = ''");
       redriveInConsole(service.topic(), url);
 
       awaitNumber(
           database,
-          "select count(*) from step_row having count(*) >= " + WRITERS.size() * CUSTOMERS * STEPS);
+          "select count(*) from step_row having count(*) >= "
+              + combination.writers().size() * CUSTOMERS * STEPS);
       await()
           .atMost(SpringService.TIMEOUT)
           .until(() -> ((LocalTestBroker) broker).lag(service.topic(), service.topic()) == 0);
-      assertOnceAndInOrder(database);
+      assertOnceAndInOrder(database, combination.writers());
+      assertThat(TestDatabases.query(Jdbi.create(url), "select distinct writer from step_row"))
+          .hasSameElementsAs(combination.writers());
+      if (combination.hasReportDatabase()) {
+        // The second database gets each step at least once.
+        assertThat(
+                TestDatabases.query(
+                    Jdbi.create(reportUrl),
+                    "select distinct concat(writer, customer, '-', step) from step_row"))
+            .hasSize(CUSTOMERS * STEPS);
+      }
     }
   }
 
@@ -92,13 +124,20 @@ class SpringServiceIT {
   @EnabledIfSystemProperty(named = "service.all", matches = "true")
   void listenerContinuesAtThePositionOfTheOldOne(TestBroker broker) throws Exception {
     String url = TestDatabases.newUrl(DatabaseProduct.POSTGRESQL);
+    reportUrl = TestDatabases.newUrl(DatabaseProduct.POSTGRESQL);
+    SpringService.createTables(reportUrl);
     try (SpringService service = new SpringService(folder, 3, broker, 4, url);
         Handle database = Jdbi.open(url)) {
       createEchoTopic(broker, service);
       broker.createGroup(service.topic(), false);
       JavaProcess old =
           service.start(
-              List.of(), List.of("spring.profiles.active=old", "send.customers=1", "send.steps=2"));
+              List.of(),
+              List.of(
+                  "spring.profiles.active=old",
+                  "report.url=" + reportUrl,
+                  "send.customers=1",
+                  "send.steps=2"));
       SpringService.awaitOutput(old, "health: UP");
       awaitNumber(database, "select 1 from step_row where step = 2");
       old.terminate();
@@ -124,12 +163,14 @@ class SpringServiceIT {
     broker.createGroup(name, true);
   }
 
-  private static void start(SpringService service, String... more) {
+  private void start(SpringService service, String... more) {
     List<String> properties =
         new ArrayList<>(
             List.of(
                 "spring.profiles.active=steps",
                 "spring.datasource.hikari.maximum-pool-size=16",
+                "spring.datasource.connection-fetch=lazy",
+                "report.url=" + reportUrl,
                 "lanekeeper.invisible-time=10s",
                 "lanekeeper.relay-lease=5s"));
     properties.addAll(List.of(more));
@@ -177,8 +218,8 @@ class SpringServiceIT {
     }
   }
 
-  private static void assertOnceAndInOrder(Handle database) {
-    for (String writer : WRITERS) {
+  private static void assertOnceAndInOrder(Handle database, List<String> writers) {
+    for (String writer : writers) {
       for (int customer = 0; customer < CUSTOMERS; customer++) {
         assertThat(
                 database

@@ -1,7 +1,6 @@
 package com.example.service;
 
 import dev.lanekeeper.api.Message;
-import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.spring.LaneHandler;
 import dev.lanekeeper.spring.LaneListener;
 import dev.lanekeeper.spring.OutboxTemplate;
@@ -20,8 +19,10 @@ class StepListener {
   private final Steps steps;
   private final OutboxTemplate outbox;
   private final JdbcTemplate jdbc;
+  private final Stack stack;
 
-  StepListener(Steps steps, OutboxTemplate outbox, JdbcTemplate jdbc) {
+  StepListener(Steps steps, OutboxTemplate outbox, JdbcTemplate jdbc, Stack stack) {
+    this.stack = stack;
     this.steps = steps;
     this.outbox = outbox;
     this.jdbc = jdbc;
@@ -39,7 +40,7 @@ class StepListener {
         && step.customer()
             .equals(
                 jdbc.queryForObject("select rejected_customer from test_control", String.class))) {
-      throw new RejectedMessageException("the customer is rejected");
+      stack.reject(step);
     }
   }
 }

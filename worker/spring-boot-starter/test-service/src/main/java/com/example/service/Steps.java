@@ -1,24 +1,22 @@
 package com.example.service;
 
-import jakarta.persistence.EntityManager;
-import jakarta.persistence.PersistenceContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Business code that writes each test event with MyBatis, JDBC and JPA, and knows nothing of
- * Lanekeeper.
+ * Business code that writes each test event with MyBatis, JDBC and its {@link Stack}, and knows
+ * nothing of Lanekeeper.
  */
 @Service
 class Steps {
   private final StepMapper mapper;
-  @PersistenceContext private EntityManager entities;
+  private final Stack stack;
   private final JdbcTemplate jdbc;
 
-  Steps(StepMapper mapper, JdbcTemplate jdbc) {
+  Steps(StepMapper mapper, JdbcTemplate jdbc, Stack stack) {
     this.mapper = mapper;
-
+    this.stack = stack;
     this.jdbc = jdbc;
   }
 
@@ -30,11 +28,6 @@ class Steps {
         step.customer(),
         step.number(),
         TestService.PID);
-    StepRow row = new StepRow();
-    row.customer = step.customer();
-    row.step = step.number();
-    entities.persist(row);
-    // A change after persist() reaches the database only if the persistence context is flushed.
-    row.writer = "jpa";
+    stack.write(step);
   }
 }

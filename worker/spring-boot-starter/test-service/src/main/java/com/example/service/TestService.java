@@ -7,10 +7,13 @@ import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 
-/** A service with MyBatis, JPA and rocketmq-spring. Its profiles select a test or a benchmark. */
+/**
+ * A service with MyBatis, rocketmq-spring and one {@link Stack}. Its profiles select a test or a
+ * benchmark.
+ */
 @SpringBootApplication(proxyBeanMethods = false)
 public class TestService {
-  static final long PID = ProcessHandle.current().pid();
+  public static final long PID = ProcessHandle.current().pid();
 
   public static void main(String[] arguments) throws Exception {
     ConfigurableApplicationContext context = SpringApplication.run(TestService.class, arguments);

@@ -1,5 +1,6 @@
-package com.example.service;
+package com.example.service.jpa;
 
+import com.example.service.TestService;
 import jakarta.persistence.Entity;
 import jakarta.persistence.GeneratedValue;
 import jakarta.persistence.GenerationType;
