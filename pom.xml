@@ -43,7 +43,7 @@
     <rocketmq.client.version>5.2.2</rocketmq.client.version>
     <rocketmq.server.version>5.5.0</rocketmq.server.version>
     <jackson.version>3.3.0</jackson.version>
-    <!-- Later versions fail with the annotations that Spring Boot 3.5 manages. -->
+    <!-- The libraries' version. With later ones, the starter cannot use Jackson 3 for payloads on Spring Boot 3.5. -->
     <jackson.libraries.version>3.1.8</jackson.libraries.version>
     <cloudevents.version>4.0.1</cloudevents.version>
     <picocli.version>4.7.7</picocli.version>
