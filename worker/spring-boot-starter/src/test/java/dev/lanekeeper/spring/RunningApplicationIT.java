@@ -96,7 +96,7 @@ class RunningApplicationIT {
     void gift() {}
   }
 
-  @LaneListener(topic = "misspelled", consumerGroup = "points")
+  @LaneListener(topic = "misspelled", consumerGroup = "other")
   static class WrongTopic {
     @LaneHandler
     void on() {}
@@ -191,6 +191,8 @@ class RunningApplicationIT {
                 "gifts:1",
                 "--group",
                 "gifts:orderly",
+                "--group",
+                "other:orderly",
                 "--with-parent")
             .redirectError(ProcessBuilder.Redirect.DISCARD)
             .start();
@@ -258,6 +260,26 @@ class RunningApplicationIT {
         .first()
         .asString()
         .endsWith("of 2; the handlers on its pool share 2 of 4 connections");
+  }
+
+  @Test
+  void concurrencyOfOneCausesAWarning() throws IOException {
+    String[] arguments = {
+      "--lanekeeper.auto-startup=true",
+      "--lanekeeper.preflight=off",
+      "--lanekeeper.endpoints=127.0.0.1:" + freePort(),
+      "--lanekeeper.relay-enabled=false"
+    };
+    application(WrongTopic.class)
+        .initializers(initialized -> log.attach())
+        .properties("spring.datasource.hikari.maximum-pool-size=3")
+        .run(arguments)
+        .close();
+
+    assertThat(log.linesWith("one message at a time"))
+        .singleElement()
+        .asString()
+        .startsWith("WARN");
   }
 
   @Test

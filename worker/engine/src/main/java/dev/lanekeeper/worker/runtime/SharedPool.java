@@ -37,7 +37,7 @@ final class SharedPool {
   }
 
   /** Returns half of the pool, or more if the user has set a higher concurrency. */
-  private int budgetFor(int poolSize) {
+  int budgetFor(int poolSize) {
     int half = defaultConcurrency(poolSize);
     int equalPart = Math.max(1, half / consumers.size());
     int wanted =

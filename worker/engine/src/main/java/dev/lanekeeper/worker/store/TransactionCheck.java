@@ -1,6 +1,7 @@
 package dev.lanekeeper.worker.store;
 
 import dev.lanekeeper.program.jdbc.PlainStatements;
+import dev.lanekeeper.program.jdbc.Wrappers;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
@@ -79,8 +80,8 @@ public enum TransactionCheck {
     /** Releases a savepoint, and returns false if it does not exist. */
     private boolean release(Connection connection, Savepoint savepoint) {
       try {
-        if (mayIgnoreRelease(connection.getMetaData())) {
-          PlainStatements.execute(connection, "release savepoint " + NAME);
+        if (ignoresRelease(connection.getMetaData())) {
+          PlainStatements.execute(Wrappers.physical(connection), "release savepoint " + NAME);
         } else {
           connection.releaseSavepoint(savepoint);
         }
@@ -93,11 +94,11 @@ public enum TransactionCheck {
       }
     }
 
-    /** In old versions of MySQL Connector/J, {@code releaseSavepoint} does nothing. */
-    private boolean mayIgnoreRelease(DatabaseMetaData driver) throws SQLException {
+    /** Before version 8.2 of MySQL Connector/J, {@code releaseSavepoint} does nothing. */
+    private boolean ignoresRelease(DatabaseMetaData driver) throws SQLException {
       int major = driver.getDriverMajorVersion();
       return driver.getDriverName().startsWith("MySQL")
-          && (major < 8 || (major == 8 && driver.getDriverMinorVersion() == 0));
+          && (major < 8 || (major == 8 && driver.getDriverMinorVersion() < 2));
     }
   };
 
