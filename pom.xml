@@ -12,9 +12,10 @@
   <modules>
     <module>worker/api</module>
     <module>worker/common</module>
+    <module>worker/program</module>
+    <module>worker/testing</module>
     <module>worker/engine</module>
     <module>worker/test-kit</module>
-    <module>worker/program</module>
     <module>ops/local-broker</module>
     <module>producer-tool</module>
     <module>worker/samples/points</module>
@@ -39,6 +40,7 @@
 
     <!-- Integration tests with these tags run only with -Plong, or if -Dit.test names them. -->
     <it.excluded-tags>long</it.excluded-tags>
+    <test.long>false</test.long>
 
     <rocketmq.client.version>5.2.2</rocketmq.client.version>
     <rocketmq.server.version>5.5.0</rocketmq.server.version>
@@ -118,6 +120,12 @@
         <groupId>dev.lanekeeper</groupId>
         <artifactId>lanekeeper-program</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.lanekeeper</groupId>
+        <artifactId>lanekeeper-testing</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>tools.jackson</groupId>
@@ -417,6 +425,7 @@
     <profile>
       <id>long</id>
       <properties>
+        <test.long>true</test.long>
         <it.excluded-tags />
       </properties>
     </profile>
@@ -573,26 +582,6 @@
             <showWarnings>true</showWarnings>
           </configuration>
         </plugin>
-        <!-- Adds the test sources that both programs share to each module that declares this plugin. -->
-        <plugin>
-          <groupId>org.codehaus.mojo</groupId>
-          <artifactId>build-helper-maven-plugin</artifactId>
-          <version>3.6.1</version>
-          <executions>
-            <execution>
-              <id>testing</id>
-              <phase>generate-test-sources</phase>
-              <goals>
-                <goal>add-test-source</goal>
-              </goals>
-              <configuration>
-                <sources>
-                  <source>${maven.multiModuleProjectDirectory}/worker/program/src/testing/java</source>
-                </sources>
-              </configuration>
-            </execution>
-          </executions>
-        </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
@@ -602,6 +591,9 @@
             <forkCount>2</forkCount>
             <argLine>${jvm.of-short-life}</argLine>
             <trimStackTrace>false</trimStackTrace>
+            <systemPropertyVariables>
+              <test.long>${test.long}</test.long>
+            </systemPropertyVariables>
           </configuration>
         </plugin>
         <plugin>
@@ -613,6 +605,9 @@
             <forkCount>2</forkCount>
             <argLine>${jvm.of-short-life}</argLine>
             <trimStackTrace>false</trimStackTrace>
+            <systemPropertyVariables>
+              <test.long>${test.long}</test.long>
+            </systemPropertyVariables>
           </configuration>
         </plugin>
         <plugin>

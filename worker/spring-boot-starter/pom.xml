@@ -211,6 +211,19 @@
       <artifactId>awaitility</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.lanekeeper</groupId>
+      <artifactId>lanekeeper-testing</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+      <!-- Spring Boot manages the versions of its libraries here. -->
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- The integration test runs this jar, so it has to be built first. -->
     <dependency>
       <groupId>dev.lanekeeper</groupId>
@@ -240,21 +253,6 @@
             </goals>
           </execution>
         </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>build-helper-maven-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <configuration>
-          <!-- The shared contracts are for command-line programs. -->
-          <testExcludes>
-            <testExclude>**/*Contract.java</testExclude>
-            <testExclude>**/program/reference/*.java</testExclude>
-          </testExcludes>
-        </configuration>
       </plugin>
     </plugins>
   </build>

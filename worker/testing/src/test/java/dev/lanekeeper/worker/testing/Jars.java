@@ -39,9 +39,9 @@ public final class Jars {
     return jar("spring-test-service-boot" + bootVersion);
   }
 
-  /** Returns the folder of this module's test classes. */
+  /** Returns the folder of the running module's test classes. */
   public static Path testClasses() {
-    return Path.of(Jars.class.getProtectionDomain().getCodeSource().getLocation().getPath());
+    return Path.of("target", "test-classes").toAbsolutePath();
   }
 
   private static Path jar(String name) {

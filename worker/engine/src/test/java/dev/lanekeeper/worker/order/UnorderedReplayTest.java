@@ -117,7 +117,7 @@ class UnorderedReplayTest {
       assertThat(workers.pauses()).singleElement().asString().contains("overtaken");
       assertThat(workers.applied()).containsExactly("1");
 
-      Files.readAllLines(Path.of("..", "ops", "README.md")).stream()
+      Files.readAllLines(Path.of("..", "..", "ops", "README.md")).stream()
           .filter(line -> line.contains("update unordered_message"))
           .forEach(sql -> workers.execute(sql.replace("GROUP", CONSUMER_GROUP)));
       workers.drain();
