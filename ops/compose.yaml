@@ -1,5 +1,5 @@
 # A complete demo installation on one machine: RocketMQ, PostgreSQL, two workers, Prometheus, Grafana.
-#   mvn -B -Dmaven.test.skip package
+#   mvn -B -Dquick package
 #   DB_PASSWORD_FILE="$PWD/password" docker compose -f ops/compose.yaml up --build
 #   java -jar producer-tool/target/producer-tool.jar replay producer-tool/samples/orders-1000.csv --endpoints 127.0.0.1:8081
 # Create the password file first. The database and the workers share it, so the users in the containers must be able to read it
