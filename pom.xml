@@ -38,7 +38,8 @@
     <!-- Tests end before the C2 compiler and a parallel collector pay off. These flags halve the CPU time. -->
     <jvm.of-short-life>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</jvm.of-short-life>
 
-    <!-- Integration tests with these tags run only with -Plong, or if -Dit.test names them. -->
+    <!-- Tests with these tags run only with -Plong. So do integration tests, unless -Dit.test names them. -->
+    <test.excluded-tags>long</test.excluded-tags>
     <it.excluded-tags>long</it.excluded-tags>
     <test.long>false</test.long>
 
@@ -426,6 +427,7 @@
       <id>long</id>
       <properties>
         <test.long>true</test.long>
+        <test.excluded-tags />
         <it.excluded-tags />
       </properties>
     </profile>
@@ -587,6 +589,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
+            <excludedGroups>${test.excluded-tags}</excludedGroups>
             <!-- Distributes the test classes over two JVMs, one per core. -->
             <forkCount>2</forkCount>
             <argLine>${jvm.of-short-life}</argLine>

@@ -7,8 +7,8 @@ import java.io.BufferedWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the jar with a small heap to show that memory does not grow with the number of records. */
@@ -45,11 +45,11 @@ class LedgerMemoryIT {
                 + " of one of them\n");
   }
 
-  /** Opt-in, since it takes a minute or more for each gigabyte: {@code -Dledger.gigabytes=10}. */
+  /** Takes a minute or more for each gigabyte. */
   @Test
-  @EnabledIfSystemProperty(named = "ledger.gigabytes", matches = "\\d+")
+  @Tag("long")
   void gigabytesAreCheckedIn256Megabytes() throws Exception {
-    long bytes = Long.getLong("ledger.gigabytes") * GIGABYTE;
+    long bytes = 2 * GIGABYTE;
     Path file = folder.resolve("huge.csv");
     int orders = 100_000;
     long records = 0;

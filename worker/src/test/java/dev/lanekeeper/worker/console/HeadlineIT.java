@@ -24,16 +24,16 @@ import java.util.List;
 import java.util.Map;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Causes incidents with real workers, and checks the headline of one open tab and of {@code status}
- * during and after each. This takes minutes: {@code -Dconsole.incidents=true}.
+ * during and after each. This takes minutes: {@code -Plong}.
  */
-@EnabledIfSystemProperty(named = "console.incidents", matches = "true")
+@Tag("long")
 @ExtendWith(BrokerExtension.class)
 class HeadlineIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);

@@ -18,14 +18,14 @@ import java.util.Map;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Pages load quickly from a large database. Filling it takes minutes, so the test needs {@code
- * -Dconsole.large=true}.
+ * -Plong}.
  */
-@EnabledIfSystemProperty(named = "console.large", matches = "true")
+@Tag("long")
 class LargeConsoleTest {
   private static final Duration LIMIT = Duration.ofMillis(200);
   private static final int REQUESTS = 40;

@@ -14,6 +14,7 @@ import dev.lanekeeper.worker.testing.JavaProcess;
 import dev.lanekeeper.worker.testing.Messages;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
 import dev.lanekeeper.worker.testing.TestDatabases;
+import dev.lanekeeper.worker.testing.TestOptions;
 import dev.lanekeeper.worker.testing.Tool;
 import java.io.IOException;
 import java.net.URI;
@@ -186,7 +187,7 @@ class DeploymentTest {
               name);
     } else {
       Tool client =
-          System.getProperty("lanekeeper.mysql") == null
+          !TestOptions.usesMySql()
               ? Tool.at(MariaDbProcess.client())
               : Tool.onThePath("mysql", "mysql-client");
       client.run(

@@ -26,8 +26,8 @@ import org.apache.rocketmq.client.apis.ClientConfiguration;
 import org.apache.rocketmq.client.apis.ClientServiceProvider;
 import org.apache.rocketmq.client.apis.message.MessageBuilder;
 import org.apache.rocketmq.client.apis.producer.Producer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
@@ -38,15 +38,15 @@ import tools.jackson.databind.node.ObjectNode;
  * Measures the cost of reading all four keys from a JSON body of 1 kB, compared with reading the
  * same values from properties. The messages have no content type, so the baseline parses nothing.
  */
-@EnabledIfSystemProperty(named = "keys.cost", matches = "true")
+@Tag("long")
 class BodyKeysCostIT {
   private static final String TOPIC = "body-keys";
   private static final String OPTIONS =
       "--group-key %1$sgroup --dedup-key %1$sid --sequence-key %1$sversion --type-key %1$stype";
   private static final String PROPERTIES = "property:";
   private static final String BODY = "json:/";
-  private static final int MESSAGES = Integer.getInteger("keys.messages", 6000);
-  private static final int ROUNDS = Integer.getInteger("keys.rounds", 6);
+  private static final int MESSAGES = 6000;
+  private static final int ROUNDS = 6;
 
   /** A multiple of the 16 queues: the producer rotates through them, so each group stays in one. */
   private static final int GROUPS = 512;

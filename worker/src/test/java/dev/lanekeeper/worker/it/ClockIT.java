@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,8 +24,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A worker whose clock jumps (libfaketime), while the database's and the broker's do not. */
 @ExtendWith(BrokerExtension.class)
+@Tag("long")
 class ClockIT {
-  private static final String LIBRARY = "lanekeeper.faketime";
+  /** Where Debian and Ubuntu install the library. */
+  private static final Path LIBRARY =
+      Path.of("/usr/lib/x86_64-linux-gnu/faketime/libfaketimeMT.so.1");
 
   @TempDir Path folder = Path.of("");
 
@@ -32,10 +36,8 @@ class ClockIT {
   @ValueSource(strings = {"+3600", "-3600"})
   void jumpOfAnHourChangesNoWaitLeaseGapOrRetention(String jump, TestBroker broker)
       throws Exception {
-    String library = System.getProperty(LIBRARY, "");
-    Assumptions.assumeFalse(
-        library.isEmpty(),
-        "install the package faketime, and name its library: -D" + LIBRARY + "=PATH");
+    Assumptions.assumeTrue(Files.exists(LIBRARY), "install the package faketime");
+    String library = LIBRARY.toString();
     String name = "clock" + (jump.startsWith("+") ? "-on" : "-back");
     broker.createTopic(name, 8);
     broker.createGroup(name, true);

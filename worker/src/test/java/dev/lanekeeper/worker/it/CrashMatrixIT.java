@@ -14,6 +14,7 @@ import dev.lanekeeper.worker.testing.OnceAndInOrder;
 import dev.lanekeeper.worker.testing.Programs;
 import dev.lanekeeper.worker.testing.TestBroker;
 import dev.lanekeeper.worker.testing.TestLedger;
+import dev.lanekeeper.worker.testing.TestOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,8 +26,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -59,8 +60,6 @@ class CrashMatrixIT {
     "off"
   };
 
-  private static final String SELECTION = System.getProperty("crash.matrix", "");
-
   @TempDir Path folder = Path.of("");
 
   /**
@@ -72,8 +71,8 @@ class CrashMatrixIT {
   @EnumSource(names = {"POSTGRESQL", "MARIADB"})
   void crashAtEachStepKeepsMessagesOnceAndInOrder(DatabaseProduct product, TestBroker broker)
       throws Exception {
-    assumeThat(product == DatabaseProduct.POSTGRESQL || Boolean.getBoolean("lanekeeper.mariadb"))
-        .as("on MariaDB with -Dlanekeeper.mariadb=true")
+    assumeThat(product == DatabaseProduct.POSTGRESQL || TestOptions.isLong())
+        .as("on MariaDB with -Plong")
         .isTrue();
     String name = "crash-" + product;
     broker.createTopic(name, 16);
@@ -124,19 +123,16 @@ class CrashMatrixIT {
     assertThat(crash.exitCode()).as("%s: %s", fault, crash.stderr()).isEqualTo(SIGKILL);
   }
 
-  /** Run with {@code -Dcrash.matrix=all}, or with a part such as {@code simple-h2}. */
+  /** Writes its results to {@code worker/target/crash-matrix.md}. */
   @Test
-  @EnabledIfSystemProperty(
-      named = "crash.matrix",
-      matches = ".+",
-      disabledReason = "takes minutes; writes its results to worker/target/crash-matrix.md")
+  @Tag("long")
   void crashIsSurvivedAtEveryStepInEveryModeAndEngine(TestBroker broker) throws Exception {
     Map<CrashCell, String> results = new LinkedHashMap<>();
     Map<String, String> failures = new TreeMap<>();
     ExecutorService threads = Executors.newFixedThreadPool(PARALLELISM);
     try {
       Map<CrashCell, Future<CrashCell.Result>> running = new LinkedHashMap<>();
-      for (CrashCell cell : CrashTable.cells(SELECTION)) {
+      for (CrashCell cell : CrashTable.cells()) {
         Path ownFolder = Files.createDirectory(folder.resolve(cell.toString()));
         running.put(cell, threads.submit(() -> cell.run(ownFolder, broker)));
       }

@@ -26,8 +26,8 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Consumes the streams of Spring's RocketMQTemplate, Canal and Debezium from NORMAL topics. With
- * {@code -Dstreams.kills=true}, each stream runs in both modes with two workers, and one is killed.
+ * {@code -Plong}, each stream runs in both modes with two workers, and one is killed.
  */
 @ExtendWith(BrokerExtension.class)
 class ExistingProducersIT {
@@ -86,7 +86,7 @@ class ExistingProducersIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"simple", "push"})
-  @EnabledIfSystemProperty(named = "streams.kills", matches = "true")
+  @Tag("long")
   void streamsSurviveTheKillOfOneOfTwoWorkers(String mode, TestBroker broker) throws Exception {
     List<Run> runs = new ArrayList<>();
     for (Source source : Source.values()) {

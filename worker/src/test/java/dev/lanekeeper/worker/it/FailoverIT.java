@@ -14,6 +14,7 @@ import dev.lanekeeper.worker.testing.ReplicatedDatabase;
 import dev.lanekeeper.worker.testing.Sender;
 import dev.lanekeeper.worker.testing.StepsJar;
 import dev.lanekeeper.worker.testing.TestBroker;
+import dev.lanekeeper.worker.testing.TestOptions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -47,8 +48,8 @@ class FailoverIT {
 
   /** Every second round uses push mode, and every third one kills a worker with the primary. */
   static Stream<Arguments> rounds() {
-    int first = Integer.getInteger("failover.seed", 0);
-    return IntStream.range(first, first + Integer.getInteger("failover.rounds", 1))
+    int first = (int) TestOptions.seed().orElse(0);
+    return IntStream.range(first, first + (TestOptions.isLong() ? 3 : 1))
         .boxed()
         .flatMap(
             seed ->

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Tests the areas in which MySQL differs from MariaDB. The full conformance suite runs on MariaDB,
- * or on MySQL with {@code -Dlanekeeper.mysql=mysql}.
+ * or on MySQL with {@code -Dtest.database=mysql}.
  */
 @EnabledIfSystemProperty(
     named = "lanekeeper.broker",

@@ -14,6 +14,7 @@ import dev.lanekeeper.worker.testing.LedgerDatabase;
 import dev.lanekeeper.worker.testing.Programs;
 import dev.lanekeeper.worker.testing.TestBroker;
 import dev.lanekeeper.worker.testing.TestLedger;
+import dev.lanekeeper.worker.testing.TestOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +23,6 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -58,7 +58,7 @@ class OutageIT {
 
   @Execution(ExecutionMode.CONCURRENT)
   @Test
-  @EnabledIfSystemProperty(named = "outage.push", matches = "true")
+  @Tag("long")
   void refusedDatabaseConnectionsLoseNothingInPushMode(TestBroker broker)
       throws InterruptedException {
     assertSurvivesDatabaseOutage(
@@ -66,9 +66,9 @@ class OutageIT {
   }
 
   @Test
-  @EnabledIfSystemProperty(named = "outage.minutes", matches = "\\d+")
+  @Tag("long")
   void longDatabaseOutageLosesNothing(TestBroker broker) throws InterruptedException {
-    Duration length = Duration.ofMinutes(Long.getLong("outage.minutes", 5));
+    Duration length = TestOptions.duration(Duration.ofMinutes(5));
     assertSurvivesDatabaseOutage("outage-minutes", "simple", Fault.REFUSING, length, broker);
   }
 

@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,8 +32,7 @@ class RollingRestartIT {
    * The documented limit of 2 s assumes a machine that is not busy starting processes. A lease that
    * was not released would cause a delay of 30 s.
    */
-  private static final Duration MAX_EXTRA_DELAY =
-      Duration.ofSeconds(Long.getLong("rolling.seconds", 10));
+  private static final Duration MAX_EXTRA_DELAY = Duration.ofSeconds(10);
 
   /** Messages fetched by the long poll of a stopping client wait until that client has stopped. */
   private static final Duration MAX_EXTRA_PUSH_DELAY = Duration.ofSeconds(30);
@@ -43,10 +41,7 @@ class RollingRestartIT {
 
   @TempDir Path folder = Path.of("");
 
-  /**
-   * No message waits for a stopped worker's lease. Set {@code -Drolling.seconds=2} for a strict
-   * limit.
-   */
+  /** No message waits for a stopped worker's lease. */
   @Incident("versions-differ")
   @Test
   void rollingRestartDelaysNoMessage(TestBroker broker) throws Exception {
@@ -54,10 +49,7 @@ class RollingRestartIT {
   }
 
   @Test
-  @EnabledIfSystemProperty(
-      named = "rolling.push",
-      matches = "true",
-      disabledReason = "a push client takes up to 23 s to stop: set -Drolling.push=true")
+  @Tag("long")
   void rollingRestartInPushModeDelaysNoMessageForLongerThanALongPoll(TestBroker broker)
       throws Exception {
     assertRollingRestart("rolling-push", "push", MAX_EXTRA_PUSH_DELAY, broker);

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import org.jdbi.v3.core.Jdbi;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,11 +23,11 @@ import org.junit.jupiter.api.io.TempDir;
  * Compares the starter with rocketmq-spring's ordered listener. Both call the same bean with 16
  * threads, on PostgreSQL with {@code fsync}. Needs an idle machine.
  */
-@EnabledIfSystemProperty(named = "service.benchmark", matches = "true")
+@Tag("long")
 @ExtendWith(BrokerExtension.class)
 class SpringBenchmarkIT {
-  private static final int BACKLOG = Integer.getInteger("service.backlog", 30_000);
-  private static final int STREAM = Integer.getInteger("service.stream", 2_000);
+  private static final int BACKLOG = 30_000;
+  private static final int STREAM = 2_000;
   private static final Path REPORT = Path.of("target/spring-benchmark.md");
 
   private static final String TABLE =

@@ -11,6 +11,7 @@ import dev.lanekeeper.worker.testing.JavaProcess;
 import dev.lanekeeper.worker.testing.LocalTestBroker;
 import dev.lanekeeper.worker.testing.TestBroker;
 import dev.lanekeeper.worker.testing.TestDatabases;
+import dev.lanekeeper.worker.testing.TestOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,8 +23,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,12 +33,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Kills the instances of a packaged Spring Boot service while they consume a stream with resends.
  * Version 3 is the oldest supported release with MyBatis-Plus, dynamic-datasource and Druid's SQL
- * firewall; version 4 is the newest with JPA. {@code -Dservice.all=true} runs each version on each
- * database, with more kills.
+ * firewall; version 4 is the newest with JPA. {@code -Plong} runs each version on each database,
+ * with more kills.
  */
 @ExtendWith(BrokerExtension.class)
 class SpringServiceIT {
-  private static final boolean ALL = Boolean.getBoolean("service.all");
+  private static final boolean ALL = TestOptions.isLong();
   private static final int KILLS = ALL ? 4 : 1;
   private static final int CUSTOMERS = 8;
   private static final int STEPS_PER_KILL = 8;
@@ -121,7 +122,7 @@ class SpringServiceIT {
 
   /** Follows the steps in docs/spring-boot.md. */
   @Test
-  @EnabledIfSystemProperty(named = "service.all", matches = "true")
+  @Tag("long")
   void listenerContinuesAtThePositionOfTheOldOne(TestBroker broker) throws Exception {
     String url = TestDatabases.newUrl(DatabaseProduct.POSTGRESQL);
     reportUrl = TestDatabases.newUrl(DatabaseProduct.POSTGRESQL);

@@ -22,8 +22,8 @@ import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -178,10 +178,7 @@ class StopIT {
 
   @Execution(ExecutionMode.CONCURRENT)
   @Test
-  @EnabledIfSystemProperty(
-      named = "stop.push",
-      matches = "true",
-      disabledReason = "the least --drain-timeout of push mode is 26 s: set -Dstop.push=true")
+  @Tag("long")
   void longHandlerRollsBackAtTheDrainTimeoutInPushMode(TestBroker broker) throws Exception {
     Programs programs = programs(broker, "stop-push-long", 1);
     LedgerDatabase database = new LedgerDatabase(DatabaseProduct.POSTGRESQL, folder);

@@ -19,6 +19,7 @@ import dev.lanekeeper.worker.testing.LedgerDatabase;
 import dev.lanekeeper.worker.testing.LocalTestBroker;
 import dev.lanekeeper.worker.testing.Programs;
 import dev.lanekeeper.worker.testing.TestBroker;
+import dev.lanekeeper.worker.testing.TestOptions;
 import dev.lanekeeper.worker.testing.WireSender;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,7 +49,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The packaged worker gets unordered and compressed messages without sequence numbers. {@code
- * -Ddeliveries.all=true} adds the slow variants.
+ * -Plong} adds the slow variants.
  */
 @ExtendWith(BrokerExtension.class)
 @Execution(ExecutionMode.CONCURRENT)
@@ -86,7 +87,7 @@ class UnusualDeliveriesIT {
   }
 
   static List<String> modes() {
-    return Boolean.getBoolean("deliveries.all") ? List.of("simple", "push") : List.of("simple");
+    return TestOptions.isLong() ? List.of("simple", "push") : List.of("simple");
   }
 
   @Incident("deliveries-are-not-ordered")

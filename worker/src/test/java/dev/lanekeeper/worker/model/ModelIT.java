@@ -45,19 +45,20 @@ class ModelIT {
   void shortHistoryInSimpleMode() throws Exception {
     List<Fault> faults =
         List.of(
-            LOSE_COMMIT_REPLIES, DELIVER_UNORDERED, PAUSE_GROUP, KILL_WORKER, REPAIR, KILL_BROKER);
+            LOSE_COMMIT_REPLIES,
+            DELIVER_UNORDERED,
+            PAUSE_GROUP,
+            LOSE_ACKNOWLEDGEMENTS,
+            KILL_WORKER,
+            REPAIR,
+            KILL_BROKER);
     run(Scenario.draw(2, faults), "simple", DatabaseProduct.POSTGRESQL);
   }
 
   @Test
   void shortHistoryInPushMode() throws Exception {
     List<Fault> faults =
-        List.of(
-            RESTORE_DATABASE,
-            KILL_DATABASE,
-            LOSE_COMMIT_REPLIES,
-            DELIVER_UNORDERED,
-            LOSE_ACKNOWLEDGEMENTS);
+        List.of(RESTORE_DATABASE, KILL_DATABASE, LOSE_COMMIT_REPLIES, DELIVER_UNORDERED);
     run(Scenario.draw(3, faults), "push", DatabaseProduct.MARIADB);
   }
 

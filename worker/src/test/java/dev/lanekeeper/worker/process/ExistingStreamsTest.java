@@ -357,13 +357,7 @@ class ExistingStreamsTest {
   }
 
   private boolean share(RawMessage... messages) {
-    return fixture
-        .processing()
-        .shared()
-        .apply(
-            Stream.of(messages)
-                .map(raw -> new SharedTransaction.Part(raw, new ProcessingState(false)))
-                .toList());
+    return fixture.applyTogether(List.of(messages));
   }
 
   private void drainAll() {

@@ -17,11 +17,11 @@ public final class CrashTable {
   private CrashTable() {}
 
   /**
-   * Returns the selected cells, push mode first because its recovery takes longest.
-   *
-   * @param part {@code all}, or a substring of the cell names
+   * Returns the cells of {@code -Dtest.mode} and {@code -Dtest.database}, push mode first because
+   * its recovery takes longest.
    */
-  public static List<CrashCell> cells(String part) {
+  public static List<CrashCell> cells() {
+    String database = TestOptions.usesMySql() ? "mariadb" : TestOptions.database().orElse("");
     List<CrashCell> cells = new ArrayList<>();
     for (Mode mode : List.of(Mode.PUSH, Mode.SIMPLE, Mode.SHARED)) {
       for (DatabaseProduct product : DatabaseProduct.values()) {
@@ -32,7 +32,8 @@ public final class CrashTable {
     }
     return cells.stream()
         .filter(cell -> cell.skipReason().isEmpty())
-        .filter(cell -> part.equals("all") || cell.toString().contains(part))
+        .filter(cell -> TestOptions.modes().contains(cell.mode() == Mode.PUSH ? "push" : "simple"))
+        .filter(cell -> cell.toString().contains(database))
         .toList();
   }
 

@@ -15,13 +15,12 @@ import dev.lanekeeper.worker.database.Schema;
 import dev.lanekeeper.worker.effect.OnUnknownEffect;
 import dev.lanekeeper.worker.handler.Handlers;
 import dev.lanekeeper.worker.message.RawMessage;
-import dev.lanekeeper.worker.process.ProcessingState;
-import dev.lanekeeper.worker.process.SharedTransaction;
 import dev.lanekeeper.worker.testing.ApplicationPool;
 import dev.lanekeeper.worker.testing.Messages;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
 import dev.lanekeeper.worker.testing.StepsJar;
 import dev.lanekeeper.worker.testing.TestDatabases;
+import dev.lanekeeper.worker.testing.TestOptions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,12 +37,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Handlers from a jar misbehave at random. In their own table, each message is applied completely
- * and once, or it is held with a reason. {@code -Dhandlers.seed} and {@code -Dhandlers.rounds}
- * select other cases.
+ * and once, or it is held with a reason. {@code -Dtest.seed} and {@code -Plong} select other cases.
  */
 class MisbehavingHandlersTest {
-  private static final long SEED = Long.getLong("handlers.seed", 1);
-  private static final int ROUNDS = Integer.getInteger("handlers.rounds", 1);
+  private static final long SEED = TestOptions.seed().orElse(1);
+  private static final int ROUNDS = TestOptions.isLong() ? 10 : 1;
 
   private static final List<String> HARMLESS =
       List.of(
@@ -183,13 +181,7 @@ class MisbehavingHandlersTest {
   }
 
   private static boolean applyTogether(ProcessingFixture worker, List<RawMessage> batch) {
-    return worker
-        .processing()
-        .shared()
-        .apply(
-            batch.stream()
-                .map(raw -> new SharedTransaction.Part(raw, new ProcessingState(false)))
-                .toList());
+    return worker.applyTogether(batch);
   }
 
   private static void assertAppliedOrHeld(

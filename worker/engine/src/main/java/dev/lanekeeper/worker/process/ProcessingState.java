@@ -97,7 +97,7 @@ public final class ProcessingState {
   }
 
   /** Sets or clears the deferred copy. Any thread may call this, also during an attempt. */
-  void setDeferredCopy(@Nullable DeferredCopy copy) {
+  public void setDeferredCopy(@Nullable DeferredCopy copy) {
     deferredCopy = copy;
   }
 

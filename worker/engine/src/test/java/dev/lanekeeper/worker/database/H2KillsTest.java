@@ -7,6 +7,7 @@ import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.testing.H2Writer;
 import dev.lanekeeper.worker.testing.JavaProcess;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
+import dev.lanekeeper.worker.testing.TestOptions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -17,11 +18,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Repeatedly kills a process that writes to an embedded H2. Use {@code -Dh2.kills=50} for a longer
- * run.
+ * Repeatedly kills a process that writes to an embedded H2. Use {@code -Plong} for a longer run.
  */
 class H2KillsTest {
-  private static final int KILLS = Integer.getInteger("h2.kills", 5);
+  private static final int KILLS = TestOptions.isLong() ? 50 : 5;
   private static final int GROUPS = 8;
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 

@@ -13,12 +13,12 @@ import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.failure.FailureClassifier;
 import dev.lanekeeper.worker.fault.FaultPoints;
 import dev.lanekeeper.worker.process.Outcome;
-import dev.lanekeeper.worker.process.ProcessingState;
 import dev.lanekeeper.worker.store.ClaimResult;
 import dev.lanekeeper.worker.store.Effects;
 import dev.lanekeeper.worker.store.Fate;
 import dev.lanekeeper.worker.store.Reason;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
+import dev.lanekeeper.worker.testing.TestDelivery;
 import dev.lanekeeper.worker.testing.UsualDatabases;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -103,7 +103,7 @@ class EffectCallsTest {
         () -> {
           caller.during = () -> {};
           Outcome meanwhile =
-              fixture.process(redelivered(sequenced("A", 1), 2), new ProcessingState(true));
+              fixture.process(redelivered(sequenced("A", 1), 2), TestDelivery.repeated());
           assertThat(meanwhile).isInstanceOf(Outcome.TryAgain.class);
           assertThat(((Outcome.TryAgain) meanwhile).cause())
               .hasMessageStartingWith("its effect is claimed by another process");
@@ -123,9 +123,9 @@ class EffectCallsTest {
           caller.during = () -> {};
           effects.restartAndUpdate("attempt set started = " + ProcessingFixture.MAX_ATTEMPTS);
           meanwhile.add(
-              fixture.process(redelivered(sequenced("A", 1), 2), new ProcessingState(true)));
+              fixture.process(redelivered(sequenced("A", 1), 2), TestDelivery.repeated()));
         };
-    assertThat(fixture.process(redelivered(sequenced("A", 1), 2), new ProcessingState(true)))
+    assertThat(fixture.process(redelivered(sequenced("A", 1), 2), TestDelivery.repeated()))
         .isInstanceOf(Outcome.Applied.class);
     assertThat(meanwhile).hasOnlyElementsOfType(Outcome.TryAgain.class);
     assertThat(caller.calls).hasSize(1);
@@ -156,11 +156,11 @@ class EffectCallsTest {
   @Test
   void messageReleasedAfterItsCallIsSettledWithoutASecondCall() {
     caller.settleFailures = 1;
-    ProcessingState run = new ProcessingState(false);
+    TestDelivery run = TestDelivery.first();
     assertThat(fixture.process(sequenced("A", 1), run)).isInstanceOf(Outcome.TryAgain.class);
-    fixture.processing().processor().handBack(run);
+    fixture.handBack(run);
     fixture.processing().pendingWrites().flush();
-    fixture.processing().processor().handBack(run);
+    fixture.handBack(run);
     fixture.processing().pendingWrites().flush(); // As after a commit that was in doubt.
     assertThat(fixture.effectOutcomes()).doesNotContain(EffectOutcome.CLAIM_LOST);
     assertThat(effects.states()).containsExactly("done 1");
@@ -174,7 +174,7 @@ class EffectCallsTest {
   @Test
   void effectOfAMessageThatIsHeldBeforeItsNextAttemptIsRecorded() {
     caller.settleFailures = 1;
-    ProcessingState run = new ProcessingState(false);
+    TestDelivery run = TestDelivery.first();
     assertThat(fixture.process(sequenced("A", 1), run)).isInstanceOf(Outcome.TryAgain.class);
     fixture
         .database()
@@ -188,7 +188,7 @@ class EffectCallsTest {
   @Test
   void effectOfAMessageThatIsGivenUpBeforeItsNextAttemptIsRecorded() {
     caller.settleFailures = 1;
-    ProcessingState run = new ProcessingState(false);
+    TestDelivery run = TestDelivery.first();
     assertThat(fixture.process(sequenced("A", 1), run)).isInstanceOf(Outcome.TryAgain.class);
     effects.restartAndUpdate("attempt set started = " + ProcessingFixture.MAX_ATTEMPTS);
     effects.expireClaims();
@@ -208,9 +208,7 @@ class EffectCallsTest {
 
   @Test
   void messageWithoutALeaseCausesNoCall() {
-    assertThat(
-            fixture.process(
-                sequenced("A", 1), new ProcessingState(false, () -> false, () -> Duration.ZERO)))
+    assertThat(fixture.process(sequenced("A", 1), TestDelivery.withLease(() -> false)))
         .isInstanceOf(Outcome.Unprocessed.class);
     assertThat(caller.calls).isEmpty();
   }
@@ -219,10 +217,7 @@ class EffectCallsTest {
   void messageIsAppliedIfItsLeaseExpiresDuringTheCall() {
     boolean[] hasLease = {true};
     caller.during = () -> hasLease[0] = false;
-    assertThat(
-            fixture.process(
-                sequenced("A", 1),
-                new ProcessingState(false, () -> hasLease[0], () -> Duration.ZERO)))
+    assertThat(fixture.process(sequenced("A", 1), TestDelivery.withLease(() -> hasLease[0])))
         .isInstanceOf(Outcome.Applied.class);
     assertThat(caller.calls).hasSize(1);
   }

@@ -12,11 +12,11 @@ import dev.lanekeeper.worker.operate.GroupOperations;
 import dev.lanekeeper.worker.operate.Operator;
 import dev.lanekeeper.worker.process.HeldMessageProcessor;
 import dev.lanekeeper.worker.process.Outcome;
-import dev.lanekeeper.worker.process.ProcessingState;
 import dev.lanekeeper.worker.store.Fate;
 import dev.lanekeeper.worker.store.HeldRow;
 import dev.lanekeeper.worker.store.Reason;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
+import dev.lanekeeper.worker.testing.TestDelivery;
 import dev.lanekeeper.worker.testing.UsualDatabases;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -58,11 +58,10 @@ class HeldEffectsTest {
         () -> {
           caller.during = () -> {};
           effects.restartAndUpdate("held_message set attempts = " + ProcessingFixture.MAX_ATTEMPTS);
-          meanwhile.add(
-              fixture.processing().heldMessages().drainNext(key("A"), new ProcessingState(true)));
+          meanwhile.add(fixture.drainNext(key("A"), TestDelivery.repeated()));
           effects.restartAndUpdate("held_message set attempts = 1");
         };
-    fixture.processing().heldMessages().drainNext(key("A"), new ProcessingState(true));
+    fixture.drainNext(key("A"), TestDelivery.repeated());
     assertThat(meanwhile).hasOnlyElementsOfType(Outcome.TryAgain.class);
     assertThat(caller.calls).hasSize(2);
     assertThat(fixture.query("select reason from message_group where state = 'parked'")).isEmpty();
@@ -95,10 +94,9 @@ class HeldEffectsTest {
     fixture.process(sequenced("A", 2));
     fixture.process(sequenced("A", 1));
     caller.settleFailures = 1;
-    ProcessingState run = new ProcessingState(true);
-    HeldMessageProcessor heldMessages = fixture.processing().heldMessages();
-    assertThat(heldMessages.drainNext(key("A"), run)).isInstanceOf(Outcome.TryAgain.class);
-    fixture.processing().processor().handBack(run);
+    TestDelivery run = TestDelivery.repeated();
+    assertThat(fixture.drainNext(key("A"), run)).isInstanceOf(Outcome.TryAgain.class);
+    fixture.handBack(run);
     fixture.processing().pendingWrites().flush();
     assertThat(effects.states()).containsExactly("done 1", "done 1");
     fixture.simulateCrash();
@@ -166,7 +164,7 @@ class HeldEffectsTest {
     fixture.process(sequenced("A", 2));
     fixture.process(sequenced("A", 1));
     caller.during = () -> operations.pause(key("A"), OPERATOR);
-    assertThat(fixture.processing().heldMessages().drainNext(key("A"), new ProcessingState(true)))
+    assertThat(fixture.drainNext(key("A"), TestDelivery.repeated()))
         .isInstanceOf(Outcome.Unprocessed.class);
     assertThat(effects.states()).containsExactly("done 1", "done 1");
     caller.during = () -> {};

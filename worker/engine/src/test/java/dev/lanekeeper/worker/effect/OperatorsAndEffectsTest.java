@@ -14,12 +14,11 @@ import dev.lanekeeper.worker.operate.NotPossibleException;
 import dev.lanekeeper.worker.operate.Operator;
 import dev.lanekeeper.worker.operate.Payload;
 import dev.lanekeeper.worker.process.Outcome;
-import dev.lanekeeper.worker.process.ProcessingState;
 import dev.lanekeeper.worker.store.Reason;
 import dev.lanekeeper.worker.testing.EachDatabase;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
+import dev.lanekeeper.worker.testing.TestDelivery;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -137,10 +136,7 @@ class OperatorsAndEffectsTest {
     effects.expireClaims();
     boolean[] hasLease = {true};
     caller.duringReconcile = () -> hasLease[0] = false;
-    assertThat(
-            fixture.process(
-                sequenced("A", 1),
-                new ProcessingState(false, () -> hasLease[0], () -> Duration.ZERO)))
+    assertThat(fixture.process(sequenced("A", 1), TestDelivery.withLease(() -> hasLease[0])))
         .isInstanceOf(Outcome.Unprocessed.class);
     assertThat(caller.calls).hasSize(1);
   }

@@ -12,10 +12,10 @@ import dev.lanekeeper.api.UnknownOutcomeException;
 import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.failure.FailureClassifier;
 import dev.lanekeeper.worker.process.Outcome;
-import dev.lanekeeper.worker.process.ProcessingState;
 import dev.lanekeeper.worker.store.Fate;
 import dev.lanekeeper.worker.store.Reason;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
+import dev.lanekeeper.worker.testing.TestDelivery;
 import dev.lanekeeper.worker.testing.UsualDatabases;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -200,7 +200,7 @@ class UnknownEffectsTest {
               .useHandle(
                   handle -> handle.execute("update effect set epoch = 2, state = 'unknown'"));
         };
-    ProcessingState run = new ProcessingState(false);
+    TestDelivery run = TestDelivery.first();
     assertThat(fixture.process(sequenced("A", 1), run)).isInstanceOf(Outcome.TryAgain.class);
     assertThat(fixture.query("select event_id from inbox")).isEmpty();
     assertThat(fixture.effectOutcomes())
@@ -213,7 +213,7 @@ class UnknownEffectsTest {
   void callKnownToHaveNoEffectIsRetriedRegardlessOfThePolicy() {
     effects.policy(OnUnknownEffect.PARK);
     caller.failure = Optional.of(new EnvironmentException("busy", Duration.ZERO, null));
-    ProcessingState run = new ProcessingState(false);
+    TestDelivery run = TestDelivery.first();
     assertThat(fixture.process(sequenced("A", 1), run)).isInstanceOf(Outcome.TryAgain.class);
     assertThat(effects.states()).containsExactly("failed 1");
     caller.failure = Optional.empty();
@@ -265,7 +265,7 @@ class UnknownEffectsTest {
   void refusedRetryLeavesTheEffectUnknown() {
     caller.mayCallAgain = true;
     caller.failure = Optional.of(new IllegalStateException("no answer"));
-    ProcessingState run = new ProcessingState(false);
+    TestDelivery run = TestDelivery.first();
     fixture.process(sequenced("A", 1), run);
     assertThat(effects.states()).containsExactly("unknown 2");
     caller.failure = Optional.of(new EnvironmentException("refused", Duration.ZERO, null));
@@ -310,11 +310,11 @@ class UnknownEffectsTest {
   @Test
   void crashInTheLastAttemptLeavesTheEffectUnknown() {
     caller.during = ScriptedEffectHandler::die;
-    assertThatThrownBy(() -> fixture.process(sequenced("A", 1), new ProcessingState(true)))
+    assertThatThrownBy(() -> fixture.process(sequenced("A", 1), TestDelivery.repeated()))
         .isInstanceOf(ScriptedEffectHandler.Killed.class);
     effects.restartAndUpdate("attempt set started = " + ProcessingFixture.MAX_ATTEMPTS);
     effects.expireClaims();
-    assertThat(fixture.process(redelivered(sequenced("A", 1), 2), new ProcessingState(true)))
+    assertThat(fixture.process(redelivered(sequenced("A", 1), 2), TestDelivery.repeated()))
         .isEqualTo(UNKNOWN);
   }
 }

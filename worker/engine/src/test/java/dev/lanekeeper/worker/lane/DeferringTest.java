@@ -13,12 +13,12 @@ import dev.lanekeeper.worker.message.RawMessage;
 import dev.lanekeeper.worker.process.Deferrals;
 import dev.lanekeeper.worker.process.OnExhausted;
 import dev.lanekeeper.worker.process.Outcome;
-import dev.lanekeeper.worker.process.ProcessingState;
 import dev.lanekeeper.worker.store.DeferredClaims;
 import dev.lanekeeper.worker.store.FirstSequence;
 import dev.lanekeeper.worker.testing.EachDatabase;
 import dev.lanekeeper.worker.testing.Messages;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
+import dev.lanekeeper.worker.testing.TestDelivery;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -408,12 +408,7 @@ class DeferringTest {
 
   /** Stores a deferred message without giving it to a lane. */
   private static void storeDeferred(LaneWorker worker, RawMessage message) {
-    Deferrals.Request request =
-        new Deferrals.Request(
-            ProcessingFixture.key(message.messageGroup()),
-            message,
-            new ProcessingState(false),
-            Duration.ZERO);
+    Deferrals.Request request = TestDelivery.toDefer(message);
     assertThat(worker.processing.deferrals().store(List.of(request), LaneWorker.MAX_DEFERRED))
         .isTrue();
   }

@@ -21,7 +21,6 @@ import dev.lanekeeper.worker.operate.Operator;
 import dev.lanekeeper.worker.process.Deferrals;
 import dev.lanekeeper.worker.process.OnExhausted;
 import dev.lanekeeper.worker.process.Outcome;
-import dev.lanekeeper.worker.process.ProcessingState;
 import dev.lanekeeper.worker.retention.Retention;
 import dev.lanekeeper.worker.store.DeferredCopy;
 import dev.lanekeeper.worker.store.FirstSequence;
@@ -29,6 +28,7 @@ import dev.lanekeeper.worker.store.GroupKey;
 import dev.lanekeeper.worker.testing.Messages;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
 import dev.lanekeeper.worker.testing.TestDatabases;
+import dev.lanekeeper.worker.testing.TestDelivery;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
@@ -544,11 +544,7 @@ class LossDetectionTest {
       Deferrals deferrals = fixture.processing().deferrals();
       deferrals.refresh();
       RawMessage raw = message(Long.toString(offset), offset);
-      return deferrals.store(
-          List.of(
-              new Deferrals.Request(
-                  ProcessingFixture.key("A"), raw, new ProcessingState(false), Duration.ZERO)),
-          10);
+      return deferrals.store(List.of(TestDelivery.toDefer(raw)), 10);
     }
 
     void tick() {

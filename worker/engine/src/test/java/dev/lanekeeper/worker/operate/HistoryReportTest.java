@@ -12,12 +12,12 @@ import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.message.RawMessage;
 import dev.lanekeeper.worker.process.OnExhausted;
 import dev.lanekeeper.worker.process.Outcome;
-import dev.lanekeeper.worker.process.ProcessingState;
 import dev.lanekeeper.worker.retention.Purge;
 import dev.lanekeeper.worker.retention.Retention;
 import dev.lanekeeper.worker.store.FirstSequence;
 import dev.lanekeeper.worker.testing.EachDatabase;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
+import dev.lanekeeper.worker.testing.TestDelivery;
 import dev.lanekeeper.worker.testing.TestRequests;
 import java.time.Duration;
 import java.util.List;
@@ -55,7 +55,7 @@ class HistoryReportTest {
           throw new RejectedMessageException("refused after an hour");
         });
 
-    fixture.process(sequenced("A", 1), new ProcessingState(false, () -> true, sinceDelivery::get));
+    fixture.process(sequenced("A", 1), TestDelivery.withAge(sinceDelivery::get));
 
     assertThat(
             fixture.query(

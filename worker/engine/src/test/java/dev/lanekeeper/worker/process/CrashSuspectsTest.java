@@ -11,6 +11,7 @@ import dev.lanekeeper.worker.store.Dialect;
 import dev.lanekeeper.worker.store.FirstSequence;
 import dev.lanekeeper.worker.testing.EachDatabase;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
+import dev.lanekeeper.worker.testing.TestDelivery;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,17 +40,17 @@ class CrashSuspectsTest {
     assumeThat(Dialect.of(fixture.database().product()).hasOneTransactionAtATime()).isFalse();
     List<Outcome> besideA = new ArrayList<>();
     startedBySomebodyWhoDied("A", "B");
-    ProcessingState runOfB = new ProcessingState(true);
+    TestDelivery runOfB = TestDelivery.repeated();
     fixture.handlerDoes(
         (message, handle) -> {
           if (message.messageGroup().equals("A")) {
             besideA.add(processInAnotherThread(sequenced("B", 1), runOfB));
-            besideA.add(processInAnotherThread(sequenced("C", 1), new ProcessingState(true)));
+            besideA.add(processInAnotherThread(sequenced("C", 1), TestDelivery.repeated()));
           }
           return Optional.empty();
         });
 
-    assertThat(fixture.process(sequenced("A", 1), new ProcessingState(true)))
+    assertThat(fixture.process(sequenced("A", 1), TestDelivery.repeated()))
         .isInstanceOf(Outcome.Applied.class);
     assertThat(besideA.get(0)).isInstanceOf(Outcome.TryAgain.class);
     assertThat(besideA.get(1)).isInstanceOf(Outcome.Applied.class);
@@ -65,14 +66,14 @@ class CrashSuspectsTest {
   void suspectThatFailsLetsTheNextOneIn() {
     startedBySomebodyWhoDied("A", "B");
     fixture.handlerFails();
-    assertThat(fixture.process(sequenced("A", 1), new ProcessingState(true)))
+    assertThat(fixture.process(sequenced("A", 1), TestDelivery.repeated()))
         .isInstanceOf(Outcome.TryAgain.class);
     fixture.handlerSucceeds();
-    assertThat(fixture.process(sequenced("B", 1), new ProcessingState(true)))
+    assertThat(fixture.process(sequenced("B", 1), TestDelivery.repeated()))
         .isInstanceOf(Outcome.Applied.class);
   }
 
-  private Outcome processInAnotherThread(RawMessage message, ProcessingState state) {
+  private Outcome processInAnotherThread(RawMessage message, TestDelivery state) {
     return CompletableFuture.supplyAsync(() -> fixture.process(message, state)).join();
   }
 
@@ -82,7 +83,7 @@ class CrashSuspectsTest {
           (message, handle) -> {
             throw new Death();
           });
-      assertThatThrownBy(() -> fixture.process(sequenced(group, 1), new ProcessingState(true)))
+      assertThatThrownBy(() -> fixture.process(sequenced(group, 1), TestDelivery.repeated()))
           .isInstanceOf(Death.class);
     }
     fixture.simulateCrash();

@@ -8,6 +8,7 @@ import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.failure.FailureClassifier.Kind;
 import dev.lanekeeper.worker.store.FirstSequence;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
+import dev.lanekeeper.worker.testing.TestDelivery;
 import java.sql.SQLTransientConnectionException;
 import java.util.Collections;
 import java.util.Optional;
@@ -38,7 +39,7 @@ class DatabaseTimeoutAttemptsTest {
   @ParameterizedTest
   @ValueSource(strings = {LONG_STATEMENT, LONG_PAUSE})
   void repeatedTimeoutsCountAsAttemptsWhileOtherMessagesSucceed(String timeoutSql) {
-    ProcessingState state = new ProcessingState(false);
+    TestDelivery state = TestDelivery.first();
     for (int i = 1; i < TimeoutStreak.THRESHOLD; i++) {
       assertThat(processWithTimeout(state, timeoutSql)).isInstanceOf(Outcome.TryAgain.class);
       assertThat(fixture.process(sequenced("B", i))).isInstanceOf(Outcome.Applied.class);
@@ -56,7 +57,7 @@ class DatabaseTimeoutAttemptsTest {
 
   @Test
   void thresholdIsHigherWhileNoOtherMessageSucceeds() {
-    ProcessingState state = new ProcessingState(false);
+    TestDelivery state = TestDelivery.first();
     for (int i = 1; i < TimeoutStreak.THRESHOLD_WITHOUT_PROGRESS; i++) {
       processWithTimeout(state, LONG_STATEMENT);
     }
@@ -69,7 +70,7 @@ class DatabaseTimeoutAttemptsTest {
 
   @Test
   void otherFailureResetsTheTimeoutStreak() {
-    ProcessingState state = new ProcessingState(true);
+    TestDelivery state = TestDelivery.repeated();
     fixture.process(sequenced("B", 1));
     for (int i = 0; i < 2; i++) {
       processWithTimeout(state, LONG_STATEMENT);
@@ -88,7 +89,7 @@ class DatabaseTimeoutAttemptsTest {
         .containsExactly("1");
   }
 
-  private Outcome processWithTimeout(ProcessingState state, String timeoutSql) {
+  private Outcome processWithTimeout(TestDelivery state, String timeoutSql) {
     fixture.handlerDoes(
         (message, handle) -> {
           handle.execute(timeoutSql);

@@ -19,6 +19,7 @@ import dev.lanekeeper.worker.store.GroupKey;
 import dev.lanekeeper.worker.store.Reason;
 import dev.lanekeeper.worker.testing.EachDatabase;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
+import dev.lanekeeper.worker.testing.TestDelivery;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -115,12 +116,9 @@ class IdentityTest {
     assertThat(fixture.process(inTopic("new", sequenced("A", 3))))
         .isEqualTo(new Outcome.Applied(true));
     assertThat(
-            fixture
-                .processing()
-                .heldMessages()
-                .drainNext(
-                    new GroupKey(ProcessingFixture.CONSUMER_GROUP, "new", "A"),
-                    new ProcessingState(true)))
+            fixture.drainNext(
+                new GroupKey(ProcessingFixture.CONSUMER_GROUP, "new", "A"),
+                TestDelivery.repeated()))
         .isEqualTo(new Outcome.Applied(false));
 
     assertThat(fixture.effects("A")).containsExactly("1", "2", "3", "4");
@@ -195,12 +193,10 @@ class IdentityTest {
 
   @Test
   void timeOfArrivalIsRecordedAndNotThatOfTheLastAttempt() {
-    ProcessingState applied = new ProcessingState(false, () -> true, () -> Duration.ofMinutes(3));
+    TestDelivery applied = TestDelivery.withAge(() -> Duration.ofMinutes(3));
     fixture.process(sequenced("A", 1), applied);
-    fixture.process(
-        sequenced("A", 3), new ProcessingState(false, () -> true, () -> Duration.ofMinutes(3)));
-    fixture.process(
-        sequenced("A", 2), new ProcessingState(false, () -> true, () -> Duration.ofMinutes(3)));
+    fixture.process(sequenced("A", 3), TestDelivery.withAge(() -> Duration.ofMinutes(3)));
+    fixture.process(sequenced("A", 2), TestDelivery.withAge(() -> Duration.ofMinutes(3)));
     fixture.drain("A");
 
     assertThat(

@@ -42,13 +42,7 @@ class InboxBodyTest {
     fixture.process(sequenced("C", 1));
     fixture.drain("C");
     fixture.setMessagesPerTransaction(2);
-    fixture
-        .processing()
-        .shared()
-        .apply(
-            List.of(
-                new SharedTransaction.Part(sequenced("A", 3), new ProcessingState(false)),
-                new SharedTransaction.Part(sequenced("D", 1), new ProcessingState(false))));
+    fixture.applyTogether(List.of(sequenced("A", 3), sequenced("D", 1)));
 
     assertThat(fixture.query("select fate from inbox where body is null"))
         .hasSize(7)

@@ -12,6 +12,7 @@ import dev.lanekeeper.worker.message.RawMessage;
 import dev.lanekeeper.worker.store.FirstSequence;
 import dev.lanekeeper.worker.testing.Messages;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
+import dev.lanekeeper.worker.testing.TestDelivery;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -59,7 +60,7 @@ class LostConnectionTest {
         (message, handle) ->
             message.messageGroup().equals("A") ? slow.handle(message, handle) : Optional.empty());
     RawMessage raw = unsequenced("A", "slow");
-    ProcessingState state = new ProcessingState(false);
+    TestDelivery state = TestDelivery.first();
     for (int i = 1; fixture.process(raw, state) instanceof Outcome.TryAgain; i++) {
       assertThat(i).isLessThan(TimeoutStreak.THRESHOLD_WITHOUT_PROGRESS);
       fixture.process(sequenced("B", i));
@@ -78,7 +79,7 @@ class LostConnectionTest {
     RawMessage raw =
         Messages.with(
             unsequenced("A", "large", "x".repeat(limit + 1)), "CE_contenttype", "text/plain");
-    ProcessingState state = new ProcessingState(false);
+    TestDelivery state = TestDelivery.first();
 
     assertThat(fixture.process(raw, state)).isInstanceOf(Outcome.TryAgain.class);
     assertThat(fixture.process(raw, state)).isInstanceOf(Outcome.Applied.class);

@@ -19,6 +19,7 @@ import dev.lanekeeper.worker.store.FirstSequence;
 import dev.lanekeeper.worker.store.Reason;
 import dev.lanekeeper.worker.testing.EachDatabase;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
+import dev.lanekeeper.worker.testing.TestDelivery;
 import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
 import java.util.List;
@@ -172,11 +173,11 @@ class ProcessorTest {
                 .containsExactly(String.valueOf(message.attempt()));
             throw new SimulatedCrash();
           });
-      assertThatThrownBy(() -> fixture.process(poison, new ProcessingState(true)))
+      assertThatThrownBy(() -> fixture.process(poison, TestDelivery.repeated()))
           .isInstanceOf(SimulatedCrash.class);
       fixture.simulateCrash();
     }
-    assertThat(fixture.process(poison, new ProcessingState(true)))
+    assertThat(fixture.process(poison, TestDelivery.repeated()))
         .isEqualTo(new Outcome.DeadLettered(Fate.DEAD_LETTERED, Reason.ATTEMPTS, false));
     assertThat(fixture.runs()).isEqualTo(ProcessingFixture.MAX_ATTEMPTS);
     assertThat(fixture.query("select last_error from held_message").get(0)).contains("did not end");
@@ -188,7 +189,7 @@ class ProcessorTest {
     List<String> tables = List.of("inbox", "message_group");
     for (String table : tables) {
       rename(table, table + "_away");
-      ProcessingState state = new ProcessingState(false);
+      TestDelivery state = TestDelivery.first();
       for (int i = 0; i <= ProcessingFixture.MAX_ATTEMPTS; i++) {
         assertThat(fixture.process(sequenced("A", 1), state)).isInstanceOf(Outcome.TryAgain.class);
       }
@@ -213,7 +214,7 @@ class ProcessorTest {
         .database()
         .jdbi()
         .useHandle(handle -> handle.execute("alter table attempt rename to attempt_away"));
-    ProcessingState state = new ProcessingState(true);
+    TestDelivery state = TestDelivery.repeated();
     for (int i = 0; i < 3; i++) {
       assertThat(fixture.process(sequenced("A", 1), state)).isInstanceOf(Outcome.TryAgain.class);
     }
@@ -240,18 +241,18 @@ class ProcessorTest {
           (handled, handle) -> {
             throw new SQLTransientConnectionException("pool is empty");
           });
-      assertThat(fixture.process(message, new ProcessingState(true)))
+      assertThat(fixture.process(message, TestDelivery.repeated()))
           .isInstanceOf(Outcome.TryAgain.class);
     }
     fixture.handlerSucceeds();
-    assertThat(fixture.process(message, new ProcessingState(true)))
+    assertThat(fixture.process(message, TestDelivery.repeated()))
         .isInstanceOf(Outcome.Applied.class);
     assertThat(fixture.query("select attempts from inbox")).containsExactly("1");
   }
 
   @Test
   void environmentFailureCostsNoAttempt() {
-    ProcessingState state = new ProcessingState(true);
+    TestDelivery state = TestDelivery.repeated();
     fixture.handlerDoes(
         (message, handle) -> {
           throw new SQLTransientConnectionException("pool is empty");
@@ -282,7 +283,7 @@ class ProcessorTest {
 
   @Test
   void tryAgainExceptionSetsTheDelayAndCostsAnAttempt() {
-    ProcessingState state = new ProcessingState(false);
+    TestDelivery state = TestDelivery.first();
     fixture.handlerDoes(
         (message, handle) -> {
           Duration delay = message.attempt() == 1 ? Duration.ofSeconds(3) : Duration.ofHours(1);
@@ -299,7 +300,7 @@ class ProcessorTest {
 
   @Test
   void environmentExceptionSetsTheDelayAndCostsNoAttempt() {
-    ProcessingState state = new ProcessingState(true);
+    TestDelivery state = TestDelivery.repeated();
     fixture.handlerDoes(
         (message, handle) -> {
           throw new EnvironmentException("too many requests", Duration.ofSeconds(3), null);

@@ -16,6 +16,7 @@ import dev.lanekeeper.worker.store.IncomingMessage;
 import dev.lanekeeper.worker.testing.EachDatabase;
 import dev.lanekeeper.worker.testing.Messages;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
+import dev.lanekeeper.worker.testing.TestDelivery;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -103,9 +104,7 @@ class ReorderCheckTest {
 
       for (DeferredMessages.Row row :
           jdbi.withHandle(handle -> deferred.first(handle, ProcessingFixture.key("A"), 2, 1000))) {
-        ProcessingState state = new ProcessingState(false);
-        state.setDeferredCopy(row.copy());
-        fixture.process(row.message().raw(), state);
+        fixture.process(row.message().raw(), TestDelivery.of(row.copy()));
       }
 
       assertThat(fixture.effects("A")).containsExactly("b2", "a1");

@@ -15,7 +15,6 @@ import dev.lanekeeper.worker.message.RawMessage;
 import dev.lanekeeper.worker.store.FirstSequence;
 import dev.lanekeeper.worker.testing.EachDatabase;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;
@@ -211,9 +210,7 @@ class SharedTransactionTest {
   }
 
   private static List<SharedTransaction.Part> parts(RawMessage... messages) {
-    return Arrays.stream(messages)
-        .map(message -> new SharedTransaction.Part(message, new ProcessingState(false)))
-        .toList();
+    return ProcessingFixture.parts(List.of(messages));
   }
 
   private void assertNothingCommitted() {

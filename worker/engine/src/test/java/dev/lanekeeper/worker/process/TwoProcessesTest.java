@@ -19,6 +19,7 @@ import dev.lanekeeper.worker.store.MessageGroups;
 import dev.lanekeeper.worker.testing.EachDatabase;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
 import dev.lanekeeper.worker.testing.TestDatabases;
+import dev.lanekeeper.worker.testing.TestDelivery;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -66,13 +67,12 @@ class TwoProcessesTest {
           hold(sequenced("A", 4));
           second.process(sequenced("A", 3));
           second.handlerFails();
-          assertThat(
-                  second.processing().heldMessages().drainNext(key("A"), new ProcessingState(true)))
+          assertThat(second.drainNext(key("A"), TestDelivery.repeated()))
               .isInstanceOf(Outcome.TryAgain.class);
           second.handlerSucceeds();
         });
 
-    assertThat(first.processing().heldMessages().drainNext(key("A"), new ProcessingState(true)))
+    assertThat(first.drainNext(key("A"), TestDelivery.repeated()))
         .isInstanceOf(Outcome.Unprocessed.class);
 
     assertThat(second.drain("A")).hasSize(1);
@@ -112,8 +112,7 @@ class TwoProcessesTest {
     betweenRecordAndRun(
         () -> {
           for (int i = 0; i < 2 * ProcessingFixture.MAX_ATTEMPTS; i++) {
-            meanwhile.add(
-                second.processing().heldMessages().drainNext(key("A"), new ProcessingState(true)));
+            meanwhile.add(second.drainNext(key("A"), TestDelivery.repeated()));
           }
         });
 
@@ -129,11 +128,11 @@ class TwoProcessesTest {
     betweenRecordAndRun(
         () -> {
           for (int i = 0; i < 2 * ProcessingFixture.MAX_ATTEMPTS; i++) {
-            meanwhile.add(second.process(sequenced("A", 1), new ProcessingState(true)));
+            meanwhile.add(second.process(sequenced("A", 1), TestDelivery.repeated()));
           }
         });
 
-    assertThat(first.process(sequenced("A", 1), new ProcessingState(true)))
+    assertThat(first.process(sequenced("A", 1), TestDelivery.repeated()))
         .isInstanceOf(Outcome.Applied.class);
 
     assertThat(meanwhile).hasOnlyElementsOfType(Outcome.TryAgain.class);
@@ -168,11 +167,11 @@ class TwoProcessesTest {
     betweenRecordAndRun(
         () -> {
           second.backdateAttempts();
-          assertThat(second.process(sequenced("A", 1), new ProcessingState(true)))
+          assertThat(second.process(sequenced("A", 1), TestDelivery.repeated()))
               .isInstanceOf(Outcome.Applied.class);
         });
 
-    assertThat(first.process(sequenced("A", 1), new ProcessingState(true)))
+    assertThat(first.process(sequenced("A", 1), TestDelivery.repeated()))
         .isInstanceOf(Outcome.Duplicate.class);
 
     assertThat(first.query("select attempts from inbox")).containsExactly("2");
@@ -195,13 +194,13 @@ class TwoProcessesTest {
 
   @Test
   void recordedButUnusedAttemptIsReused() {
-    ProcessingState given = new ProcessingState(true);
+    TestDelivery given = TestDelivery.repeated();
     first.setSqlLogger(new OutageAfterRecord());
     assertThat(first.process(sequenced("A", 1), given)).isInstanceOf(Outcome.TryAgain.class);
     first.setSqlLogger(SqlLogger.NOP_SQL_LOGGER);
     assertThat(first.query("select started from attempt")).containsExactly("1");
 
-    assertThat(first.process(sequenced("A", 1), new ProcessingState(true)))
+    assertThat(first.process(sequenced("A", 1), TestDelivery.repeated()))
         .isInstanceOf(Outcome.Applied.class);
     assertThat(first.query("select attempts from inbox")).containsExactly("1");
   }

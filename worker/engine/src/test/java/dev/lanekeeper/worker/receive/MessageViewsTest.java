@@ -8,11 +8,11 @@ import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.message.RawMessage;
 import dev.lanekeeper.worker.process.OnExhausted;
 import dev.lanekeeper.worker.process.Outcome;
-import dev.lanekeeper.worker.process.ProcessingState;
 import dev.lanekeeper.worker.store.Fate;
 import dev.lanekeeper.worker.store.FirstSequence;
 import dev.lanekeeper.worker.store.Reason;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
+import dev.lanekeeper.worker.testing.TestDelivery;
 import org.apache.rocketmq.client.java.message.MessageViewImpl;
 import org.junit.jupiter.api.Test;
 
@@ -24,7 +24,7 @@ class MessageViewsTest {
     assertThat(damaged.body()).isEqualTo("{}".getBytes(UTF_8));
     try (ProcessingFixture fixture =
         new ProcessingFixture(DatabaseProduct.H2, OnExhausted.PARK, FirstSequence.ONE)) {
-      assertThat(fixture.processing().processor().process(damaged, new ProcessingState(false)))
+      assertThat(fixture.process(damaged, TestDelivery.first()))
           .isEqualTo(new Outcome.Parked(Fate.REJECTED, Reason.REJECTED));
       assertThat(fixture.runs()).isZero();
     }

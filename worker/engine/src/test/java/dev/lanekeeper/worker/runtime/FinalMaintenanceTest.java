@@ -8,9 +8,9 @@ import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.consumer.ConsumerRules;
 import dev.lanekeeper.worker.process.OnExhausted;
 import dev.lanekeeper.worker.process.Outcome;
-import dev.lanekeeper.worker.process.ProcessingState;
 import dev.lanekeeper.worker.store.FirstSequence;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
+import dev.lanekeeper.worker.testing.TestDelivery;
 import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
@@ -105,14 +105,14 @@ class FinalMaintenanceTest {
 
   /** A message is handed back whose attempt could not be taken off the record. */
   private void oweAnAttempt() {
-    ProcessingState run = new ProcessingState(true);
+    TestDelivery run = TestDelivery.repeated();
     fixture.handlerDoes(
         (message, handle) -> {
           fixture.database().reading().useHandle(other -> other.execute(TAKE_AWAY));
           throw new SQLTransientConnectionException("no connection");
         });
     assertThat(fixture.process(sequenced("A", 1), run)).isInstanceOf(Outcome.TryAgain.class);
-    fixture.processing().processor().handBack(run);
+    fixture.handBack(run);
     assertThat(fixture.processing().pendingWrites().size()).isEqualTo(1);
   }
 

@@ -21,8 +21,8 @@ import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * What it costs 8 busy message groups that a large inbox is purged meanwhile. Slices with and
@@ -39,14 +39,10 @@ class PurgeUnderLoadTest {
 
   private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
 
-  /** Run with, for example, {@code -Dretention.rows=1000000}. */
   @Test
-  @EnabledIfSystemProperty(
-      named = "retention.rows",
-      matches = "\\d+",
-      disabledReason = "a measurement of minutes")
+  @Tag("long")
   void purgeOfALargeInboxNeitherLocksNorBloats() throws Exception {
-    int rows = Integer.getInteger("retention.rows");
+    int rows = 1_000_000;
     try (RestartablePostgres server = RestartablePostgres.start();
         ProcessingFixture fixture =
             new ProcessingFixture(DatabaseProduct.POSTGRESQL, server.newUrl());

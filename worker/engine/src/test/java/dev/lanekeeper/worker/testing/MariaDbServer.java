@@ -18,7 +18,7 @@ import java.util.function.UnaryOperator;
 
 /**
  * A MariaDB server that does not flush on commit, shared by the tests of one JVM. With {@code
- * -Dlanekeeper.mysql=DRIVER} it is a MySQL server. Creating tables takes longer than most tests, so
+ * -Dtest.database=mysql} it is a MySQL server. Creating tables takes longer than most tests, so
  * databases are emptied and reused. Thread-safe.
  */
 final class MariaDbServer {
@@ -63,10 +63,9 @@ final class MariaDbServer {
 
   /** Starts a server on a free port. It stops when this JVM exits. */
   static MariaDbServer start() {
-    String mySqlDriver = System.getProperty("lanekeeper.mysql");
-    if (mySqlDriver != null) {
+    if (TestOptions.usesMySql()) {
       MySqlServer mySql = startMySql();
-      return new MariaDbServer(name -> mySql.url(mySqlDriver, name));
+      return new MariaDbServer(name -> mySql.url("mysql", name));
     }
     MariaDbProcess process =
         MariaDbProcess.launch(

@@ -23,7 +23,7 @@ import dev.lanekeeper.worker.process.OnReordered;
 import dev.lanekeeper.worker.process.Outcome;
 import dev.lanekeeper.worker.process.ProcessListener;
 import dev.lanekeeper.worker.process.Processing;
-import dev.lanekeeper.worker.process.ProcessingState;
+import dev.lanekeeper.worker.process.SharedTransaction;
 import dev.lanekeeper.worker.store.Dialect;
 import dev.lanekeeper.worker.store.FirstSequence;
 import dev.lanekeeper.worker.store.GroupKey;
@@ -325,17 +325,40 @@ public final class ProcessingFixture implements AutoCloseable {
 
   /** Processes a message once, as a first delivery. */
   public Outcome process(RawMessage message) {
-    return processing.processor().process(message, new ProcessingState(false));
+    return process(message, TestDelivery.first());
   }
 
-  /** Processes a message once more, continuing from the given state. */
-  public Outcome process(RawMessage message, ProcessingState state) {
-    return processing.processor().process(message, state);
+  /** Processes a message once more, continuing the given delivery. */
+  public Outcome process(RawMessage message, TestDelivery delivery) {
+    return processing.processor().process(message, delivery.state);
+  }
+
+  /** Makes one attempt on the next held message of a group. */
+  public Outcome drainNext(GroupKey group, TestDelivery delivery) {
+    return processing.heldMessages().drainNext(group, delivery.state);
+  }
+
+  /** Returns a message to the broker, as a lane does when it stops. */
+  public void handBack(TestDelivery delivery) {
+    processing.processor().handBack(delivery.state);
+  }
+
+  /** Applies messages in one transaction, and returns whether it has committed. */
+  public boolean applyTogether(List<RawMessage> messages) {
+    return processing.shared().apply(parts(messages));
+  }
+
+  /** Returns first deliveries of messages that share a transaction. */
+  public static List<SharedTransaction.Part> parts(List<RawMessage> messages) {
+    return messages.stream()
+        .map(raw -> new SharedTransaction.Part(raw, TestDelivery.first().state))
+        .toList();
   }
 
   /** Processes and retries a message as a lane would, and returns the final outcome. */
   public Outcome processWithRetries(RawMessage message) {
-    ProcessingState state = new ProcessingState(message.deliveryAttempt() > 1);
+    TestDelivery state =
+        message.deliveryAttempt() > 1 ? TestDelivery.repeated() : TestDelivery.first();
     Outcome outcome = process(message, state);
     for (int tries = 1; outcome instanceof Outcome.TryAgain again; tries++) {
       if (tries == MAX_TRIES) {
@@ -349,10 +372,10 @@ public final class ProcessingFixture implements AutoCloseable {
   /** Drains a group until no held message is next, and returns the outcome of each message. */
   public List<Outcome> drain(String group) {
     List<Outcome> outcomes = new ArrayList<>();
-    ProcessingState state = new ProcessingState(true);
+    TestDelivery state = TestDelivery.repeated();
     int calls = 0;
     while (true) {
-      Outcome outcome = processing.heldMessages().drainNext(key(group), state);
+      Outcome outcome = drainNext(key(group), state);
       calls++;
       if (outcome instanceof Outcome.TryAgain again && calls > MAX_DRAIN_CALLS) {
         throw new IllegalStateException("no end after " + calls + " passes", again.cause());
@@ -362,7 +385,7 @@ public final class ProcessingFixture implements AutoCloseable {
       }
       if (outcome instanceof Outcome.Settled) {
         outcomes.add(outcome);
-        state = new ProcessingState(true);
+        state = TestDelivery.repeated();
       }
     }
   }

@@ -244,9 +244,7 @@ public enum TestDatabase {
   /** Returns the arguments for {@link UsualDatabases}. */
   static List<DatabaseProduct> usualEngines() {
     return engines().stream()
-        .filter(
-            product ->
-                product != DatabaseProduct.MARIADB || Boolean.getBoolean("lanekeeper.mariadb"))
+        .filter(product -> product != DatabaseProduct.MARIADB || TestOptions.isLong())
         .toList();
   }
 

@@ -9,8 +9,8 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Like {@link EachDatabase}, for slow tests. They run on MariaDB only with {@code
- * -Dlanekeeper.mariadb=true}, since faster tests cover the same statements.
+ * Like {@link EachDatabase}, for slow tests. They run on MariaDB only with {@code -Plong}, since
+ * faster tests cover the same statements.
  */
 @Target({TYPE, METHOD})
 @Retention(RUNTIME)

@@ -16,13 +16,13 @@ import dev.lanekeeper.worker.operate.Explanation;
 import dev.lanekeeper.worker.operate.GroupReport;
 import dev.lanekeeper.worker.process.OnExhausted;
 import dev.lanekeeper.worker.process.Outcome;
-import dev.lanekeeper.worker.process.ProcessingState;
 import dev.lanekeeper.worker.store.Fate;
 import dev.lanekeeper.worker.store.FirstSequence;
 import dev.lanekeeper.worker.store.Reason;
 import dev.lanekeeper.worker.testing.Endpoint;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
 import dev.lanekeeper.worker.testing.RecordedSpans;
+import dev.lanekeeper.worker.testing.TestDelivery;
 import dev.lanekeeper.worker.trace.MessageTraces;
 import io.opentelemetry.sdk.trace.data.SpanData;
 import java.net.URI;
@@ -185,7 +185,7 @@ class HttpHandlerTest {
   @ValueSource(ints = {429, 503})
   void busyEndpointIsRetriedAfterItsDelayWithoutCostingAnAttempt(int status) {
     endpoint.answers(Endpoint.status(status, "Retry-After", "3"));
-    ProcessingState run = new ProcessingState(false);
+    TestDelivery run = TestDelivery.first();
     assertThat(fixture.process(sequenced("A", 1), run))
         .isInstanceOfSatisfying(
             Outcome.TryAgain.class,
@@ -203,7 +203,7 @@ class HttpHandlerTest {
       endpoint.answers(Endpoint.status(409, "Retry-After", "0"));
     }
     endpoint.answers(Endpoint.status(409));
-    ProcessingState run = new ProcessingState(false);
+    TestDelivery run = TestDelivery.first();
     Outcome last = fixture.process(sequenced("A", 1), run);
     for (int i = 0; i <= 2 * ProcessingFixture.MAX_ATTEMPTS; i++) {
       last = fixture.process(sequenced("A", 1), run);
@@ -259,7 +259,7 @@ class HttpHandlerTest {
   @Test
   void busyResponseToARetryLeavesTheEffectUnknown() {
     endpoint.answers(Endpoint.actAndDrop(), Endpoint.status(503, "Retry-After", "0"));
-    ProcessingState run = new ProcessingState(false);
+    TestDelivery run = TestDelivery.first();
     fixture.process(sequenced("A", 1), run);
     fixture.process(sequenced("A", 1), run);
     assertThat(fixture.query("select state from effect")).containsExactly("unknown");

@@ -61,7 +61,7 @@ public final class MariaDbProcess extends DB {
    *
    * @param arguments settings of the server, such as {@code --sync-binlog=1}
    */
-  public static MariaDbProcess launch(String... arguments) {
+  public static synchronized MariaDbProcess launch(String... arguments) {
     Assumptions.assumeTrue(
         System.getProperty("os.name").equals("Linux")
             && System.getProperty("os.arch").equals("amd64"),

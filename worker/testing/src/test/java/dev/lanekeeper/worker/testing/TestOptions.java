@@ -37,4 +37,9 @@ public final class TestOptions {
   public static Optional<String> database() {
     return Optional.ofNullable(System.getProperty("test.database"));
   }
+
+  /** Returns whether the tests for MariaDB run on MySQL instead. */
+  public static boolean usesMySql() {
+    return database().equals(Optional.of("mysql"));
+  }
 }
