@@ -2,6 +2,7 @@ package dev.lanekeeper.worker.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.testing.BrokerExtension;
@@ -26,6 +27,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that {@code doctor} reports setup problems and that they prevent {@code run}. */
 @ExtendWith(BrokerExtension.class)
@@ -83,6 +86,35 @@ class DoctorIT {
     report.assertFinding(
         "unreachable", "consumer group", "does not exist", "-g doctor-no-group -o true -r 10000");
     report.assertFinding("note", "retryMaxTimes", "not checked");
+  }
+
+  /** The NameServer forgets a topic in the same way when its last broker dies. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void firstRunDoesNotTrustTheCachedRoute(boolean asksNameServer, TestBroker broker) {
+    assumeThat(broker).isInstanceOf(LocalTestBroker.class);
+    LocalTestBroker local = (LocalTestBroker) broker;
+    String topic = "doctor-stale-" + asksNameServer;
+    broker.createTopic(topic, 8);
+    local.deleteTopic(topic);
+    List<String> arguments =
+        new ArrayList<>(
+            List.of(
+                "--endpoints",
+                broker.endpoints(),
+                "--topic",
+                topic,
+                "--group=doctor",
+                "--db=jdbc:h2:file:" + folder.resolve("worker")));
+    if (asksNameServer) {
+      arguments.add("--admin-endpoint=" + local.nameServer());
+    } else {
+      // Any request would reload the route, so the test cannot observe when it has become old.
+      await().pollDelay(LocalTestBroker.SETTINGS_CACHE_TIME).until(() -> true);
+    }
+
+    DoctorReport.of(arguments.toArray(String[]::new))
+        .assertFinding("unreachable", "topic", "no broker that has it is running");
   }
 
   @Test

@@ -55,6 +55,21 @@ public record TopicRoute(
     return new TopicRoute(readable.size(), instanceCounts, types, text(target));
   }
 
+  /**
+   * Returns this route without the brokers that a NameServer no longer knows.
+   *
+   * @param registered the number of queues on each broker that the NameServer knows
+   */
+  public TopicRoute retain(Map<String, Integer> registered) {
+    Map<String, Integer> remaining = new HashMap<>(brokers);
+    if (!remaining.keySet().retainAll(registered.keySet())) {
+      return this;
+    }
+    int remainingQueues =
+        remaining.keySet().stream().mapToInt(name -> registered.getOrDefault(name, 0)).sum();
+    return new TopicRoute(remainingQueues, remaining, types, endpoints);
+  }
+
   /** Formats endpoints as {@code --endpoints} expects them. */
   private static String text(apache.rocketmq.v2.Endpoints endpoints) {
     boolean brackets = endpoints.getScheme() == AddressScheme.IPv6;

@@ -5,6 +5,7 @@ import dev.lanekeeper.program.broker.NameServers;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -16,6 +17,7 @@ final class Brokers {
   private static final int GET_ROUTE = 105;
   private static final int GET_CLUSTER_INFO = 106;
   private static final int NO_PERMISSION = 16;
+  private static final int TOPIC_NOT_EXIST = 17;
   private static final String MASTER = "0";
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(3);
 
@@ -73,6 +75,29 @@ final class Brokers {
             "broker " + broker.path("brokerName").asString("") + " has no master");
       }
     }
+  }
+
+  /**
+   * Returns the number of queues of each broker that has a master; none if the topic is unknown.
+   */
+  Map<String, Integer> queuesByMaster() throws IOException {
+    JsonNode route;
+    try {
+      route = route();
+    } catch (IOException failure) {
+      if (failure.getCause() instanceof UnknownTopicException) {
+        return Map.of();
+      }
+      throw failure;
+    }
+    Map<String, Integer> queues = new HashMap<>();
+    for (JsonNode broker : route.path("brokerDatas")) {
+      if (broker.path("brokerAddrs").has(MASTER)) {
+        String name = broker.path("brokerName").asString("");
+        queues.put(name, numberOfQueues(route, name));
+      }
+    }
+    return queues;
   }
 
   private <T> List<T> request(Iterable<JsonNode> brokers, JsonNode route, BrokerQuery<T> query)
@@ -141,10 +166,21 @@ final class Brokers {
               + " worker/docs/clusters.md#access-control");
     }
     if (response.code() != 0) {
-      throw new IOException(
+      String refusal =
           String.format(
-              Locale.ROOT, "refused with code %d: %s", response.code(), response.remark()));
+              Locale.ROOT, "refused with code %d: %s", response.code(), response.remark());
+      throw response.code() == TOPIC_NOT_EXIST
+          ? new UnknownTopicException(refusal)
+          : new IOException(refusal);
     }
     return response;
+  }
+
+  private static final class UnknownTopicException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    UnknownTopicException(String message) {
+      super(message);
+    }
   }
 }

@@ -48,6 +48,16 @@ public final class ClusterReader {
         .toList();
   }
 
+  /**
+   * Returns the number of the topic's queues on each master that is registered now. Asks only the
+   * NameServer.
+   *
+   * @throws IOException if no NameServer answers
+   */
+  public Map<String, Integer> registeredQueues() throws IOException {
+    return brokers.queuesByMaster();
+  }
+
   private List<Member> read(String broker, int queues, RemotingConnection connection)
       throws IOException {
     Optional<GroupSettings> group =

@@ -11,9 +11,12 @@ import dev.lanekeeper.program.broker.TopicRoute;
 import dev.lanekeeper.worker.backlog.ClusterReader;
 import dev.lanekeeper.worker.backlog.ClusterReader.Member;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The responses of RocketMQ's proxies to queries about a topic and a consumer group. Immutable.
@@ -27,6 +30,9 @@ record BrokerResponses(
     List<ProxyResponse> routes,
     ProbeResult<GroupSettings> settings,
     Optional<ProbeResult<List<Member>>> cluster) {
+  /** How long a proxy may need to reload a cache entry from a NameServer or broker. */
+  private static final Duration RELOAD_TIME = Duration.ofMillis(500);
+
   BrokerResponses {
     routes = List.copyOf(routes);
   }
@@ -37,6 +43,54 @@ record BrokerResponses(
 
   /** The response of one proxy. */
   record ProxyResponse(String address, ProbeResult<TopicRoute> route) {}
+
+  /**
+   * Like {@link #ask}, but avoids old entries of the proxies' caches. A proxy answers from its
+   * cache, however old the entry is, and only then reloads it ({@code TopicRouteService}, 5.5.0).
+   * Reloaded routes can still be 20 s old, so a NameServer has the last word on which brokers
+   * exist.
+   */
+  static BrokerResponses askCurrent(BrokerConnection broker, CheckContext checkContext) {
+    BrokerResponses cached = ask(broker, checkContext);
+    if (isInconclusive(best(cached.routes))) {
+      return cached;
+    }
+    try {
+      TimeUnit.MILLISECONDS.sleep(RELOAD_TIME.toMillis());
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      return cached;
+    }
+    BrokerResponses reloaded = ask(broker, checkContext);
+    Optional<NameServers> nameServers = checkContext.nameServers();
+    try {
+      return nameServers.isEmpty()
+          ? reloaded
+          : reloaded.retain(
+              new ClusterReader(
+                      nameServers.get(), checkContext.topic(), checkContext.consumerGroup())
+                  .registeredQueues());
+    } catch (IOException reportedByClusterCheck) {
+      return reloaded;
+    }
+  }
+
+  /** Returns a copy whose routes have only the brokers that a NameServer knows. */
+  BrokerResponses retain(Map<String, Integer> registeredQueues) {
+    List<ProxyResponse> current = new ArrayList<>();
+    for (ProxyResponse response : routes) {
+      ProbeResult<TopicRoute> route = response.route();
+      if (route instanceof ProbeResult.Success<TopicRoute> given) {
+        route =
+            registeredQueues.isEmpty()
+                ? new ProbeResult.Failed<>(
+                    ClientFailure.TOPIC_NOT_FOUND, "the NameServer knows no master with the topic")
+                : new ProbeResult.Success<>(given.value().retain(registeredQueues));
+      }
+      current.add(new ProxyResponse(response.address(), route));
+    }
+    return new BrokerResponses(current, settings, cluster);
+  }
 
   static BrokerResponses ask(BrokerConnection broker, CheckContext checkContext) {
     String topic = checkContext.topic();

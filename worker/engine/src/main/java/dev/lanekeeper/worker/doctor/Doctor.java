@@ -41,7 +41,11 @@ public final class Doctor {
   public static Diagnosis examineForStart(
       BrokerConnection broker, SqlDatabase database, CheckContext context) {
     return examine(
-        GroupWait.await(() -> ask(broker, context), context), broker, database, context, true);
+        GroupWait.await(() -> BrokerResponses.ask(broker, context), context),
+        broker,
+        database,
+        context,
+        true);
   }
 
   private static Diagnosis examine(
@@ -85,7 +89,7 @@ public final class Doctor {
   }
 
   private static BrokerResponses ask(BrokerConnection broker, CheckContext context) {
-    return BrokerResponses.ask(broker, context);
+    return BrokerResponses.askCurrent(broker, context);
   }
 
   private static List<Check> brokerChecks(

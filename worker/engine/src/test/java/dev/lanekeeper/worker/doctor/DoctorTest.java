@@ -10,6 +10,7 @@ import dev.lanekeeper.program.broker.NameServers;
 import dev.lanekeeper.program.broker.ProbeResult;
 import dev.lanekeeper.program.broker.TopicRoute;
 import dev.lanekeeper.worker.backlog.TopicReader.BrokerRetention;
+import dev.lanekeeper.worker.consumer.KnownBroker;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -79,6 +80,22 @@ class DoctorTest {
         .singleElement()
         .extracting(Finding::severity)
         .isEqualTo(severity);
+  }
+
+  @Test
+  void brokerThatOnlyTheProxyStillListsIsMissing() {
+    TopicRoute cached = new TopicRoute(8, Map.of("a", 1, "b", 1), Set.of("FIFO"), "h:1");
+    BrokerResponses responses =
+        new BrokerResponses(
+                List.of(
+                    new BrokerResponses.ProxyResponse("h:1", new ProbeResult.Success<>(cached))),
+                new ProbeResult.Failed<>(ClientFailure.UNKNOWN, "not asked"))
+            .retain(Map.of("a", 4));
+    List<KnownBroker> known = List.of(new KnownBroker("topic", "b", Optional.empty()));
+
+    assertThat(new TopicCheck(responses, NEEDS).examine().get(0).what()).contains("4 queues");
+    assertThat(new BrokersCheck(responses.route(), NEEDS, () -> known).examine().get(0).what())
+        .isEqualTo("broker b is missing");
   }
 
   @Test
