@@ -85,36 +85,13 @@
           <plugin>
             <groupId>com.github.siom79.japicmp</groupId>
             <artifactId>japicmp-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>compatible-with-what-was-published</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>cmp</goal>
-                </goals>
-                <configuration>
-                  <oldVersion>
-                    <file>
-                      <path>${project.basedir}/released/lanekeeper-api-cb8c4cd.jar</path>
-                    </file>
-                  </oldVersion>
-                  <newVersion>
-                    <file>
-                      <path>${project.build.directory}/${project.build.finalName}.jar</path>
-                    </file>
-                  </newVersion>
-                  <parameter>
-                    <onlyModified>true</onlyModified>
-                    <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
-                    <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
-                    <excludes>
-                      <exclude>dev.lanekeeper.api.internal</exclude>
-                    </excludes>
-                    <ignoreMissingClasses>true</ignoreMissingClasses>
-                  </parameter>
-                </configuration>
-              </execution>
-            </executions>
+            <configuration>
+              <parameter>
+                <excludes>
+                  <exclude>dev.lanekeeper.api.internal</exclude>
+                </excludes>
+              </parameter>
+            </configuration>
           </plugin>
         </plugins>
       </build>

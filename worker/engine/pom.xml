@@ -187,49 +187,13 @@
           <plugin>
             <groupId>com.github.siom79.japicmp</groupId>
             <artifactId>japicmp-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>compatible-with-what-was-published</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>cmp</goal>
-                </goals>
-                <configuration>
-                  <oldVersion>
-                    <file>
-                      <path>${project.basedir}/released/lanekeeper-engine-api.jar</path>
-                    </file>
-                  </oldVersion>
-                  <newVersion>
-                    <file>
-                      <path>${project.build.directory}/${project.build.finalName}.jar</path>
-                    </file>
-                  </newVersion>
-                  <parameter>
-                    <onlyModified>true</onlyModified>
-                    <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
-                    <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
-                    <includes>
-                      <include>dev.lanekeeper.engine</include>
-                    </includes>
-                    <!-- Applications implement only the functional interfaces; see package-info.java. -->
-                    <overrideCompatibilityChangeParameters>
-                      <overrideCompatibilityChangeParameter>
-                        <compatibilityChange>METHOD_ADDED_TO_INTERFACE</compatibilityChange>
-                        <binaryCompatible>true</binaryCompatible>
-                        <sourceCompatible>true</sourceCompatible>
-                      </overrideCompatibilityChangeParameter>
-                      <overrideCompatibilityChangeParameter>
-                        <compatibilityChange>METHOD_NEW_DEFAULT</compatibilityChange>
-                        <binaryCompatible>true</binaryCompatible>
-                        <sourceCompatible>true</sourceCompatible>
-                      </overrideCompatibilityChangeParameter>
-                    </overrideCompatibilityChangeParameters>
-                    <ignoreMissingClasses>true</ignoreMissingClasses>
-                  </parameter>
-                </configuration>
-              </execution>
-            </executions>
+            <configuration>
+              <parameter>
+                <includes>
+                  <include>dev.lanekeeper.engine</include>
+                </includes>
+              </parameter>
+            </configuration>
           </plugin>
         </plugins>
       </build>

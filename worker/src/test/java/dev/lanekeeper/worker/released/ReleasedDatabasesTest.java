@@ -16,7 +16,9 @@ import java.util.stream.Stream;
 import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -103,19 +105,19 @@ class ReleasedDatabasesTest {
   }
 
   @ParameterizedTest
-  @EnumSource
-  void pausedDatabaseOfSchema14OpensCompletelyAndContinues(DatabaseProduct product)
+  @MethodSource("pausedDatabases")
+  void pausedDatabaseOpensCompletelyAndContinues(ReleasedDatabase version, DatabaseProduct product)
       throws Exception {
     String name = product.name().toLowerCase(Locale.ROOT);
-    url = ReleasedDatabase.SCHEMA_14.copy(product, folder);
+    url = version.copy(product, folder);
     List<String> rowCounts = rowCounts();
 
     run(0, "migrate");
 
     groupOption = List.of("--group", "on-" + name);
     assertThat(rowCounts()).isEqualTo(rowCounts);
-    try (var orders = ReleasedDatabase.SCHEMA_14.resource("orders.json");
-        var history = ReleasedDatabase.SCHEMA_14.resource("history." + name + ".json")) {
+    try (var orders = version.resource("orders.json");
+        var history = version.resource("history." + name + ".json")) {
       assertThat(json("orders")).isEqualTo(JsonMapper.shared().readTree(orders));
       JsonNode released = JsonMapper.shared().readTree(history);
       String[] names = released.get(0).propertyNames().toArray(String[]::new);
@@ -126,6 +128,13 @@ class ReleasedDatabasesTest {
     assertReceiptsAreFound();
     run(0, "resume");
     assertHeldMessagesAreApplied();
+  }
+
+  static Stream<Arguments> pausedDatabases() {
+    return Stream.of(ReleasedDatabase.SCHEMA_14, ReleasedDatabase.SCHEMA_23)
+        .flatMap(
+            version ->
+                Stream.of(DatabaseProduct.values()).map(product -> Arguments.of(version, product)));
   }
 
   private List<String> rowCounts() {

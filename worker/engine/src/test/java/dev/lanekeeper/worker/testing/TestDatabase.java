@@ -238,13 +238,21 @@ public enum TestDatabase {
 
   /** Returns the arguments for {@link EachDatabase}. */
   static List<DatabaseProduct> engines() {
-    return Arrays.stream(values()).map(database -> database.product).toList();
+    String selected = TestOptions.usesMySql() ? "mariadb" : TestOptions.database().orElse("");
+    return Arrays.stream(values())
+        .map(database -> database.product)
+        .filter(product -> selected.isEmpty() || product.name().equalsIgnoreCase(selected))
+        .toList();
   }
 
   /** Returns the arguments for {@link UsualDatabases}. */
   static List<DatabaseProduct> usualEngines() {
     return engines().stream()
-        .filter(product -> product != DatabaseProduct.MARIADB || TestOptions.isLong())
+        .filter(
+            product ->
+                product != DatabaseProduct.MARIADB
+                    || TestOptions.isLong()
+                    || TestOptions.database().isPresent())
         .toList();
   }
 

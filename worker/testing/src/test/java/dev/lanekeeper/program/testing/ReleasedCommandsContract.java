@@ -1,12 +1,16 @@
 package dev.lanekeeper.program.testing;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
@@ -17,6 +21,7 @@ import picocli.CommandLine.Model.OptionSpec;
 /** Calls of a released version still work: commands and options are added, and never changed. */
 public abstract class ReleasedCommandsContract {
   private static final String REQUIRED = " required";
+  private static final Pattern FIRST_COLUMN = Pattern.compile("(?m)^\\| `([^`]+)`");
 
   private final CommandSpec program;
   private final List<String> released;
@@ -54,6 +59,23 @@ public abstract class ReleasedCommandsContract {
                 .filter(line -> line.endsWith(REQUIRED))
                 .filter(line -> released.contains(line.substring(0, line.indexOf(" -")))))
         .isSubsetOf(released);
+  }
+
+  /** The build checks that today's page is current, so it stands for the program. */
+  @Test
+  protected void everyNameInTheReleasedReferenceIsStillThere() throws IOException {
+    try (InputStream page =
+        requireNonNull(getClass().getResourceAsStream("/released/6cab21a5/reference.txt"))) {
+      assertThat(names(Files.readString(Path.of("reference.md"))))
+          .containsAll(names(new String(page.readAllBytes(), UTF_8)));
+    }
+  }
+
+  /**
+   * Returns the commands, options, metrics and log events in the first column of a page's tables.
+   */
+  private static List<String> names(String page) {
+    return FIRST_COLUMN.matcher(page).results().map(name -> name.group(1)).toList();
   }
 
   /** Returns one line per command, and one per option name with its default. */
