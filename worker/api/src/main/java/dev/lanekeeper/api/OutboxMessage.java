@@ -2,8 +2,8 @@ package dev.lanekeeper.api;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.lanekeeper.api.internal.EventIds;
 import java.util.Optional;
-import java.util.UUID;
 
 /** A message to send through the {@link Outbox}. Immutable; do not change the bytes of the body. */
 public final class OutboxMessage {
@@ -24,7 +24,7 @@ public final class OutboxMessage {
     this.messageGroup = builder.messageGroup;
     this.type = builder.type;
     this.body = builder.body;
-    this.id = builder.id.orElseGet(() -> UUID.randomUUID().toString());
+    this.id = builder.id.orElseGet(() -> EventIds.next(topic, messageGroup, type));
     this.source = builder.source;
     this.contentType = builder.contentType;
     this.tag = builder.tag;
@@ -117,8 +117,12 @@ public final class OutboxMessage {
     }
 
     /**
-     * Sets the id of the event, by default a random UUID. The outbox refuses a second message with
-     * the same topic, source and id while it keeps the first one.
+     * Sets the id of the event. The outbox refuses a second message with the same topic, source and
+     * this id while it keeps the first one.
+     *
+     * <p>The default is a UUID. If {@link #build} is called on the thread of a handler, it is
+     * derived from the incoming message, so that handling that message again sends a duplicate.
+     * Otherwise it is random.
      */
     public Builder id(String id) {
       this.id = Optional.of(id);

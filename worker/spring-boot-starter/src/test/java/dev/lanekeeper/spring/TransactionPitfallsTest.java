@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.lanekeeper.api.Outbox;
+import dev.lanekeeper.engine.Lanekeeper;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -367,6 +369,60 @@ class TransactionPitfallsTest {
             action.run();
           }
         });
+  }
+
+  @Test
+  void messageThatIsHandledAgainAfterARestoreSendsTheSameIds() {
+    OutboxTemplate template = application.bean(OutboxTemplate.class);
+    Outbox outbox = application.bean(Lanekeeper.class).outbox();
+    ScriptedApplication.Script script =
+        call -> {
+          template.send("mail", "ada", "sent", "1");
+          outbox.send(application.handle(), "mail", "ada", "sent", "1");
+          TransactionSynchronizationManager.registerSynchronization(
+              new TransactionSynchronization() {
+                @Override
+                public void beforeCommit(boolean readOnly) {
+                  template.send("mail", "ada", "sent", "1");
+                }
+              });
+        };
+    String ids = "select event_id from outbox order by sequence";
+    application.deliver(script);
+    List<String> first = application.rows(ids);
+
+    Stream.of("inbox", "message_group", "outbox")
+        .forEach(table -> application.executeElsewhere("delete from " + table));
+    application.deliverAgain();
+    assertThat(application.rows(ids)).hasSize(3).isEqualTo(first);
+
+    application.deliver(script);
+    assertThat(application.rows(ids)).hasSize(6);
+  }
+
+  @Test
+  void attemptsThatSendInTheirOwnTransactionsRepeatOnlyOtherBodies() {
+    TransactionTemplate own =
+        new TransactionTemplate(application.bean(PlatformTransactionManager.class));
+    own.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+    OutboxTemplate template = application.bean(OutboxTemplate.class);
+
+    application.deliver(
+        call -> {
+          own.executeWithoutResult(
+              status -> {
+                template.send("mail", "bob", "same", "0");
+                template.send("mail", "bob", "varying", Integer.toString(call));
+              });
+          write("a");
+          if (call == 1) {
+            throw new IOException("first attempt");
+          }
+        });
+
+    assertAppliedOnceAfterCalls(2);
+    assertThat(application.rows("select type from outbox order by sequence"))
+        .containsExactly("same", "varying", "varying");
   }
 
   private void send() {

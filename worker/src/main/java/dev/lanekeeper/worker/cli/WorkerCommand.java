@@ -56,6 +56,7 @@ public final class WorkerCommand implements Callable<Integer> {
         .add("pause", PauseConsumer::new)
         .add("resume", ResumeConsumer::new)
         .add("rewind", RewindConsumer::new)
+        .add("outbox", OutboxCommand::new)
         .add("brokers", BrokersCommand::new)
         .add("groups", () -> GroupsCommand.commandLine(builtIn))
         .add("dead-letters", () -> DeadLettersCommand.commandLine(builtIn))

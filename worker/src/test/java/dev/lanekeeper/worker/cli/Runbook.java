@@ -21,7 +21,7 @@ record Runbook(String anchor, String text) {
   private static final Pattern COMMAND =
       Pattern.compile(
           "(?:`(?:java -jar )?(?:worker\\.jar )?|-jar worker\\.jar )"
-              + "((?:brokers|groups|dead-letters|effects|verify|history) [^`#\\n]+)");
+              + "((?:brokers|groups|dead-letters|effects|verify|history|outbox) [^`#\\n]+)");
 
   private static final Pattern WORD = Pattern.compile("\"([^\"]*)\"|\\S+");
 

@@ -1,9 +1,14 @@
 package dev.lanekeeper.program.relay;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.lanekeeper.api.Fingerprint;
 import dev.lanekeeper.api.MessageAttributes;
 import dev.lanekeeper.api.Outbox;
 import dev.lanekeeper.api.OutboxMessage;
+import dev.lanekeeper.api.internal.EventIds;
 import dev.lanekeeper.program.broker.Names;
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.program.jdbc.SqlDatabase;
 import dev.lanekeeper.program.send.MessageLimits;
 import dev.lanekeeper.program.tracing.TraceContext;
@@ -12,6 +17,8 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -54,6 +61,25 @@ public final class JdbcOutbox implements Outbox {
          and message_group = ?
       """;
 
+  private static final String FIND =
+      """
+      select sequence, body
+        from outbox
+       where topic = ?
+         and source = ?
+         and event_id = ?
+      """;
+
+  /** MariaDB and MySQL index only a digest of the three columns. */
+  private static final String FIND_BY_DIGEST =
+      """
+      select sequence, body
+        from outbox
+       where event_key = ?
+      """;
+
+  private final boolean findsByDigest;
+  private final String find;
   private final String beginGroup;
   private final String lockGroup;
   private final String insert;
@@ -67,6 +93,8 @@ public final class JdbcOutbox implements Outbox {
    *     committed for the given topic
    */
   public JdbcOutbox(SqlDatabase database, Consumer<String> wakeRelay) {
+    this.findsByDigest = database.product() == DatabaseProduct.MARIADB;
+    this.find = database.translate(findsByDigest ? FIND_BY_DIGEST : FIND);
     this.beginGroup = database.translate(BEGIN_GROUP);
     this.lockGroup = database.translate(LOCK_GROUP);
     this.insert = database.translate(INSERT);
@@ -85,7 +113,20 @@ public final class JdbcOutbox implements Outbox {
     }
     updateGroup(transaction, beginGroup, message);
     long sequence = lockGroup(transaction, message) + 1;
-    insert(transaction, message, sequence);
+    String id = message.id();
+    while (EventIds.isDerived(id)) {
+      // The id is taken if an earlier attempt has sent in a transaction of its own, or if the inbox
+      // has forgotten the incoming message.
+      Optional<StoredEvent> earlier = find(transaction, message, id);
+      if (earlier.isEmpty()) {
+        break;
+      }
+      if (earlier.get().hasSameBody()) {
+        return earlier.get().sequence();
+      }
+      id = EventIds.next(message.topic(), message.messageGroup(), message.type());
+    }
+    insert(transaction, message, id, sequence);
     // Increment the group's sequence counter only after the insert has succeeded. If the caller
     // ignores a failed insert and commits, the sequence numbers then have no gap.
     updateGroup(transaction, advanceGroup, message);
@@ -132,13 +173,44 @@ public final class JdbcOutbox implements Outbox {
     }
   }
 
-  private void insert(Connection transaction, OutboxMessage message, long sequence)
+  private record StoredEvent(long sequence, boolean hasSameBody) {}
+
+  private Optional<StoredEvent> find(Connection transaction, OutboxMessage message, String id)
+      throws SQLException {
+    try (PreparedStatement statement = transaction.prepareStatement(find)) {
+      if (findsByDigest) {
+        statement.setBytes(1, eventKey(message.topic(), message.source(), id));
+      } else {
+        statement.setString(1, message.topic());
+        statement.setString(2, message.source());
+        statement.setString(3, id);
+      }
+      try (ResultSet row = statement.executeQuery()) {
+        return row.next()
+            ? Optional.of(
+                new StoredEvent(
+                    row.getLong("sequence"), Arrays.equals(row.getBytes("body"), message.body())))
+            : Optional.empty();
+      }
+    }
+  }
+
+  /** Computes the generated column {@code outbox.event_key}. */
+  private static byte[] eventKey(String... columns) {
+    StringBuilder text = new StringBuilder();
+    for (String column : columns) {
+      text.append(column.codePointCount(0, column.length())).append(':').append(column);
+    }
+    return HexFormat.of().parseHex(Fingerprint.of(null, text.toString().getBytes(UTF_8)).hex());
+  }
+
+  private void insert(Connection transaction, OutboxMessage message, String id, long sequence)
       throws SQLException {
     try (PreparedStatement statement = transaction.prepareStatement(insert)) {
       bindGroup(statement, message);
       statement.setLong(3, sequence);
       statement.setString(4, message.source());
-      statement.setString(5, message.id());
+      statement.setString(5, id);
       statement.setString(6, message.type());
       statement.setString(7, message.subject().orElse(null));
       statement.setString(8, message.contentType());

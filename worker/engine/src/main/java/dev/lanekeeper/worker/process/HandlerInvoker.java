@@ -2,6 +2,7 @@ package dev.lanekeeper.worker.process;
 
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.MessageHandler;
+import dev.lanekeeper.api.internal.EventIds;
 import dev.lanekeeper.program.Listeners;
 import dev.lanekeeper.worker.effect.ClaimedEffectException;
 import dev.lanekeeper.worker.effect.EffectCaller;
@@ -139,17 +140,23 @@ final class HandlerInvoker {
           transaction.abort();
           onUnverified.accept(failure);
         };
+    // A framework's before-commit actions can send too, so ids stay derived until the end.
+    transaction.onEnd(EventIds::clear);
     transaction.runHandlers(
         check,
         attempts.get(0).message(),
         handle -> {
           for (Attempt attempt : attempts) {
             try {
+              EventIds.deriveFrom(attempt.message().message(), attempt.message().fingerprint());
               handle(handle, attempt, abort);
             } catch (Exception failure) {
               attempt.state().excludeFromSharing();
               throw failure;
             }
+          }
+          if (attempts.size() > 1) {
+            EventIds.clear(); // Later sends could belong to any of the messages.
           }
           // Delete the rows of deferred messages last, so that they are not locked while handlers
           // run.

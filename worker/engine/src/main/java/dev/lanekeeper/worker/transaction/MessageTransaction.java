@@ -38,6 +38,7 @@ public final class MessageTransaction {
   private boolean wasAutoCommit;
   private boolean rollbackOnly;
   private boolean committed;
+  private Runnable endAction = () -> {};
   private @Nullable Consumer<Throwable> onUnverified;
 
   private MessageTransaction(Handle handle) {
@@ -76,6 +77,11 @@ public final class MessageTransaction {
   /** Returns the handle. Actions of {@link Handle#afterCommit} run only after a verified commit. */
   public Handle handle() {
     return handle;
+  }
+
+  /** Sets an action that runs in the transaction's thread after the commit or rollback. */
+  public void onEnd(Runnable action) {
+    endAction = action;
   }
 
   public void setRollbackOnly() {
@@ -177,6 +183,8 @@ public final class MessageTransaction {
         onUnverified.accept(failure);
       }
       throw failure;
+    } finally {
+      endAction.run();
     }
   }
 

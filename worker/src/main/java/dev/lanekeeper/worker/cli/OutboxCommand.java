@@ -1,0 +1,27 @@
+package dev.lanekeeper.worker.cli;
+
+import dev.lanekeeper.program.CommonOptions;
+import dev.lanekeeper.program.ExitCode;
+import dev.lanekeeper.program.ProgramException;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** The commands for an application's outbox. */
+@Command(
+    name = "outbox",
+    description = "Repair the outbox of a restored database.",
+    footer = {
+      "  java -jar worker.jar outbox --help",
+      "  java -jar worker.jar outbox resync --help"
+    },
+    subcommands = ResyncOutbox.class)
+final class OutboxCommand implements Callable<Integer> {
+  @Mixin private CommonOptions common = new CommonOptions();
+
+  @Override
+  public Integer call() {
+    throw new ProgramException(
+        ExitCode.USAGE, "no command given; begin with: worker.jar outbox resync --help");
+  }
+}
