@@ -192,6 +192,14 @@
                 <includes>
                   <include>dev.lanekeeper.engine</include>
                 </includes>
+                <!-- Applications implement only the functional interfaces; see package-info.java. -->
+                <overrideCompatibilityChangeParameters>
+                  <overrideCompatibilityChangeParameter>
+                    <compatibilityChange>METHOD_ADDED_TO_INTERFACE</compatibilityChange>
+                    <binaryCompatible>true</binaryCompatible>
+                    <sourceCompatible>true</sourceCompatible>
+                  </overrideCompatibilityChangeParameter>
+                </overrideCompatibilityChangeParameters>
               </parameter>
             </configuration>
           </plugin>

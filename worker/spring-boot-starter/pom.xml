@@ -270,6 +270,16 @@
           <plugin>
             <groupId>com.github.siom79.japicmp</groupId>
             <artifactId>japicmp-maven-plugin</artifactId>
+            <configuration>
+              <parameter>
+                <excludes>
+                  <exclude>dev.lanekeeper.spring.internal</exclude>
+                  <!-- japicmp takes a new attribute with a default for an abstract method. -->
+                  <exclude>dev.lanekeeper.spring.LaneListener#dataSource()</exclude>
+                  <exclude>dev.lanekeeper.spring.LaneListener#transactionManager()</exclude>
+                </excludes>
+              </parameter>
+            </configuration>
           </plugin>
         </plugins>
       </build>
