@@ -5,6 +5,7 @@ import static dev.lanekeeper.worker.testing.ProcessingFixture.key;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lanekeeper.api.EnvironmentException;
 import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.operate.DeadLetters;
@@ -22,6 +23,9 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jdbi.v3.core.statement.SqlLogger;
+import org.jdbi.v3.core.statement.StatementContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -102,6 +106,41 @@ class HeldEffectsTest {
     fixture.simulateCrash();
     assertThat(fixture.drain("A")).hasSize(1).hasOnlyElementsOfType(Outcome.Applied.class);
     assertThat(caller.calls).hasSize(2);
+  }
+
+  @Test
+  void redriveThatFailsAfterItsCallRecordsTheEffect() {
+    caller.failure = Optional.of(new RejectedMessageException("no"));
+    fixture.process(sequenced("A", 1));
+    caller.failure = Optional.empty();
+    caller.during = () -> fixture.setSqlLogger(failingOnce("insert into inbox"));
+
+    assertThat(fixture.redrive("A")).singleElement().isInstanceOf(Outcome.TryAgain.class);
+    fixture.simulateCrash();
+
+    assertThat(fixture.redrive("A")).singleElement().isInstanceOf(Outcome.Applied.class);
+    assertThat(caller.calls).as("the rejected call, and the one of the first redrive").hasSize(2);
+  }
+
+  private static SqlLogger failingOnce(String statement) {
+    AtomicBoolean hasFailed = new AtomicBoolean();
+    return new SqlLogger() {
+      @Override
+      public void logBeforeExecution(StatementContext context) {
+        if (context.getRawSql().contains(statement) && !hasFailed.getAndSet(true)) {
+          throw new EnvironmentException("the database is busy");
+        }
+      }
+    };
+  }
+
+  @Test
+  void messagesWithEffectsDoNotShareATransaction() {
+    fixture.setMessagesPerTransaction(4);
+
+    assertThat(fixture.applyTogether(List.of(sequenced("A", 1), sequenced("B", 1)))).isFalse();
+
+    assertThat(fixture.query("select event_id from inbox")).isEmpty();
   }
 
   @Test

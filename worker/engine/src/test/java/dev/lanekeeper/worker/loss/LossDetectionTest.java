@@ -7,7 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.consumer.CommitLoss;
 import dev.lanekeeper.worker.consumer.Condition;
+import dev.lanekeeper.worker.consumer.ConsumerRules;
 import dev.lanekeeper.worker.consumer.LossCause;
+import dev.lanekeeper.worker.consumer.Rule;
 import dev.lanekeeper.worker.consumer.WorkerRow;
 import dev.lanekeeper.worker.consumer.WorkerRows;
 import dev.lanekeeper.worker.consumer.WorkerState;
@@ -218,11 +220,14 @@ class LossDetectionTest {
     assertThat(killed.fixture.process(at(Messages.sequenced("C", 2), 4)))
         .isInstanceOf(Outcome.Held.class);
 
+    killed.fixture.uses(ConsumerRules.DEFAULT.with(Rule.IGNORE_TYPES, "test.v1"));
+    assertThat(killed.process(5)).isInstanceOf(Outcome.Skipped.class);
+
     Worker next = new Worker();
-    next.receive(5);
+    next.receive(6);
     next.tick();
 
-    assertThat(checkpoint()).isEqualTo(6);
+    assertThat(checkpoint()).isEqualTo(7);
     assertThat(database.query("select queue_offset from settled_offset")).isEmpty();
   }
 

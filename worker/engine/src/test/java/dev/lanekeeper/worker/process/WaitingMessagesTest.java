@@ -1,0 +1,100 @@
+package dev.lanekeeper.worker.process;
+
+import static dev.lanekeeper.worker.testing.Messages.sequenced;
+import static dev.lanekeeper.worker.testing.Messages.unsequenced;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lanekeeper.program.jdbc.DatabaseProduct;
+import dev.lanekeeper.worker.consumer.ConsumerRules;
+import dev.lanekeeper.worker.consumer.Rule;
+import dev.lanekeeper.worker.message.RawMessage;
+import dev.lanekeeper.worker.store.FirstSequence;
+import dev.lanekeeper.worker.testing.DeferredRows;
+import dev.lanekeeper.worker.testing.Messages;
+import dev.lanekeeper.worker.testing.ProcessingFixture;
+import dev.lanekeeper.worker.testing.TestDelivery;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** New messages neither overtake nor strand the held and deferred messages of their group. */
+class WaitingMessagesTest {
+
+  private final ProcessingFixture fixture =
+      new ProcessingFixture(DatabaseProduct.H2, OnExhausted.PARK, FirstSequence.ONE);
+
+  @AfterEach
+  void close() {
+    fixture.close();
+  }
+
+  @Test
+  void noWayOfProcessingOvertakesADeferredMessage() {
+    fixture.setMessagesPerTransaction(4);
+    DeferredRows.add(fixture, unsequenced("A", "1"));
+    RawMessage next = unsequenced("A", "2");
+
+    assertThat(fixture.applyTogether(List.of(next, unsequenced("B", "1")))).isFalse();
+    assertThat(fixture.process(next, TestDelivery.first())).isEqualTo(new Outcome.BehindDeferred());
+    assertThat(fixture.process(next, TestDelivery.repeated()))
+        .isEqualTo(new Outcome.BehindDeferred());
+    assertThat(fixture.process(Messages.with(next, "sequence", "unreadable")))
+        .isEqualTo(new Outcome.BehindDeferred());
+
+    assertThat(fixture.effects("A")).isEmpty();
+    assertThat(fixture.query("select event_id from held_message")).isEmpty();
+  }
+
+  @Test
+  void messageAfterAHeldOneDoesNotDecideWhereTheSequenceStarts() {
+    fixture.uses(ConsumerRules.DEFAULT.with(Rule.FIRST_SEQUENCE, "any"));
+    park(unsequenced("A", "head"));
+
+    fixture.process(sequenced("A", 6));
+    fixture.process(sequenced("A", 5));
+
+    assertThat(fixture.query("select event_id from held_message where status = 'held'"))
+        .containsExactlyInAnyOrder("head", "5", "6");
+  }
+
+  @Test
+  void groupOpensAfterItsLastHeldMessageWasStale() {
+    fixture.uses(ConsumerRules.DEFAULT.with(Rule.SEQUENCE_RULE, "rising"));
+    park(sequenced("A", 7));
+    fixture.process(sequenced("A", 3));
+
+    fixture.redrive("A");
+
+    assertThat(fixture.process(sequenced("A", 8))).isInstanceOf(Outcome.Applied.class);
+    assertThat(fixture.effects("A")).containsExactly("7", "8");
+  }
+
+  @Test
+  void fullGroupAcceptsOnlyTheMessageThatClosesItsGap() {
+    fixture.process(sequenced("A", 1));
+    LongStream.range(3, 3 + ProcessingFixture.MAX_HELD)
+        .forEach(number -> fixture.process(sequenced("A", number)));
+    fixture.backdateGroups();
+    fixture.processing().gapTimeout().parkOverdue();
+
+    assertThat(fixture.process(sequenced("A", 99))).isInstanceOf(Outcome.TryAgain.class);
+    assertThat(fixture.process(sequenced("A", 2))).isInstanceOf(Outcome.Held.class);
+  }
+
+  @Test
+  void heldMessageThatAnotherGroupHasAppliedIsADuplicate() {
+    RawMessage event = unsequenced("A", "1");
+    park(event);
+    fixture.process(Messages.inGroup("B", event));
+
+    assertThat(fixture.redrive("A")).singleElement().isInstanceOf(Outcome.Duplicate.class);
+    assertThat(fixture.effects("A")).isEmpty();
+  }
+
+  private void park(RawMessage head) {
+    fixture.handlerFails();
+    assertThat(fixture.processWithRetries(head)).isInstanceOf(Outcome.Parked.class);
+    fixture.handlerSucceeds();
+  }
+}
