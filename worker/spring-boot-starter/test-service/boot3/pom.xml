@@ -101,24 +101,4 @@
       </plugin>
     </plugins>
   </build>
-  <profiles>
-    <profile>
-      <id>flyway</id>
-      <activation>
-        <property>
-          <name>service.swap-flyway</name>
-        </property>
-      </activation>
-      <dependencies>
-        <dependency>
-          <groupId>org.flywaydb</groupId>
-          <artifactId>flyway-mysql</artifactId>
-        </dependency>
-        <dependency>
-          <groupId>org.flywaydb</groupId>
-          <artifactId>flyway-database-postgresql</artifactId>
-        </dependency>
-      </dependencies>
-    </profile>
-  </profiles>
 </project>
