@@ -7,6 +7,7 @@ import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.process.OnExhausted;
 import dev.lanekeeper.worker.store.FirstSequence;
+import dev.lanekeeper.worker.testing.Messages;
 import dev.lanekeeper.worker.testing.ProcessingFixture;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,6 +59,10 @@ class RunbookTest {
     }
     if (command.startsWith("groups accept-head")) {
       fixture.process(sequenced("A", 1, "{\"corrected\":true}"));
+    }
+    if (command.startsWith("groups restart")) {
+      run("groups redrive A --reason fixed");
+      fixture.process(Messages.with(sequenced("A", 1), "CE_id", "reused"));
     }
     if (command.startsWith("groups resume")) {
       run("groups pause A --reason waiting");

@@ -19,7 +19,10 @@ import picocli.CommandLine.Spec;
       "",
       "Use this command if a producer has reused a group, such as the id of a cart, and counts from the start. Do not use it for old events that were sent again: they would be applied twice."
     },
-    footer = "  java -jar worker.jar groups restart cart-17 --reason \"the id was reused\"")
+    footer = {
+      "  java -jar worker.jar groups restart cart-17 --reason \"the id was reused\"",
+      "  java -jar worker.jar groups restart cart-17 --topic carts --reason reused"
+    })
 final class RestartGroup implements Callable<Integer> {
 
   @Spec private CommandSpec spec = CommandSpec.create();
