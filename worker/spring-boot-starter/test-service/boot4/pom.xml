@@ -59,6 +59,18 @@
       <artifactId>mysql-connector-j</artifactId>
       <scope>runtime</scope>
     </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-flyway</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.flywaydb</groupId>
+      <artifactId>flyway-mysql</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.flywaydb</groupId>
+      <artifactId>flyway-database-postgresql</artifactId>
+    </dependency>
   </dependencies>
   <build>
     <finalName>service</finalName>
@@ -84,28 +96,4 @@
       </plugin>
     </plugins>
   </build>
-  <profiles>
-    <profile>
-      <id>flyway</id>
-      <activation>
-        <property>
-          <name>!service.swap-flyway</name>
-        </property>
-      </activation>
-      <dependencies>
-        <dependency>
-          <groupId>org.springframework.boot</groupId>
-          <artifactId>spring-boot-starter-flyway</artifactId>
-        </dependency>
-        <dependency>
-          <groupId>org.flywaydb</groupId>
-          <artifactId>flyway-mysql</artifactId>
-        </dependency>
-        <dependency>
-          <groupId>org.flywaydb</groupId>
-          <artifactId>flyway-database-postgresql</artifactId>
-        </dependency>
-      </dependencies>
-    </profile>
-  </profiles>
 </project>
