@@ -36,7 +36,7 @@
     <project.build.outputTimestamp>2026-11-30T00:00:00Z</project.build.outputTimestamp>
 
     <!-- Tests end before the C2 compiler and a parallel collector pay off. These flags halve the CPU time. -->
-    <jvm.of-short-life>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</jvm.of-short-life>
+    <jvm.of-short-life>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</jvm.of-short-life>
 
     <!-- Tests with these tags run only with -Plong. So do integration tests, unless -Dit.test names them. -->
     <test.excluded-tags>long</test.excluded-tags>

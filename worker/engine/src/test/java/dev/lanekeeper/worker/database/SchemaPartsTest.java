@@ -23,10 +23,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks the lists of schema objects. {@code -Dschema.write=true} regenerates them. */
 class SchemaPartsTest {
-  private static final Path LISTS =
-      Path.of("engine/src/main/resources/dev/lanekeeper/worker/database");
+  private static final Path LISTS = Path.of("src/main/resources/dev/lanekeeper/worker/database");
   private static final Path TABLE_LIST =
-      Path.of("common/src/main/resources/dev/lanekeeper/program/jdbc/tables.txt");
+      Path.of("../common/src/main/resources/dev/lanekeeper/program/jdbc/tables.txt");
 
   @ParameterizedTest
   @EachDatabase
@@ -52,7 +51,7 @@ class SchemaPartsTest {
     }
     assertThat(Files.readAllLines(list))
         .as(
-            "regenerate it with: mvn verify -pl worker -am -DskipITs -Dtest=SchemaPartsTest"
+            "regenerate it with: mvn verify -pl worker/engine -am -DskipITs -Dtest=SchemaPartsTest"
                 + " -Dsurefire.failIfNoSpecifiedTests=false -Dschema.write=true")
         .isEqualTo(lines);
   }

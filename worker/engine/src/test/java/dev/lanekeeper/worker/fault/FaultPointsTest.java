@@ -64,7 +64,6 @@ class FaultPointsTest {
             Map.of(),
             List.of(
                 property,
-                "-Dlogback.configurationFile=engine-tests-log.xml",
                 "-cp",
                 System.getProperty("java.class.path"),
                 FaultPointLoop.class.getName()))

@@ -4,10 +4,12 @@ import static dev.lanekeeper.worker.testing.Messages.sequenced;
 import static dev.lanekeeper.worker.testing.Messages.unsequenced;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lanekeeper.api.RejectedMessageException;
 import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.worker.consumer.ConsumerRules;
 import dev.lanekeeper.worker.consumer.Rule;
 import dev.lanekeeper.worker.message.RawMessage;
+import dev.lanekeeper.worker.store.DeferredMessages;
 import dev.lanekeeper.worker.store.FirstSequence;
 import dev.lanekeeper.worker.testing.DeferredRows;
 import dev.lanekeeper.worker.testing.Messages;
@@ -90,6 +92,70 @@ class WaitingMessagesTest {
 
     assertThat(fixture.redrive("A")).singleElement().isInstanceOf(Outcome.Duplicate.class);
     assertThat(fixture.effects("A")).isEmpty();
+  }
+
+  @Test
+  void deferredRowIsRemovedWithWhateverFateItsMessageGets() {
+    RawMessage poison = unsequenced("A", "1");
+    RawMessage successor = unsequenced("A", "2");
+    DeferredRows.add(fixture, poison, successor);
+    List<DeferredMessages.Row> rows =
+        fixture
+            .database()
+            .jdbi()
+            .withHandle(
+                handle ->
+                    new DeferredMessages().first(handle, ProcessingFixture.key("A"), 2, 1000));
+    fixture.handlerDoes(
+        (message, handle) -> {
+          throw new RejectedMessageException("no");
+        });
+
+    assertThat(fixture.process(poison, TestDelivery.of(rows.get(0).copy())))
+        .isInstanceOf(Outcome.Parked.class);
+    assertThat(fixture.process(successor, TestDelivery.of(rows.get(1).copy())))
+        .isInstanceOf(Outcome.Held.class);
+
+    assertThat(fixture.query("select event_id from deferred_message")).isEmpty();
+  }
+
+  /**
+   * Otherwise the group could apply the dead letter when it is sent again, after its successors.
+   */
+  @Test
+  void everyDeadLetterOfAGroupThatSkipsLeavesAnInboxRowAndTheRightCount() {
+    try (ProcessingFixture skipping =
+        new ProcessingFixture(DatabaseProduct.H2, OnExhausted.SKIP, FirstSequence.ONE)) {
+      skipping.process(sequenced("A", 2));
+      skipping.process(Messages.last("A", 3));
+      skipping.process(sequenced("A", 4));
+      skipping.process(sequenced("A", 1));
+      skipping.handlerDoes(
+          (message, handle) -> {
+            throw new RejectedMessageException("no");
+          });
+      skipping.drain("A");
+      skipping.process(sequenced("A", 5));
+
+      assertThat(skipping.query("select event_id || ' ' || fate from inbox order by event_id"))
+          .containsExactly("1 applied", "2 rejected", "3 rejected", "4 rejected", "5 rejected");
+      assertThat(skipping.query("select state || ' ' || held_count from message_group"))
+          .containsExactly("ended 0");
+    }
+  }
+
+  @Test
+  void misroutedHeldMessageOfAGroupThatSkipsDoesNotBlockIt() {
+    try (ProcessingFixture skipping =
+        new ProcessingFixture(DatabaseProduct.H2, OnExhausted.SKIP, FirstSequence.ONE)) {
+      skipping.process(sequenced("A", 2));
+      skipping.process(sequenced("A", 1));
+      skipping.bodiesBelongTo("B");
+
+      skipping.drain("A");
+
+      assertThat(skipping.query("select held_count from message_group")).containsExactly("0");
+    }
   }
 
   private void park(RawMessage head) {

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Queue;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A MariaDB server that does not flush on commit, shared by the tests of one JVM. With {@code
@@ -53,6 +54,7 @@ final class MariaDbServer {
 
   private final Queue<String> used = new ArrayDeque<>();
   private final UnaryOperator<String> urls;
+  private @Nullable Connection connection;
   private List<String> tables = List.of();
   private List<String> parts = List.of();
 
@@ -135,18 +137,24 @@ final class MariaDbServer {
     run((table.equals("inbox") ? "truncate " : "delete from ") + database + "." + table);
   }
 
-  private void run(String sql) {
-    try (Connection connection = DriverManager.getConnection(urls.apply(""));
-        Statement statement = connection.createStatement()) {
+  /** Reuses one connection, because emptying a database takes a statement for each table. */
+  private synchronized Connection connection() throws SQLException {
+    if (connection == null || connection.isClosed()) {
+      connection = DriverManager.getConnection(urls.apply(""));
+    }
+    return connection;
+  }
+
+  private synchronized void run(String sql) {
+    try (Statement statement = connection().createStatement()) {
       statement.execute(sql);
     } catch (SQLException failure) {
       throw new IllegalStateException(failure);
     }
   }
 
-  private List<String> query(String sql, String database) {
-    try (Connection connection = DriverManager.getConnection(urls.apply(""));
-        Statement statement = connection.createStatement();
+  private synchronized List<String> query(String sql, String database) {
+    try (Statement statement = connection().createStatement();
         ResultSet rows = statement.executeQuery(String.format(Locale.ROOT, sql, database))) {
       List<String> values = new ArrayList<>();
       while (rows.next()) {

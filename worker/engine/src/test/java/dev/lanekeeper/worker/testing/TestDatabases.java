@@ -36,6 +36,8 @@ public final class TestDatabases {
   /** Opens a database and brings its schema up to date. */
   public static Database open(String url) {
     Database database = Database.open(settings(url));
+    // Most tests need one or two connections, and PostgreSQL starts a process for each.
+    database.dataSource().getHikariConfigMXBean().setMinimumIdle(1);
     if (PREPARED.remove(url)) {
       TestDatabase.of(database.product()).copySchema(database);
     } else {

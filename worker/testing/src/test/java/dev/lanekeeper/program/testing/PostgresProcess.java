@@ -24,6 +24,12 @@ public final class PostgresProcess {
               .setDataDirectory(data)
               .setCleanDataDirectory(false)
               .setRegisterShutdownHook(false)
+              // Autovacuum would start a process for each of the hundreds of databases, every
+              // minute.
+              .setServerConfig("autovacuum", "off")
+              .setServerConfig("full_page_writes", "off")
+              .setServerConfig("wal_level", "minimal")
+              .setServerConfig("max_wal_senders", "0")
               .start();
       Runtime.getRuntime().addShutdownHook(new Thread(() -> end(server, data)));
       return new PostgresProcess(server);

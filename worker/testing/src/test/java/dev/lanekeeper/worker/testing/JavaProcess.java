@@ -11,9 +11,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** A real child JVM, with its output in files. Closing it kills it. */
 public final class JavaProcess implements AutoCloseable {
+  /** The log settings of this JVM, which also apply to children with the same class path. */
+  private static final @Nullable String LOG_SETTINGS =
+      System.getProperty("logback.configurationFile");
+
   private final Process process;
   private final Path stdout;
   private final Path stderr;
@@ -36,6 +41,9 @@ public final class JavaProcess implements AutoCloseable {
       List<String> command = new ArrayList<>();
       command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
       command.addAll(QuickStart.options(arguments));
+      if (arguments.contains(System.getProperty("java.class.path")) && LOG_SETTINGS != null) {
+        command.add("-Dlogback.configurationFile=" + LOG_SETTINGS);
+      }
       command.addAll(arguments);
       ProcessBuilder builder =
           new ProcessBuilder(command)
