@@ -141,11 +141,6 @@
           <artifactId>json-schema-validator</artifactId>
           <scope>test</scope>
         </dependency>
-        <dependency>
-          <groupId>com.tngtech.archunit</groupId>
-          <artifactId>archunit-junit6</artifactId>
-          <scope>test</scope>
-        </dependency>
       </dependencies>
       <build>
         <plugins>

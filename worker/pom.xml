@@ -369,11 +369,6 @@
           <scope>test</scope>
         </dependency>
         <dependency>
-          <groupId>com.tngtech.archunit</groupId>
-          <artifactId>archunit-junit6</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
           <groupId>com.microsoft.playwright</groupId>
           <artifactId>playwright</artifactId>
           <scope>test</scope>

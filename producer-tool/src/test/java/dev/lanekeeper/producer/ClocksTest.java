@@ -5,10 +5,10 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.lanekeeper.program.testing.ProductClasses;
 import java.time.Clock;
 import java.util.Date;
 import java.util.Map;
@@ -23,7 +23,7 @@ import java.util.Map;
       "dev.lanekeeper.program.send",
       "dev.lanekeeper.program.relay"
     },
-    importOptions = ImportOption.DoNotIncludeTests.class)
+    importOptions = ProductClasses.class)
 class ClocksTest {
   /** The classes that may read the monotonic clock directly, with their reasons. */
   private static final Map<String, String> EXCEPTIONS =

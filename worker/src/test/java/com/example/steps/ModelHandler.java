@@ -3,6 +3,7 @@ package com.example.steps;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.lanekeeper.api.EffectHandler;
+import dev.lanekeeper.api.EnvironmentException;
 import dev.lanekeeper.api.HandlerProvider;
 import dev.lanekeeper.api.IdempotencyKey;
 import dev.lanekeeper.api.Message;
@@ -28,7 +29,8 @@ public final class ModelHandler implements HandlerProvider, EffectHandler {
   public static final List<String> TABLES =
       List.of(
           "create table done (number serial, message_group varchar(99), id varchar(99))",
-          "create table fixed_event (id varchar(99))");
+          "create table fixed_event (id varchar(99))",
+          "create table blocked_group (name varchar(99))");
 
   @Override
   public String name() {
@@ -55,6 +57,13 @@ public final class ModelHandler implements HandlerProvider, EffectHandler {
     String id = message.dedupKey().id();
     handle.execute(
         "insert into done (message_group, id) values (?, ?)", message.messageGroup(), id);
+    if (handle
+        .select("select name from blocked_group where name = ?", message.messageGroup())
+        .mapTo(String.class)
+        .findOne()
+        .isPresent()) {
+      throw new EnvironmentException("the group's service is down");
+    }
     String[] words = words(message);
     switch (words[0]) {
       case "apply", "call" -> {}

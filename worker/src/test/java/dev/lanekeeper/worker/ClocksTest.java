@@ -5,10 +5,10 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.lanekeeper.program.testing.ProductClasses;
 import java.time.Clock;
 import java.util.Date;
 import java.util.Map;
@@ -17,7 +17,7 @@ import java.util.Map;
  * Ensures that wall-clock jumps are harmless: stored times come from the database, and waits use
  * the monotonic clock.
  */
-@AnalyzeClasses(packages = "dev.lanekeeper", importOptions = ImportOption.DoNotIncludeTests.class)
+@AnalyzeClasses(packages = "dev.lanekeeper", importOptions = ProductClasses.class)
 class ClocksTest {
   /** The classes that may read the wall clock, each with the reason why that is safe. */
   private static final Map<String, String> EXCEPTIONS =

@@ -37,6 +37,7 @@ final class LedgerDryRun implements AutoCloseable {
           "TIME_ZONE",
           "ID_SPACES",
           "BACKTICKS",
+          "QUOTING",
           "NULLS",
           "NEWEST_FIRST",
           "CONTINUE_FROM",

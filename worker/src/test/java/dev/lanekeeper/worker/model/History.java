@@ -35,6 +35,12 @@ final class History implements AutoCloseable {
   /** The limits of unordered-deliveries.md and lost-commits.md keep some faults this far apart. */
   private static final Duration SEPARATION = Duration.ofSeconds(35);
 
+  /**
+   * The time after which all receive calls use a consumer group's new settings: the proxy's cache,
+   * and one long poll. While calls of both kinds are open, workers may have to pause.
+   */
+  private static final Duration SETTINGS_DELAY = Duration.ofSeconds(8);
+
   private static final String APPLIED = "select id from done order by number";
 
   /** One statement, so that a message cannot move between the tables while they are read. */
@@ -109,6 +115,7 @@ final class History implements AutoCloseable {
       "--admin-endpoint=" + broker.nameServer(),
       "--on-lost-commits=rewind",
       "--invisible-time=10s",
+      "--until-idle=1h", // Shortens the long polls of push mode.
       "--max-attempts=12",
       "--backoff-initial=10ms",
       "--backoff-max=100ms",
@@ -157,6 +164,8 @@ final class History implements AutoCloseable {
   private void prepare(Fault fault) throws Exception {
     if (fault == Fault.DELIVER_UNORDERED) {
       awaitThat(() -> Instant.now().isAfter(lastDisconnect.plus(SEPARATION)));
+      // Keeps messages deferred until the unordered ones have arrived.
+      database.execute("insert into blocked_group values ('slow')");
     } else if (fault == Fault.RESTORE_DATABASE) {
       awaitThat(() -> Instant.now().isAfter(lastUnordered.plus(SEPARATION)));
       awaitThat(
@@ -242,18 +251,20 @@ final class History implements AutoCloseable {
   /** The broker advances its offset when it delivers unordered, so its lag proves nothing here. */
   private void deliverUnordered(Runnable send) {
     awaitThat(() -> lag() == 0);
-    broker.createGroup(name, false);
-    await().pollDelay(LocalTestBroker.SETTINGS_CACHE_TIME).until(() -> true);
+    setOrdered(false);
     send.run();
+    await().atMost(TIMEOUT).until(() -> database.query(STORED).containsAll(sent));
+    database.execute("delete from blocked_group");
     await()
         .atMost(TIMEOUT)
-        .until(
-            () ->
-                database.query(STORED).containsAll(sent)
-                    && database.query("select topic from unordered_message").isEmpty());
-    broker.createGroup(name, true);
-    await().pollDelay(LocalTestBroker.SETTINGS_CACHE_TIME).until(() -> true);
+        .until(() -> lag() == 0 && database.query("select topic from unordered_message").isEmpty());
+    setOrdered(true);
     lastUnordered = Instant.now();
+  }
+
+  private void setOrdered(boolean isOrdered) {
+    broker.createGroup(name, isOrdered);
+    await().pollDelay(SETTINGS_DELAY).atMost(TIMEOUT).until(() -> true);
   }
 
   private void restore(Runnable send) throws Exception {

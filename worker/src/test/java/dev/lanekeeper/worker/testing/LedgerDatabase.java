@@ -27,6 +27,8 @@ public final class LedgerDatabase {
   /** Whether the server outlives the test and never waits for clients to disconnect. */
   private final boolean reusesConnection;
 
+  private @Nullable Database kept;
+
   private @Nullable Jdbi connected;
 
   public LedgerDatabase(DatabaseProduct product, Path folder) {
@@ -130,6 +132,11 @@ public final class LedgerDatabase {
   public synchronized List<String> query(String sql) {
     if (product == DatabaseProduct.POSTGRESQL) {
       return TestDatabases.query(jdbi(), sql);
+    }
+    if (product == DatabaseProduct.MARIADB && reusesConnection) {
+      // Tests poll, and opening a pool costs more than a query.
+      kept = kept == null ? open() : kept;
+      return TestDatabases.query(kept.jdbi(), sql);
     }
     try (Database database = open()) {
       return TestDatabases.query(database.jdbi(), sql);

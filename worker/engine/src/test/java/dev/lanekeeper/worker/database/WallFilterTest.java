@@ -8,12 +8,12 @@ import com.alibaba.druid.wall.WallFilter;
 import com.alibaba.druid.wall.WallProvider;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import dev.lanekeeper.engine.ConsumerHealth;
 import dev.lanekeeper.engine.Lanekeeper;
 import dev.lanekeeper.engine.LanekeeperException;
 import dev.lanekeeper.program.jdbc.DatabaseProduct;
 import dev.lanekeeper.program.jdbc.SqlDatabase;
+import dev.lanekeeper.program.testing.ProductClasses;
 import dev.lanekeeper.worker.runtime.EngineConsumer;
 import dev.lanekeeper.worker.testing.ApplicationPool;
 import dev.lanekeeper.worker.testing.ClosedPort;
@@ -108,7 +108,7 @@ class WallFilterTest {
     Map<String, String> refused = new TreeMap<>();
     for (JavaClass type :
         new ClassFileImporter()
-            .withImportOption(new ImportOption.DoNotIncludeTests())
+            .withImportOption(new ProductClasses())
             .withImportOption(location -> location.matches(Pattern.compile(".*(common|engine).*")))
             .importPackages("dev.lanekeeper")) {
       for (Field field : type.reflect().getDeclaredFields()) {
