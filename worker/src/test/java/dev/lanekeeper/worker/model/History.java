@@ -39,7 +39,7 @@ final class History implements AutoCloseable {
    * The time after which all receive calls use a consumer group's new settings: the proxy's cache,
    * and one long poll. While calls of both kinds are open, workers may have to pause.
    */
-  private static final Duration SETTINGS_DELAY = Duration.ofSeconds(8);
+  private static final Duration SETTINGS_DELAY = LocalTestBroker.SETTINGS_CACHE_TIME.plusSeconds(6);
 
   private static final String APPLIED = "select id from done order by number";
 

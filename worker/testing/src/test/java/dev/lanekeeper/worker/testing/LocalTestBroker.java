@@ -13,6 +13,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -24,6 +25,9 @@ import java.util.stream.Stream;
  * and restarted with the same ports and data.
  */
 public final class LocalTestBroker implements TestBroker {
+
+  /** The time after which the proxy has read a changed route or consumer group again. */
+  public static final Duration SETTINGS_CACHE_TIME = Duration.ofSeconds(2);
 
   private static final int UPDATE_BROKER_CONFIG = 25;
   private static final int DELETE_TOPIC_IN_BROKER = 215;
