@@ -21,27 +21,37 @@ import java.util.Map;
 class ClocksTest {
   /** The classes that may read the wall clock, each with the reason why that is safe. */
   private static final Map<String, String> EXCEPTIONS =
-      Map.of(
-          "dev.lanekeeper.worker.trace.MessageTraces",
-          "spans have the times of this machine's clock, and nothing rests on them",
-          "dev.lanekeeper.worker.observe.WorkerMetrics",
-          "the age of a message is a metric, and is never below zero",
-          "dev.lanekeeper.worker.observe.BacklogMetrics",
-          "the age of a message is a metric, and is never below zero",
-          "dev.lanekeeper.worker.doctor.ClockCheck",
-          "compares it with the database's, to tell a person",
-          "dev.lanekeeper.worker.handler.http.HttpProvider",
-          "a signature and the date of a Retry-After are compared with clocks of others",
-          "dev.lanekeeper.worker.runtime.WorkerParts",
-          "gives the metrics their clock",
-          "dev.lanekeeper.worker.runtime.OutboxRuntime",
-          "it passes the clock to the relay",
-          "dev.lanekeeper.worker.runtime.BacklogParts",
-          "the time for a manual offset reset is advice, and workers check the result",
-          "dev.lanekeeper.worker.cli.consumer.PauseConsumer",
-          "a person's time of day is that of this machine",
-          "dev.lanekeeper.worker.cli.consumer.RewindConsumer",
-          "a person's time of day is that of this machine");
+      Map.ofEntries(
+          Map.entry(
+              "dev.lanekeeper.worker.trace.MessageTraces",
+              "spans have the times of this machine's clock, and nothing rests on them"),
+          Map.entry(
+              "dev.lanekeeper.worker.observe.WorkerMetrics",
+              "the age of a message is a metric, and is never below zero"),
+          Map.entry(
+              "dev.lanekeeper.worker.observe.BacklogMetrics",
+              "the age of a message is a metric, and is never below zero"),
+          Map.entry(
+              "dev.lanekeeper.worker.doctor.ClockCheck",
+              "compares it with the database's, to tell a person"),
+          Map.entry(
+              "dev.lanekeeper.worker.handler.http.HttpProvider",
+              "a signature and the date of a Retry-After are compared with clocks of others"),
+          Map.entry("dev.lanekeeper.worker.runtime.WorkerParts", "gives the metrics their clock"),
+          Map.entry(
+              "dev.lanekeeper.worker.runtime.OutboxRuntime", "it passes the clock to the relay"),
+          Map.entry(
+              "dev.lanekeeper.worker.runtime.BacklogParts",
+              "the time for a manual offset reset is advice, and workers check the result"),
+          Map.entry(
+              "dev.lanekeeper.worker.cli.consumer.PauseConsumer",
+              "a person's time of day is that of this machine"),
+          Map.entry(
+              "dev.lanekeeper.worker.cli.consumer.RewindConsumer",
+              "a person's time of day is that of this machine"),
+          Map.entry(
+              "dev.lanekeeper.worker.cli.ResyncOutbox",
+              "a person's time of day is that of this machine"));
 
   @ArchTest
   static final ArchRule wallClockIsNotRead =
