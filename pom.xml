@@ -13,6 +13,7 @@
     <module>worker/api</module>
     <module>worker/common</module>
     <module>worker/program</module>
+    <module>worker/ledger</module>
     <module>worker/testing</module>
     <module>worker/engine</module>
     <module>worker/test-kit</module>
@@ -120,6 +121,11 @@
       <dependency>
         <groupId>dev.lanekeeper</groupId>
         <artifactId>lanekeeper-program</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.lanekeeper</groupId>
+        <artifactId>lanekeeper-ledger</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -26,6 +26,10 @@
       <artifactId>lanekeeper-program</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.lanekeeper</groupId>
+      <artifactId>lanekeeper-ledger</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.apache.rocketmq</groupId>
       <artifactId>rocketmq-client-java</artifactId>
     </dependency>

@@ -192,6 +192,9 @@
                 <includes>
                   <include>dev.lanekeeper.engine</include>
                 </includes>
+                <excludes>
+                  <exclude>dev.lanekeeper.engine.internal</exclude>
+                </excludes>
                 <!-- Applications implement only the functional interfaces; see package-info.java. -->
                 <overrideCompatibilityChangeParameters>
                   <overrideCompatibilityChangeParameter>

@@ -1,8 +1,8 @@
 @import dev.lanekeeper.worker.console.PageLayout
 @import dev.lanekeeper.worker.console.Links
 @import dev.lanekeeper.worker.console.Text
-@import dev.lanekeeper.worker.operate.BlockedGroups
-@import dev.lanekeeper.worker.store.GroupState
+@import dev.lanekeeper.engine.internal.operate.BlockedGroups
+@import dev.lanekeeper.engine.internal.store.GroupState
 @import java.util.List
 @param PageLayout layout
 @param List<BlockedGroups.Cause> causes

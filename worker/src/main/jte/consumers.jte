@@ -1,7 +1,7 @@
 @import dev.lanekeeper.worker.console.PageLayout
 @import dev.lanekeeper.worker.console.Text
-@import dev.lanekeeper.worker.consumer.Condition
-@import dev.lanekeeper.worker.operate.ConsumerStatus
+@import dev.lanekeeper.engine.internal.store.consumer.Condition
+@import dev.lanekeeper.engine.internal.operate.ConsumerStatus
 @import java.util.List
 @param PageLayout layout
 @param List<ConsumerStatus> statuses

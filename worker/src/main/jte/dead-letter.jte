@@ -2,7 +2,7 @@
 @import dev.lanekeeper.worker.console.PageLayout
 @import dev.lanekeeper.worker.console.Links
 @import dev.lanekeeper.worker.console.Text
-@import dev.lanekeeper.worker.operate.DeadLetters
+@import dev.lanekeeper.engine.internal.operate.DeadLetters
 @import java.util.Map
 @import java.util.Optional
 @import java.util.TreeMap

@@ -1,11 +1,11 @@
-@import dev.lanekeeper.program.output.ShellCommand
+@import dev.lanekeeper.common.output.ShellCommand
 @import dev.lanekeeper.worker.console.PageLayout
 @import dev.lanekeeper.worker.console.Links
 @import dev.lanekeeper.worker.console.PayloadText
 @import dev.lanekeeper.worker.console.Text
-@import dev.lanekeeper.worker.operate.Advice
-@import dev.lanekeeper.worker.operate.EffectReport
-@import dev.lanekeeper.worker.store.HeldMessage
+@import dev.lanekeeper.engine.internal.operate.Advice
+@import dev.lanekeeper.engine.internal.operate.EffectReport
+@import dev.lanekeeper.engine.internal.store.HeldMessage
 @import java.util.Map
 @import java.util.Optional
 @param PageLayout layout

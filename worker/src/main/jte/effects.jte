@@ -1,7 +1,7 @@
 @import dev.lanekeeper.worker.console.PageLayout
 @import dev.lanekeeper.worker.console.Links
 @import dev.lanekeeper.worker.console.Text
-@import dev.lanekeeper.worker.operate.EffectReport
+@import dev.lanekeeper.engine.internal.operate.EffectReport
 @import java.util.List
 @param PageLayout layout
 @param List<EffectReport.Effect> effects

@@ -1,5 +1,5 @@
 @import dev.lanekeeper.worker.console.PageLayout
-@import dev.lanekeeper.worker.operate.BlockedGroups
+@import dev.lanekeeper.engine.internal.operate.BlockedGroups
 @import java.util.List
 @param PageLayout layout
 @param List<BlockedGroups.Cause> causes

@@ -1,9 +1,9 @@
-@import dev.lanekeeper.program.output.ShellCommand
+@import dev.lanekeeper.common.output.ShellCommand
 @import dev.lanekeeper.worker.console.PageLayout
 @import dev.lanekeeper.worker.console.Links
 @import dev.lanekeeper.worker.console.PayloadText
 @import dev.lanekeeper.worker.console.ConsoleUser
-@import dev.lanekeeper.worker.operate.GroupReport
+@import dev.lanekeeper.engine.internal.operate.GroupReport
 @import java.util.Map
 @import java.util.Optional
 @param PageLayout layout

@@ -1,14 +1,14 @@
-@import dev.lanekeeper.program.output.ShellCommand
+@import dev.lanekeeper.common.output.ShellCommand
 @import dev.lanekeeper.worker.console.PageLayout
 @import dev.lanekeeper.worker.console.Links
 @import dev.lanekeeper.worker.console.PayloadText
 @import dev.lanekeeper.worker.console.Text
-@import dev.lanekeeper.worker.operate.Advice
-@import dev.lanekeeper.worker.operate.GroupReport
-@import dev.lanekeeper.worker.operate.HeldSummary
-@import dev.lanekeeper.worker.operate.HistoryReport
-@import dev.lanekeeper.worker.operate.Timeline
-@import dev.lanekeeper.worker.store.HeldMessage
+@import dev.lanekeeper.engine.internal.operate.Advice
+@import dev.lanekeeper.engine.internal.operate.GroupReport
+@import dev.lanekeeper.engine.internal.operate.HeldSummary
+@import dev.lanekeeper.engine.internal.operate.HistoryReport
+@import dev.lanekeeper.engine.internal.operate.Timeline
+@import dev.lanekeeper.engine.internal.store.HeldMessage
 @import java.util.List
 @import java.util.Optional
 @param PageLayout layout

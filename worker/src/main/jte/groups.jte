@@ -2,9 +2,9 @@
 @import dev.lanekeeper.worker.console.GroupQuery
 @import dev.lanekeeper.worker.console.Links
 @import dev.lanekeeper.worker.console.Text
-@import dev.lanekeeper.worker.operate.blocked.BlockedGroup
-@import dev.lanekeeper.worker.store.GroupState
-@import dev.lanekeeper.worker.store.Reason
+@import dev.lanekeeper.engine.internal.operate.blocked.BlockedGroup
+@import dev.lanekeeper.engine.internal.store.GroupState
+@import dev.lanekeeper.engine.internal.store.Reason
 @import java.time.Instant
 @import java.util.List
 @import java.util.Optional

@@ -1,4 +1,4 @@
-@import dev.lanekeeper.program.output.CountText
+@import dev.lanekeeper.common.output.CountText
 @import dev.lanekeeper.worker.console.PageLayout
 @import dev.lanekeeper.worker.console.Links
 @import dev.lanekeeper.worker.console.Text

@@ -1,7 +1,7 @@
 @import dev.lanekeeper.worker.console.PageLayout
 @import dev.lanekeeper.worker.console.Links
 @import dev.lanekeeper.worker.console.Text
-@import dev.lanekeeper.worker.operate.ActionLog
+@import dev.lanekeeper.engine.internal.operate.ActionLog
 @import java.util.List
 @param PageLayout layout
 @param List<ActionLog.Row> actions

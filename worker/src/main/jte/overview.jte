@@ -2,13 +2,13 @@
 @import dev.lanekeeper.worker.console.PageLayout
 @import dev.lanekeeper.worker.console.Links
 @import dev.lanekeeper.worker.console.Text
-@import dev.lanekeeper.worker.consumer.Condition
-@import dev.lanekeeper.worker.consumer.WorkerRow
-@import dev.lanekeeper.worker.operate.BlockedGroups
-@import dev.lanekeeper.worker.operate.ConsumerStatus
-@import dev.lanekeeper.worker.operate.GroupCounts
-@import dev.lanekeeper.worker.store.DeferredGroup
-@import dev.lanekeeper.worker.store.GroupState
+@import dev.lanekeeper.engine.internal.store.consumer.Condition
+@import dev.lanekeeper.engine.internal.store.consumer.WorkerRow
+@import dev.lanekeeper.engine.internal.operate.BlockedGroups
+@import dev.lanekeeper.engine.internal.operate.ConsumerStatus
+@import dev.lanekeeper.engine.internal.operate.GroupCounts
+@import dev.lanekeeper.engine.internal.store.DeferredGroup
+@import dev.lanekeeper.engine.internal.store.GroupState
 @import java.util.List
 @import java.util.Map
 @param PageLayout layout

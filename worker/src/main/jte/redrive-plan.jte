@@ -1,10 +1,10 @@
-@import dev.lanekeeper.program.output.CountText
+@import dev.lanekeeper.common.output.CountText
 @import dev.lanekeeper.worker.console.PageLayout
 @import dev.lanekeeper.worker.console.Links
 @import dev.lanekeeper.worker.console.RedrivePlan
 @import dev.lanekeeper.worker.console.Text
 @import dev.lanekeeper.worker.console.ConsoleUser
-@import dev.lanekeeper.worker.operate.blocked.BlockedGroup
+@import dev.lanekeeper.engine.internal.operate.blocked.BlockedGroup
 @import java.util.Map
 @param PageLayout layout
 @param RedrivePlan plan

@@ -1,9 +1,9 @@
-@import dev.lanekeeper.program.output.CountText
+@import dev.lanekeeper.common.output.CountText
 @import dev.lanekeeper.worker.console.PageLayout
 @import dev.lanekeeper.worker.console.Links
 @import dev.lanekeeper.worker.console.RedriveView
 @import dev.lanekeeper.worker.console.Text
-@import dev.lanekeeper.worker.operate.request.ItemResult
+@import dev.lanekeeper.engine.internal.operate.request.ItemResult
 @param PageLayout layout
 @param RedriveView redrive
 !{boolean canStop = redrive.isRunning() && layout.user().mayChange();}

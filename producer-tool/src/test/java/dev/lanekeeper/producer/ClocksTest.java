@@ -8,7 +8,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import dev.lanekeeper.program.testing.ProductClasses;
+import dev.lanekeeper.testing.ProductClasses;
 import java.time.Clock;
 import java.util.Date;
 import java.util.Map;
@@ -20,15 +20,15 @@ import java.util.Map;
 @AnalyzeClasses(
     packages = {
       "dev.lanekeeper.producer",
-      "dev.lanekeeper.program.send",
-      "dev.lanekeeper.program.relay"
+      "dev.lanekeeper.common.send",
+      "dev.lanekeeper.common.relay"
     },
     importOptions = ProductClasses.class)
 class ClocksTest {
   /** The classes that may read the monotonic clock directly, with their reasons. */
   private static final Map<String, String> EXCEPTIONS =
       Map.of(
-          "dev.lanekeeper.program.send.SendEvent", "a DelayQueue waits by this clock and no other");
+          "dev.lanekeeper.common.send.SendEvent", "a DelayQueue waits by this clock and no other");
 
   @ArchTest
   static final ArchRule wallClockIsNotRead =

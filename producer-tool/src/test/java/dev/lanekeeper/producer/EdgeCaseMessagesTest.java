@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.api.internal.CanonicalJson;
+import dev.lanekeeper.common.send.EventMessage;
 import dev.lanekeeper.producer.balance.Balances;
 import dev.lanekeeper.producer.check.CheckResult;
-import dev.lanekeeper.program.send.EventMessage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package dev.lanekeeper.producer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lanekeeper.common.send.EventMessage;
 import dev.lanekeeper.producer.check.CheckResult;
-import dev.lanekeeper.program.send.EventMessage;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lanekeeper.common.send.EventMessage;
 import dev.lanekeeper.producer.cli.ToolRun;
-import dev.lanekeeper.program.send.EventMessage;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;

@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.lanekeeper.api.Receipt;
+import dev.lanekeeper.common.send.EventMessage;
+import dev.lanekeeper.common.send.SendPolicy;
 import dev.lanekeeper.producer.check.CheckResult;
 import dev.lanekeeper.producer.cli.ToolRun;
 import dev.lanekeeper.producer.send.Confirmations;
 import dev.lanekeeper.producer.send.LedgerSender;
 import dev.lanekeeper.producer.send.PendingMessage;
 import dev.lanekeeper.producer.send.Progress;
-import dev.lanekeeper.program.send.EventMessage;
-import dev.lanekeeper.program.send.SendPolicy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,7 +7,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import dev.lanekeeper.program.testing.ProductClasses;
+import dev.lanekeeper.testing.ProductClasses;
 
 /** Imports run one way, with no cycles: from the commands to the records. */
 @AnalyzeClasses(packages = "dev.lanekeeper", importOptions = ProductClasses.class)
@@ -37,7 +37,8 @@ class LayersTest {
           .layer("read")
           .definedBy(PRODUCER + "read..")
           .layer("program")
-          .definedBy("dev.lanekeeper.program..")
+          .definedBy(
+              "dev.lanekeeper.program..", "dev.lanekeeper.ledger..", "dev.lanekeeper.common..")
           .layer("api")
           .definedBy("dev.lanekeeper.api..")
           .whereLayer("cli")

@@ -1,11 +1,11 @@
 package dev.lanekeeper.producer;
 
+import dev.lanekeeper.common.send.EventMessage;
 import dev.lanekeeper.producer.check.CheckResult;
 import dev.lanekeeper.producer.check.CheckedRecords;
 import dev.lanekeeper.producer.check.LedgerCheck;
 import dev.lanekeeper.producer.message.RecordMessages;
 import dev.lanekeeper.producer.read.LedgerFile;
-import dev.lanekeeper.program.send.EventMessage;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.net.URL;

@@ -3,8 +3,8 @@ package dev.lanekeeper.producer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.lanekeeper.api.Receipt;
-import dev.lanekeeper.program.send.EventMessage;
-import dev.lanekeeper.program.send.MessageSender;
+import dev.lanekeeper.common.send.EventMessage;
+import dev.lanekeeper.common.send.MessageSender;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;

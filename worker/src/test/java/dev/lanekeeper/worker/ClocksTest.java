@@ -8,7 +8,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import dev.lanekeeper.program.testing.ProductClasses;
+import dev.lanekeeper.testing.ProductClasses;
 import java.time.Clock;
 import java.util.Date;
 import java.util.Map;
@@ -23,25 +23,28 @@ class ClocksTest {
   private static final Map<String, String> EXCEPTIONS =
       Map.ofEntries(
           Map.entry(
-              "dev.lanekeeper.worker.trace.MessageTraces",
+              "dev.lanekeeper.engine.internal.trace.MessageTraces",
               "spans have the times of this machine's clock, and nothing rests on them"),
           Map.entry(
-              "dev.lanekeeper.worker.observe.WorkerMetrics",
+              "dev.lanekeeper.engine.internal.telemetry.WorkerMetrics",
               "the age of a message is a metric, and is never below zero"),
           Map.entry(
-              "dev.lanekeeper.worker.observe.BacklogMetrics",
+              "dev.lanekeeper.engine.internal.telemetry.BacklogMetrics",
               "the age of a message is a metric, and is never below zero"),
           Map.entry(
-              "dev.lanekeeper.worker.doctor.ClockCheck",
+              "dev.lanekeeper.engine.internal.doctor.ClockCheck",
               "compares it with the database's, to tell a person"),
           Map.entry(
               "dev.lanekeeper.worker.handler.http.HttpProvider",
               "a signature and the date of a Retry-After are compared with clocks of others"),
-          Map.entry("dev.lanekeeper.worker.runtime.WorkerParts", "gives the metrics their clock"),
           Map.entry(
-              "dev.lanekeeper.worker.runtime.OutboxRuntime", "it passes the clock to the relay"),
+              "dev.lanekeeper.engine.internal.runtime.WorkerParts",
+              "gives the metrics their clock"),
           Map.entry(
-              "dev.lanekeeper.worker.runtime.BacklogParts",
+              "dev.lanekeeper.engine.internal.runtime.OutboxRuntime",
+              "it passes the clock to the relay"),
+          Map.entry(
+              "dev.lanekeeper.engine.internal.runtime.BacklogParts",
               "the time for a manual offset reset is advice, and workers check the result"),
           Map.entry(
               "dev.lanekeeper.worker.cli.consumer.PauseConsumer",

@@ -7,6 +7,7 @@ import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nam
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -14,8 +15,9 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.lanekeeper.api.internal.JsonTrees;
-import dev.lanekeeper.program.testing.ProductClasses;
+import dev.lanekeeper.testing.ProductClasses;
 import java.util.List;
+import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
@@ -25,64 +27,73 @@ class LayersTest {
 
   private static final String WORKER = "dev.lanekeeper.worker.";
 
-  /** Each package may use those below it. */
+  private static final String ENGINE = "dev.lanekeeper.engine.internal.";
+
+  /** Each package may use those below it. A subpackage that is not listed belongs to its parent. */
   private static final List<String> TOP_DOWN =
       List.of(
-          "cli",
-          "console",
-          "verify",
-          "config",
-          "handler",
-          "runtime",
-          "settings",
-          "doctor",
-          "observe",
-          "operate",
-          "receive",
-          "order",
-          "loss",
-          "lane",
-          "process",
-          "effect",
-          "failure",
-          "transaction",
-          "database",
-          "retention",
-          "consumer",
-          "store",
-          "trace",
-          "message",
-          "backlog",
-          "fault");
+          WORKER + "cli",
+          WORKER + "console",
+          WORKER + "verify",
+          WORKER + "config",
+          WORKER + "handler",
+          WORKER + "monitor",
+          WORKER + "operate",
+          ENGINE + "runtime",
+          ENGINE + "settings",
+          ENGINE + "doctor",
+          ENGINE + "telemetry",
+          ENGINE + "operate",
+          ENGINE + "receive",
+          ENGINE + "restore",
+          ENGINE + "lane",
+          ENGINE + "process",
+          ENGINE + "schema",
+          ENGINE + "store",
+          ENGINE + "trace",
+          ENGINE + "message",
+          ENGINE + "backlog",
+          ENGINE + "fault");
+
+  private static final Pattern MODULE =
+      Pattern.compile(".*[/-]([a-z]+)(?:/target/classes/|-\\d[^/]*\\.jar!).*");
 
   @ArchTest
   static void packagesUseOnlyThoseBelowThem(JavaClasses classes) {
     for (int i = 1; i < TOP_DOWN.size(); i++) {
       noClasses()
           .that()
-          .resideInAPackage(WORKER + TOP_DOWN.get(i) + "..")
+          .resideInAPackage(TOP_DOWN.get(i) + "..")
           .should()
           .dependOnClassesThat()
-          .resideInAnyPackage(
-              TOP_DOWN.subList(0, i).stream()
-                  .map(above -> WORKER + above + "..")
-                  .toArray(String[]::new))
+          .resideInAnyPackage(withSubpackages(TOP_DOWN.subList(0, i)))
           .check(classes);
     }
+  }
+
+  private static String[] withSubpackages(List<String> packages) {
+    return packages.stream().map(name -> name + "..").toArray(String[]::new);
   }
 
   @ArchTest
   static final ArchRule everyPackageBelongsToALayer =
       noClasses()
+          .that()
+          .resideInAnyPackage(WORKER + "*..", ENGINE + "*..")
           .should()
-          .resideOutsideOfPackages(
-              TOP_DOWN.stream().map(name -> WORKER + name + "..").toArray(String[]::new))
-          .andShould()
-          .resideInAPackage(WORKER + "*..");
+          .resideOutsideOfPackages(withSubpackages(TOP_DOWN));
 
   @ArchTest
   static final ArchRule packagesHaveNoCycles =
-      slices().matching("dev.lanekeeper.worker.(*)..").should().beFreeOfCycles();
+      slices().matching(ENGINE + "(*)..").should().beFreeOfCycles();
+
+  /** It follows that no package is split between jars. */
+  @ArchTest
+  static void packagesCarryTheNameOfTheirModule(JavaClasses classes) {
+    for (JavaClass type : classes) {
+      assertThat(type.getPackageName() + ".").startsWith("dev.lanekeeper." + moduleOf(type) + ".");
+    }
+  }
 
   @ArchTest
   static final ArchRule apiDoesNotDependOnTheImplementation =
@@ -91,13 +102,13 @@ class LayersTest {
           .resideInAPackage("dev.lanekeeper.api..")
           .should()
           .dependOnClassesThat()
-          .resideInAnyPackage("dev.lanekeeper.worker..", "dev.lanekeeper.program..");
+          .haveNameMatching("dev\\.lanekeeper\\.(?!api\\.).*");
 
   @ArchTest
   static final ArchRule sqlStaysOutOfTheUpperLayers =
       noClasses()
           .that()
-          .resideInAnyPackage(WORKER + "receive..", WORKER + "lane..", WORKER + "observe..")
+          .resideInAnyPackage(ENGINE + "receive", ENGINE + "lane..", ENGINE + "telemetry..")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage("org.jdbi..", "java.sql..");
@@ -107,7 +118,7 @@ class LayersTest {
   static final ArchRule statementsAndMigrationsNeedNoPoolDriverOrFlyway =
       noClasses()
           .that()
-          .resideInAnyPackage("dev.lanekeeper.program.jdbc", WORKER + "database")
+          .resideInAnyPackage("dev.lanekeeper.common.jdbc", ENGINE + "schema")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(
@@ -122,11 +133,11 @@ class LayersTest {
   static final ArchRule jdbcPackageDoesNotDependOnTheProgram =
       noClasses()
           .that()
-          .resideInAPackage("dev.lanekeeper.program.jdbc")
+          .resideInAPackage("dev.lanekeeper.common.jdbc")
           .should()
           .dependOnClassesThat()
           .haveNameMatching(
-              "dev\\.lanekeeper\\.(?!program\\.(jdbc\\.|Causes$|settings\\.Passwords$)).*");
+              "dev\\.lanekeeper\\.(?!common\\.(jdbc\\.|Causes$|settings\\.Passwords$)).*");
 
   /** The reason is at {@link JsonTrees}. */
   @ArchTest
@@ -142,11 +153,11 @@ class LayersTest {
                   .and(target(nameMatching("toString|toPrettyString"))));
 
   private static boolean isInLibrary(JavaClass type) {
-    return type.getSource()
-        .orElseThrow()
-        .getUri()
-        .toString()
-        .matches(".*[/-](api|common|engine)(/target/|-\\d).*");
+    return List.of("api", "common", "engine").contains(moduleOf(type));
+  }
+
+  private static String moduleOf(JavaClass type) {
+    return MODULE.matcher(type.getSource().orElseThrow().getUri().toString()).replaceFirst("$1");
   }
 
   /** Workers load neither the console nor its libraries. */

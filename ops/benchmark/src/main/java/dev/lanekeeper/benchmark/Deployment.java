@@ -1,8 +1,8 @@
 package dev.lanekeeper.benchmark;
 
 import dev.lanekeeper.benchmark.consumer.Subject;
-import dev.lanekeeper.program.jdbc.DatabaseProduct;
-import dev.lanekeeper.program.output.CountText;
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.output.CountText;
 
 /** A kind of consumer, with its database and its number of processes. Immutable. */
 record Deployment(DatabaseProduct product, Subject subject, int workers) {

@@ -5,7 +5,7 @@ import static dev.lanekeeper.benchmark.Table.format;
 import dev.lanekeeper.benchmark.consumer.CommitLog;
 import dev.lanekeeper.benchmark.consumer.Subject;
 import dev.lanekeeper.benchmark.environment.BenchmarkEnvironment;
-import dev.lanekeeper.program.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import java.io.IOException;
 import java.util.List;
 

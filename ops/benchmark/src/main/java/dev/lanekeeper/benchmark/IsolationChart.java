@@ -4,7 +4,7 @@ import static dev.lanekeeper.benchmark.Table.format;
 
 import dev.lanekeeper.benchmark.consumer.Disturbance;
 import dev.lanekeeper.benchmark.consumer.Subject;
-import dev.lanekeeper.program.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

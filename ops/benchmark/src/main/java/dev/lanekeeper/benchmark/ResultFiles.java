@@ -4,7 +4,7 @@ import static dev.lanekeeper.benchmark.Table.spread;
 import static java.util.Comparator.comparing;
 
 import dev.lanekeeper.benchmark.consumer.Subject;
-import dev.lanekeeper.program.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.lanekeeper.benchmark;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.lanekeeper.benchmark.environment.Distribution;
-import dev.lanekeeper.program.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import java.time.Duration;
 
 /**

@@ -9,7 +9,7 @@ import dev.lanekeeper.benchmark.environment.DatabaseServer;
 import dev.lanekeeper.benchmark.environment.Distribution;
 import dev.lanekeeper.benchmark.environment.JavaProcess;
 import dev.lanekeeper.benchmark.environment.Operations;
-import dev.lanekeeper.program.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;

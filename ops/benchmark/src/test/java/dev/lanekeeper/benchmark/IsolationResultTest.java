@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.benchmark.consumer.Disturbance;
 import dev.lanekeeper.benchmark.consumer.Subject;
-import dev.lanekeeper.program.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

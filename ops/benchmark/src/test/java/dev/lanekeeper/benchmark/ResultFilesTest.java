@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lanekeeper.benchmark.consumer.Subject;
 import dev.lanekeeper.benchmark.environment.Conditions;
 import dev.lanekeeper.benchmark.environment.Distribution;
-import dev.lanekeeper.program.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.lanekeeper.program.broker.Mqadmin;
+import dev.lanekeeper.common.broker.Mqadmin;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package dev.lanekeeper.producer.balance;
 
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.ledger.LedgerRecord;
 import dev.lanekeeper.producer.balance.OrderLedger.ImpossibleRecordException;
 import dev.lanekeeper.producer.check.CheckedFile;
 import dev.lanekeeper.producer.check.CheckedRecords;
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.program.record.LedgerRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,8 +1,8 @@
 package dev.lanekeeper.producer.balance;
 
+import dev.lanekeeper.ledger.LedgerRecord;
+import dev.lanekeeper.ledger.Money;
 import dev.lanekeeper.producer.balance.OrderBalance.Status;
-import dev.lanekeeper.program.record.LedgerRecord;
-import dev.lanekeeper.program.record.Money;
 import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.lanekeeper.producer.check;
 
-import dev.lanekeeper.program.ProgramException;
+import dev.lanekeeper.common.ProgramException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;

@@ -1,10 +1,10 @@
 package dev.lanekeeper.producer.check;
 
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.ledger.FileRecord;
+import dev.lanekeeper.ledger.Position;
 import dev.lanekeeper.producer.message.RecordMessages;
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.program.record.FileRecord;
-import dev.lanekeeper.program.record.Position;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *     warnings
  * @param hasExportSpellings whether the files use a notation of database exports, such as {@code
  *     NULL} for a missing value, that early versions of this tool rejected; see {@link
- *     dev.lanekeeper.program.record.Notes#addExportSpelling}
+ *     dev.lanekeeper.ledger.Notes#addExportSpelling}
  */
 public record CheckResult(
     List<CheckedFile> files,

@@ -1,11 +1,11 @@
 package dev.lanekeeper.producer.check;
 
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.ledger.Notes;
 import dev.lanekeeper.producer.read.FileState;
 import dev.lanekeeper.producer.read.LedgerFile;
 import dev.lanekeeper.producer.read.RecordReader;
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.program.record.Notes;
 import java.io.IOException;
 import java.io.InputStream;
 

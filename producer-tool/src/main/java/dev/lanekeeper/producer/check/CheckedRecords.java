@@ -1,10 +1,10 @@
 package dev.lanekeeper.producer.check;
 
-import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.program.record.FileRecord;
-import dev.lanekeeper.program.record.ParsedRecord;
-import dev.lanekeeper.program.record.Position;
-import dev.lanekeeper.program.record.RecordIdentity;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.ledger.FileRecord;
+import dev.lanekeeper.ledger.ParsedRecord;
+import dev.lanekeeper.ledger.Position;
+import dev.lanekeeper.ledger.RecordIdentity;
 import java.util.List;
 
 /**

@@ -1,11 +1,11 @@
 package dev.lanekeeper.producer.check;
 
 import dev.lanekeeper.api.Fingerprint;
+import dev.lanekeeper.ledger.LedgerRecord;
+import dev.lanekeeper.ledger.ParsedRecord;
+import dev.lanekeeper.ledger.Position;
 import dev.lanekeeper.producer.message.RecordMessages;
 import dev.lanekeeper.producer.read.LedgerFile;
-import dev.lanekeeper.program.record.LedgerRecord;
-import dev.lanekeeper.program.record.ParsedRecord;
-import dev.lanekeeper.program.record.Position;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,9 @@
 package dev.lanekeeper.producer.check;
 
+import dev.lanekeeper.ledger.GenericRecord;
+import dev.lanekeeper.ledger.LedgerRecord;
+import dev.lanekeeper.ledger.Position;
 import dev.lanekeeper.producer.read.LedgerFile;
-import dev.lanekeeper.program.record.GenericRecord;
-import dev.lanekeeper.program.record.LedgerRecord;
-import dev.lanekeeper.program.record.Position;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;

@@ -1,6 +1,6 @@
 package dev.lanekeeper.producer.check;
 
-import dev.lanekeeper.program.record.GenericRecord;
+import dev.lanekeeper.ledger.GenericRecord;
 import dev.lanekeeper.program.sort.TextDigest;
 import org.jspecify.annotations.Nullable;
 

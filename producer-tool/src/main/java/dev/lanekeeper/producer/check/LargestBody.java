@@ -1,6 +1,6 @@
 package dev.lanekeeper.producer.check;
 
-import dev.lanekeeper.program.record.Position;
+import dev.lanekeeper.ledger.Position;
 
 /** The position and size of the largest message body. Immutable. */
 public record LargestBody(Position position, int bytes) {

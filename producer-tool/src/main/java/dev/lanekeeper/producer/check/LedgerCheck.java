@@ -1,18 +1,18 @@
 package dev.lanekeeper.producer.check;
 
 import dev.lanekeeper.api.ledger.LedgerOperation;
+import dev.lanekeeper.common.send.MessageLimits;
+import dev.lanekeeper.ledger.FileRecord;
+import dev.lanekeeper.ledger.GenericRecord;
+import dev.lanekeeper.ledger.LedgerRecord;
+import dev.lanekeeper.ledger.Notes;
+import dev.lanekeeper.ledger.ParsedRecord;
+import dev.lanekeeper.ledger.Position;
+import dev.lanekeeper.ledger.RecordIdentity;
 import dev.lanekeeper.producer.message.RecordMessages;
 import dev.lanekeeper.producer.read.LedgerFile;
 import dev.lanekeeper.producer.read.ReadingRules;
 import dev.lanekeeper.producer.read.RecordReader;
-import dev.lanekeeper.program.record.FileRecord;
-import dev.lanekeeper.program.record.GenericRecord;
-import dev.lanekeeper.program.record.LedgerRecord;
-import dev.lanekeeper.program.record.Notes;
-import dev.lanekeeper.program.record.ParsedRecord;
-import dev.lanekeeper.program.record.Position;
-import dev.lanekeeper.program.record.RecordIdentity;
-import dev.lanekeeper.program.send.MessageLimits;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -55,7 +55,7 @@ public final class LedgerCheck {
   /**
    * Checks the files in the order in which they will be sent.
    *
-   * @throws dev.lanekeeper.program.ProgramException if a file cannot be read
+   * @throws dev.lanekeeper.common.ProgramException if a file cannot be read
    */
   public static CheckResult of(List<LedgerFile> files) {
     return of(files, false, problem -> {});
@@ -68,7 +68,7 @@ public final class LedgerCheck {
    *     by listing a folder is skipped if it is not in a supported format
    * @param wholeOrders whether the files contain each order from its first record
    * @param listener receives every problem
-   * @throws dev.lanekeeper.program.ProgramException if a file cannot be read
+   * @throws dev.lanekeeper.common.ProgramException if a file cannot be read
    */
   public static CheckResult of(
       List<LedgerFile> inputFiles, boolean wholeOrders, Consumer<String> listener) {

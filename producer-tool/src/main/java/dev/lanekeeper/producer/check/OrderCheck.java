@@ -1,8 +1,8 @@
 package dev.lanekeeper.producer.check;
 
 import dev.lanekeeper.api.ledger.LedgerOperation;
-import dev.lanekeeper.program.record.FileRecord;
-import dev.lanekeeper.program.record.LedgerRecord;
+import dev.lanekeeper.ledger.FileRecord;
+import dev.lanekeeper.ledger.LedgerRecord;
 import java.util.Locale;
 import java.util.Optional;
 

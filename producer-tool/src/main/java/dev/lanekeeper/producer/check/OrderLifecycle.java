@@ -1,9 +1,9 @@
 package dev.lanekeeper.producer.check;
 
 import dev.lanekeeper.api.ledger.LedgerOperation;
+import dev.lanekeeper.ledger.LedgerRecord;
+import dev.lanekeeper.ledger.Money;
 import dev.lanekeeper.producer.check.SortedRecords.Row;
-import dev.lanekeeper.program.record.LedgerRecord;
-import dev.lanekeeper.program.record.Money;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,6 @@
 package dev.lanekeeper.producer.check;
 
-import dev.lanekeeper.program.record.Position;
+import dev.lanekeeper.ledger.Position;
 
 /**
  * The file position of a record, with the order that it belongs to and its sequence number.

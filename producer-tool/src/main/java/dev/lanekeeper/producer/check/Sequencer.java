@@ -1,6 +1,6 @@
 package dev.lanekeeper.producer.check;
 
-import dev.lanekeeper.program.record.FileRecord;
+import dev.lanekeeper.ledger.FileRecord;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

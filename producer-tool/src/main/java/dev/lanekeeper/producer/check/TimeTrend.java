@@ -1,7 +1,7 @@
 package dev.lanekeeper.producer.check;
 
-import dev.lanekeeper.program.record.TimeGuess;
-import dev.lanekeeper.program.record.TimeRules;
+import dev.lanekeeper.ledger.TimeGuess;
+import dev.lanekeeper.ledger.TimeRules;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package dev.lanekeeper.producer.check;
 
 import dev.lanekeeper.api.ledger.LedgerOperation;
+import dev.lanekeeper.ledger.LedgerRecord;
 import dev.lanekeeper.producer.check.SortedRecords.Row;
-import dev.lanekeeper.program.record.LedgerRecord;
 import dev.lanekeeper.program.sort.TextDigest;
 import org.jspecify.annotations.Nullable;
 

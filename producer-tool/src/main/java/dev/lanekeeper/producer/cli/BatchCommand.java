@@ -1,5 +1,11 @@
 package dev.lanekeeper.producer.cli;
 
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.broker.ClientStart;
+import dev.lanekeeper.common.broker.Names;
+import dev.lanekeeper.common.send.MessageSender;
+import dev.lanekeeper.common.settings.Problems;
 import dev.lanekeeper.producer.check.CheckResult;
 import dev.lanekeeper.producer.send.BatchSender;
 import dev.lanekeeper.producer.send.OutageLoggingSender;
@@ -7,14 +13,8 @@ import dev.lanekeeper.producer.send.SendFailures;
 import dev.lanekeeper.producer.send.SendResult;
 import dev.lanekeeper.producer.send.SendResult.Failure;
 import dev.lanekeeper.program.CommonOptions;
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.broker.BrokerOptions;
-import dev.lanekeeper.program.broker.ClientStart;
-import dev.lanekeeper.program.broker.Names;
 import dev.lanekeeper.program.output.OutputOptions;
-import dev.lanekeeper.program.send.MessageSender;
-import dev.lanekeeper.program.settings.Problems;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Optional;

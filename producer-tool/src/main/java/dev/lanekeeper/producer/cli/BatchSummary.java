@@ -1,7 +1,7 @@
 package dev.lanekeeper.producer.cli;
 
+import dev.lanekeeper.common.output.OutputFormat;
 import dev.lanekeeper.producer.check.CheckResult;
-import dev.lanekeeper.program.output.OutputFormat;
 import dev.lanekeeper.program.output.Table;
 import java.io.PrintWriter;
 import java.util.List;

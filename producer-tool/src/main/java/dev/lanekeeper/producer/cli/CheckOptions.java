@@ -1,11 +1,11 @@
 package dev.lanekeeper.producer.cli;
 
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.ProgramException;
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.ledger.FieldMapping;
+import dev.lanekeeper.ledger.KeyFields;
 import dev.lanekeeper.program.help.InSection;
 import dev.lanekeeper.program.help.Section;
-import dev.lanekeeper.program.record.FieldMapping;
-import dev.lanekeeper.program.record.KeyFields;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;

@@ -1,5 +1,7 @@
 package dev.lanekeeper.producer.cli;
 
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.producer.balance.Balances;
 import dev.lanekeeper.producer.generate.FaultInjector;
 import dev.lanekeeper.producer.generate.FaultRates;
@@ -7,8 +9,6 @@ import dev.lanekeeper.producer.generate.LedgerFormat;
 import dev.lanekeeper.producer.generate.LedgerGenerator;
 import dev.lanekeeper.producer.generate.LedgerWriter;
 import dev.lanekeeper.program.CommonOptions;
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.output.OutputOptions;
 import java.io.IOException;
 import java.io.PrintWriter;

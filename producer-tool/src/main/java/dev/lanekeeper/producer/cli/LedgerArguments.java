@@ -1,14 +1,14 @@
 package dev.lanekeeper.producer.cli;
 
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.output.CountText;
+import dev.lanekeeper.ledger.FieldMapping;
 import dev.lanekeeper.producer.check.CheckResult;
 import dev.lanekeeper.producer.check.LedgerCheck;
 import dev.lanekeeper.producer.check.SkippedOrders;
 import dev.lanekeeper.producer.read.LedgerFile;
 import dev.lanekeeper.producer.read.LedgerFiles;
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.program.output.CountText;
-import dev.lanekeeper.program.record.FieldMapping;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;

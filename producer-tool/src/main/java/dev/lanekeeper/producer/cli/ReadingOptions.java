@@ -1,16 +1,16 @@
 package dev.lanekeeper.producer.cli;
 
+import dev.lanekeeper.ledger.Cleanup;
+import dev.lanekeeper.ledger.DateFormat;
+import dev.lanekeeper.ledger.FieldMapping;
+import dev.lanekeeper.ledger.NumberFormat;
+import dev.lanekeeper.ledger.TimeRules;
+import dev.lanekeeper.ledger.ValueRules;
 import dev.lanekeeper.producer.journal.EarlierReceipts;
 import dev.lanekeeper.producer.read.InputFormat;
 import dev.lanekeeper.producer.read.ReadingRules;
 import dev.lanekeeper.program.help.InSection;
 import dev.lanekeeper.program.help.Section;
-import dev.lanekeeper.program.record.Cleanup;
-import dev.lanekeeper.program.record.DateFormat;
-import dev.lanekeeper.program.record.FieldMapping;
-import dev.lanekeeper.program.record.NumberFormat;
-import dev.lanekeeper.program.record.TimeRules;
-import dev.lanekeeper.program.record.ValueRules;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -1,13 +1,13 @@
 package dev.lanekeeper.producer.cli;
 
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.ProgramException;
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.jdbc.SqlDatabase;
+import dev.lanekeeper.common.output.ShellCommand;
+import dev.lanekeeper.common.relay.OutboxDatabase;
+import dev.lanekeeper.common.settings.Passwords;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.DatabaseSettings;
-import dev.lanekeeper.program.jdbc.SqlDatabase;
-import dev.lanekeeper.program.output.ShellCommand;
-import dev.lanekeeper.program.relay.OutboxDatabase;
-import dev.lanekeeper.program.settings.Passwords;
 import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
 

@@ -1,10 +1,10 @@
 package dev.lanekeeper.producer.cli;
 
-import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.program.broker.Names;
-import dev.lanekeeper.program.relay.RelaySettings;
-import dev.lanekeeper.program.send.SendPolicy;
-import dev.lanekeeper.program.settings.Problems;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.broker.Names;
+import dev.lanekeeper.common.relay.RelaySettings;
+import dev.lanekeeper.common.send.SendPolicy;
+import dev.lanekeeper.common.settings.Problems;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

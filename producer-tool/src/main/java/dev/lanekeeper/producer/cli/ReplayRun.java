@@ -1,5 +1,12 @@
 package dev.lanekeeper.producer.cli;
 
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.StopSignal;
+import dev.lanekeeper.common.broker.ClientStart;
+import dev.lanekeeper.common.output.CountText;
+import dev.lanekeeper.common.send.MessageSender;
+import dev.lanekeeper.common.send.SendPolicy;
 import dev.lanekeeper.producer.check.CheckResult;
 import dev.lanekeeper.producer.journal.SendJournal;
 import dev.lanekeeper.producer.send.IncompleteOrders;
@@ -9,13 +16,6 @@ import dev.lanekeeper.producer.send.Progress;
 import dev.lanekeeper.producer.send.SendFailures;
 import dev.lanekeeper.producer.send.SendResult;
 import dev.lanekeeper.producer.send.SendResult.Failure;
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.program.StopSignal;
-import dev.lanekeeper.program.broker.ClientStart;
-import dev.lanekeeper.program.output.CountText;
-import dev.lanekeeper.program.send.MessageSender;
-import dev.lanekeeper.program.send.SendPolicy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

@@ -1,14 +1,14 @@
 package dev.lanekeeper.producer.cli;
 
+import dev.lanekeeper.common.broker.ClientFailure;
+import dev.lanekeeper.common.output.CountText;
+import dev.lanekeeper.common.output.OutputFormat;
 import dev.lanekeeper.producer.check.CheckResult;
 import dev.lanekeeper.producer.check.UnreadFile;
 import dev.lanekeeper.producer.send.IncompleteOrders;
 import dev.lanekeeper.producer.send.IncompleteOrders.IncompleteOrder;
 import dev.lanekeeper.producer.send.SendResult;
 import dev.lanekeeper.producer.send.SendResult.Failure;
-import dev.lanekeeper.program.broker.ClientFailure;
-import dev.lanekeeper.program.output.CountText;
-import dev.lanekeeper.program.output.OutputFormat;
 import java.io.PrintWriter;
 import java.math.BigDecimal;
 import java.math.RoundingMode;

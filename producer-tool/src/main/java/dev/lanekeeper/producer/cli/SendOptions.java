@@ -1,5 +1,12 @@
 package dev.lanekeeper.producer.cli;
 
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.StopSignal;
+import dev.lanekeeper.common.broker.Names;
+import dev.lanekeeper.common.send.MessageSender;
+import dev.lanekeeper.common.send.SendPolicy;
+import dev.lanekeeper.common.settings.Problems;
 import dev.lanekeeper.producer.check.CheckResult;
 import dev.lanekeeper.producer.check.CheckedFile;
 import dev.lanekeeper.producer.journal.SendJournal;
@@ -7,14 +14,7 @@ import dev.lanekeeper.producer.journal.SendSettings;
 import dev.lanekeeper.producer.read.LedgerFile;
 import dev.lanekeeper.producer.send.PacedSender;
 import dev.lanekeeper.program.DistinctFiles;
-import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.FileNames;
-import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.program.StopSignal;
-import dev.lanekeeper.program.broker.Names;
-import dev.lanekeeper.program.send.MessageSender;
-import dev.lanekeeper.program.send.SendPolicy;
-import dev.lanekeeper.program.settings.Problems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;

@@ -1,12 +1,12 @@
 package dev.lanekeeper.producer.cli;
 
 import dev.lanekeeper.api.Receipt;
-import dev.lanekeeper.program.ProgramException;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.broker.ClientStart;
+import dev.lanekeeper.common.send.EventMessage;
+import dev.lanekeeper.common.send.MessageSender;
+import dev.lanekeeper.common.send.RocketMqSender;
 import dev.lanekeeper.program.broker.BrokerOptions;
-import dev.lanekeeper.program.broker.ClientStart;
-import dev.lanekeeper.program.send.EventMessage;
-import dev.lanekeeper.program.send.MessageSender;
-import dev.lanekeeper.program.send.RocketMqSender;
 import dev.lanekeeper.program.tracing.Tracing;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

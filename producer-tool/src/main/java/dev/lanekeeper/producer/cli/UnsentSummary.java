@@ -1,9 +1,9 @@
 package dev.lanekeeper.producer.cli;
 
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.producer.check.CheckResult;
 import dev.lanekeeper.producer.check.UnreadFile;
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.ProgramException;
 import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.node.ArrayNode;

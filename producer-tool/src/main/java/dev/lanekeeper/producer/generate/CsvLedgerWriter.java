@@ -2,10 +2,10 @@ package dev.lanekeeper.producer.generate;
 
 import de.siegmar.fastcsv.writer.CsvWriter;
 import de.siegmar.fastcsv.writer.LineDelimiter;
-import dev.lanekeeper.program.record.EventTime;
-import dev.lanekeeper.program.record.Field;
-import dev.lanekeeper.program.record.LedgerRecord;
-import dev.lanekeeper.program.record.Money;
+import dev.lanekeeper.ledger.EventTime;
+import dev.lanekeeper.ledger.Field;
+import dev.lanekeeper.ledger.LedgerRecord;
+import dev.lanekeeper.ledger.Money;
 import java.io.IOException;
 import java.io.Writer;
 

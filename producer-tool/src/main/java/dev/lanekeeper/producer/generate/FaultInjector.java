@@ -1,7 +1,7 @@
 package dev.lanekeeper.producer.generate;
 
-import dev.lanekeeper.program.record.LedgerRecord;
-import dev.lanekeeper.program.record.Money;
+import dev.lanekeeper.ledger.LedgerRecord;
+import dev.lanekeeper.ledger.Money;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.lanekeeper.producer.generate;
 
 import dev.lanekeeper.api.ledger.LedgerOperation;
-import dev.lanekeeper.program.record.LedgerRecord;
-import dev.lanekeeper.program.record.Money;
+import dev.lanekeeper.ledger.LedgerRecord;
+import dev.lanekeeper.ledger.Money;
 import java.math.BigDecimal;
 import java.time.OffsetDateTime;
 import java.util.Currency;

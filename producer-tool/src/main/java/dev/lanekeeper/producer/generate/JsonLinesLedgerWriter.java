@@ -1,8 +1,8 @@
 package dev.lanekeeper.producer.generate;
 
-import dev.lanekeeper.program.record.EventTime;
-import dev.lanekeeper.program.record.Field;
-import dev.lanekeeper.program.record.LedgerRecord;
+import dev.lanekeeper.ledger.EventTime;
+import dev.lanekeeper.ledger.Field;
+import dev.lanekeeper.ledger.LedgerRecord;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.Writer;

@@ -1,6 +1,6 @@
 package dev.lanekeeper.producer.generate;
 
-import dev.lanekeeper.program.record.LedgerRecord;
+import dev.lanekeeper.ledger.LedgerRecord;
 import java.io.IOException;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;

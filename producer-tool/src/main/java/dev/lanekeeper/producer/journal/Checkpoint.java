@@ -1,8 +1,8 @@
 package dev.lanekeeper.producer.journal;
 
+import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.producer.journal.ConfirmedNumbers.Range;
 import dev.lanekeeper.program.FileNames;
-import dev.lanekeeper.program.ProgramException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;

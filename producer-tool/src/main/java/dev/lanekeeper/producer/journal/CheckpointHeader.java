@@ -1,9 +1,9 @@
 package dev.lanekeeper.producer.journal;
 
 import dev.lanekeeper.api.internal.CanonicalJson;
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.producer.check.CheckedFile;
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.ProgramException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -3,8 +3,8 @@ package dev.lanekeeper.producer.journal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.lanekeeper.api.Receipt;
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.ProgramException;
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -20,7 +20,7 @@ record FileDigest(String file, String sha256) {
   /**
    * Hashes the content that the file had when its records were validated.
    *
-   * @throws dev.lanekeeper.program.ProgramException if the file has changed or is missing
+   * @throws dev.lanekeeper.common.ProgramException if the file has changed or is missing
    */
   static FileDigest of(CheckedFile checked) {
     MessageDigest digest = newDigest();

@@ -1,13 +1,13 @@
 package dev.lanekeeper.producer.journal;
 
 import dev.lanekeeper.api.Receipt;
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.send.EventMessage;
 import dev.lanekeeper.producer.check.CheckedFile;
 import dev.lanekeeper.producer.journal.ConfirmedNumbers.Range;
 import dev.lanekeeper.producer.send.Confirmations;
 import dev.lanekeeper.producer.send.PendingMessage;
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.program.send.EventMessage;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;

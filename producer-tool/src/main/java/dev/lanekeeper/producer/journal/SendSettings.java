@@ -1,9 +1,9 @@
 package dev.lanekeeper.producer.journal;
 
+import dev.lanekeeper.ledger.ValueRules;
 import dev.lanekeeper.producer.check.CheckedFile;
 import dev.lanekeeper.producer.read.LedgerFile;
 import dev.lanekeeper.producer.read.ReadingRules;
-import dev.lanekeeper.program.record.ValueRules;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.lanekeeper.api.Fingerprint;
 import dev.lanekeeper.api.MessageAttributes;
-import dev.lanekeeper.program.record.LedgerRecord;
-import dev.lanekeeper.program.send.EventMessage;
+import dev.lanekeeper.common.send.EventMessage;
+import dev.lanekeeper.ledger.LedgerRecord;
 import io.cloudevents.core.builder.CloudEventBuilder;
 import java.io.ByteArrayOutputStream;
 import java.net.URI;

@@ -2,10 +2,10 @@ package dev.lanekeeper.producer.message;
 
 import dev.lanekeeper.api.MessageAttributes;
 import dev.lanekeeper.api.ledger.OrderSource;
-import dev.lanekeeper.program.record.FileRecord;
-import dev.lanekeeper.program.record.GenericRecord;
-import dev.lanekeeper.program.record.LedgerRecord;
-import dev.lanekeeper.program.send.EventMessage;
+import dev.lanekeeper.common.send.EventMessage;
+import dev.lanekeeper.ledger.FileRecord;
+import dev.lanekeeper.ledger.GenericRecord;
+import dev.lanekeeper.ledger.LedgerRecord;
 import io.cloudevents.core.builder.CloudEventBuilder;
 import java.net.URI;
 import java.net.URLEncoder;

@@ -3,7 +3,7 @@ package dev.lanekeeper.producer.read;
 import de.siegmar.fastcsv.reader.CsvParseException;
 import de.siegmar.fastcsv.reader.CsvReader;
 import de.siegmar.fastcsv.reader.CsvReader.CsvReaderBuilder;
-import dev.lanekeeper.program.output.CountText;
+import dev.lanekeeper.common.output.CountText;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.lanekeeper.producer.read;
 
-import dev.lanekeeper.program.record.Notes;
-import dev.lanekeeper.program.record.ParsedRecord;
-import dev.lanekeeper.program.record.Position;
+import dev.lanekeeper.ledger.Notes;
+import dev.lanekeeper.ledger.ParsedRecord;
+import dev.lanekeeper.ledger.Position;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.lanekeeper.producer.read;
 
-import dev.lanekeeper.program.record.WhiteSpace;
+import dev.lanekeeper.ledger.WhiteSpace;
 import java.util.List;
 
 /**

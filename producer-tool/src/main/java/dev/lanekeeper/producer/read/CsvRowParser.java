@@ -1,7 +1,7 @@
 package dev.lanekeeper.producer.read;
 
-import dev.lanekeeper.program.record.ParsedRecord;
-import dev.lanekeeper.program.record.Position;
+import dev.lanekeeper.ledger.ParsedRecord;
+import dev.lanekeeper.ledger.Position;
 import java.util.List;
 
 /** Turns the rows of one CSV file into records. Not thread-safe. */

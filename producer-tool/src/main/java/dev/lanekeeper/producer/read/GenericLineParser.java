@@ -3,12 +3,12 @@ package dev.lanekeeper.producer.read;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.lanekeeper.api.internal.CanonicalJson;
-import dev.lanekeeper.program.record.FieldMapping;
-import dev.lanekeeper.program.record.JsonLimits;
-import dev.lanekeeper.program.record.JsonObject.MalformedObjectException;
-import dev.lanekeeper.program.record.JsonObjectParser;
-import dev.lanekeeper.program.record.ParsedRecord;
-import dev.lanekeeper.program.record.Position;
+import dev.lanekeeper.ledger.FieldMapping;
+import dev.lanekeeper.ledger.JsonLimits;
+import dev.lanekeeper.ledger.JsonObject.MalformedObjectException;
+import dev.lanekeeper.ledger.JsonObjectParser;
+import dev.lanekeeper.ledger.ParsedRecord;
+import dev.lanekeeper.ledger.Position;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;

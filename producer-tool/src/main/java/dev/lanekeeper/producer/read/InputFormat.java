@@ -1,9 +1,9 @@
 package dev.lanekeeper.producer.read;
 
+import dev.lanekeeper.ledger.JsonLimits;
+import dev.lanekeeper.ledger.JsonObjectParser;
+import dev.lanekeeper.ledger.LedgerObjectParser;
 import dev.lanekeeper.producer.read.JsonLinesRecordReader.LineParser;
-import dev.lanekeeper.program.record.JsonLimits;
-import dev.lanekeeper.program.record.JsonObjectParser;
-import dev.lanekeeper.program.record.LedgerObjectParser;
 import java.io.Reader;
 import java.nio.file.Path;
 import java.util.Locale;

@@ -1,9 +1,9 @@
 package dev.lanekeeper.producer.read;
 
-import dev.lanekeeper.program.record.JsonLimits;
-import dev.lanekeeper.program.record.JsonObject;
-import dev.lanekeeper.program.record.ParsedRecord;
-import dev.lanekeeper.program.record.Position;
+import dev.lanekeeper.ledger.JsonLimits;
+import dev.lanekeeper.ledger.JsonObject;
+import dev.lanekeeper.ledger.ParsedRecord;
+import dev.lanekeeper.ledger.Position;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package dev.lanekeeper.producer.read;
 
-import dev.lanekeeper.program.record.JsonLimits;
-import dev.lanekeeper.program.record.JsonObject.MalformedObjectException;
-import dev.lanekeeper.program.record.ParsedRecord;
-import dev.lanekeeper.program.record.Position;
+import dev.lanekeeper.ledger.JsonLimits;
+import dev.lanekeeper.ledger.JsonObject.MalformedObjectException;
+import dev.lanekeeper.ledger.ParsedRecord;
+import dev.lanekeeper.ledger.Position;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.lanekeeper.producer.read;
 
-import dev.lanekeeper.program.record.JsonLimits;
+import dev.lanekeeper.ledger.JsonLimits;
 import java.io.IOException;
 import java.io.Reader;
 import tools.jackson.core.JsonParser;

@@ -1,12 +1,12 @@
 package dev.lanekeeper.producer.read;
 
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.program.record.Field;
-import dev.lanekeeper.program.record.FieldNames;
-import dev.lanekeeper.program.record.Notes;
-import dev.lanekeeper.program.record.NumberFormat;
-import dev.lanekeeper.program.record.ParsedRecord;
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.ledger.Field;
+import dev.lanekeeper.ledger.FieldNames;
+import dev.lanekeeper.ledger.Notes;
+import dev.lanekeeper.ledger.NumberFormat;
+import dev.lanekeeper.ledger.ParsedRecord;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

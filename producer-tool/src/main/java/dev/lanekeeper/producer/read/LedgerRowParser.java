@@ -1,12 +1,12 @@
 package dev.lanekeeper.producer.read;
 
-import dev.lanekeeper.program.record.Field;
-import dev.lanekeeper.program.record.FieldNames;
-import dev.lanekeeper.program.record.LedgerRecordParser;
-import dev.lanekeeper.program.record.ParsedRecord;
-import dev.lanekeeper.program.record.Position;
-import dev.lanekeeper.program.record.RawValue;
-import dev.lanekeeper.program.record.WhiteSpace;
+import dev.lanekeeper.ledger.Field;
+import dev.lanekeeper.ledger.FieldNames;
+import dev.lanekeeper.ledger.LedgerRecordParser;
+import dev.lanekeeper.ledger.ParsedRecord;
+import dev.lanekeeper.ledger.Position;
+import dev.lanekeeper.ledger.RawValue;
+import dev.lanekeeper.ledger.WhiteSpace;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;

@@ -1,8 +1,8 @@
 package dev.lanekeeper.producer.read;
 
-import dev.lanekeeper.program.record.LedgerRecordParser;
-import dev.lanekeeper.program.record.Notes;
-import dev.lanekeeper.program.record.NumberFormat;
+import dev.lanekeeper.ledger.LedgerRecordParser;
+import dev.lanekeeper.ledger.Notes;
+import dev.lanekeeper.ledger.NumberFormat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;

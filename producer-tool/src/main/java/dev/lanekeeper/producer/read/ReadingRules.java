@@ -1,8 +1,8 @@
 package dev.lanekeeper.producer.read;
 
-import dev.lanekeeper.program.record.FieldMapping;
-import dev.lanekeeper.program.record.NumberFormat;
-import dev.lanekeeper.program.record.ValueRules;
+import dev.lanekeeper.ledger.FieldMapping;
+import dev.lanekeeper.ledger.NumberFormat;
+import dev.lanekeeper.ledger.ValueRules;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.lanekeeper.producer.read;
 
-import dev.lanekeeper.program.record.ParsedRecord;
+import dev.lanekeeper.ledger.ParsedRecord;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.Optional;

@@ -1,14 +1,14 @@
 package dev.lanekeeper.producer.send;
 
+import dev.lanekeeper.common.send.GroupDispatcher;
+import dev.lanekeeper.common.send.MessageSender;
+import dev.lanekeeper.common.send.SendPolicy;
+import dev.lanekeeper.ledger.FileRecord;
+import dev.lanekeeper.ledger.LedgerRecord;
+import dev.lanekeeper.ledger.Position;
 import dev.lanekeeper.producer.check.CheckResult;
 import dev.lanekeeper.producer.check.CheckedRecords;
 import dev.lanekeeper.producer.message.BatchMessage;
-import dev.lanekeeper.program.record.FileRecord;
-import dev.lanekeeper.program.record.LedgerRecord;
-import dev.lanekeeper.program.record.Position;
-import dev.lanekeeper.program.send.GroupDispatcher;
-import dev.lanekeeper.program.send.MessageSender;
-import dev.lanekeeper.program.send.SendPolicy;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +38,7 @@ public final class BatchSender {
    *
    * @param maxRecords the maximum number of records per ledger message
    * @param maxBodyBytes the broker's maximum body size
-   * @throws dev.lanekeeper.program.ProgramException before sending, if a single record is too large
+   * @throws dev.lanekeeper.common.ProgramException before sending, if a single record is too large
    */
   public static SendResult send(
       CheckResult check, MessageSender sender, String ledger, int maxRecords, int maxBodyBytes) {

@@ -1,9 +1,9 @@
 package dev.lanekeeper.producer.send;
 
+import dev.lanekeeper.ledger.FileRecord;
+import dev.lanekeeper.ledger.Position;
 import dev.lanekeeper.producer.check.CheckedFile;
 import dev.lanekeeper.producer.check.CheckedRecords;
-import dev.lanekeeper.program.record.FileRecord;
-import dev.lanekeeper.program.record.Position;
 import dev.lanekeeper.program.sort.SortedRows;
 import java.util.ArrayList;
 import java.util.BitSet;

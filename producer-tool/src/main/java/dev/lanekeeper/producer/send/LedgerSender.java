@@ -1,14 +1,14 @@
 package dev.lanekeeper.producer.send;
 
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.send.GroupDispatcher;
+import dev.lanekeeper.common.send.MessageSender;
+import dev.lanekeeper.common.send.SendPolicy;
+import dev.lanekeeper.ledger.FileRecord;
+import dev.lanekeeper.ledger.Position;
 import dev.lanekeeper.producer.check.CheckedFile;
 import dev.lanekeeper.producer.check.CheckedRecords;
 import dev.lanekeeper.producer.message.RecordMessages;
-import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.program.record.FileRecord;
-import dev.lanekeeper.program.record.Position;
-import dev.lanekeeper.program.send.GroupDispatcher;
-import dev.lanekeeper.program.send.MessageSender;
-import dev.lanekeeper.program.send.SendPolicy;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;

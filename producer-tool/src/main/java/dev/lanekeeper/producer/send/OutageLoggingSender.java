@@ -1,10 +1,10 @@
 package dev.lanekeeper.producer.send;
 
 import dev.lanekeeper.api.Receipt;
-import dev.lanekeeper.program.broker.ClientFailure;
-import dev.lanekeeper.program.broker.ClientStart;
-import dev.lanekeeper.program.send.EventMessage;
-import dev.lanekeeper.program.send.MessageSender;
+import dev.lanekeeper.common.broker.ClientFailure;
+import dev.lanekeeper.common.broker.ClientStart;
+import dev.lanekeeper.common.send.EventMessage;
+import dev.lanekeeper.common.send.MessageSender;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;

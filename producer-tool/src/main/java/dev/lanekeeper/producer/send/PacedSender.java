@@ -1,8 +1,8 @@
 package dev.lanekeeper.producer.send;
 
 import dev.lanekeeper.api.Receipt;
-import dev.lanekeeper.program.send.EventMessage;
-import dev.lanekeeper.program.send.MessageSender;
+import dev.lanekeeper.common.send.EventMessage;
+import dev.lanekeeper.common.send.MessageSender;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;

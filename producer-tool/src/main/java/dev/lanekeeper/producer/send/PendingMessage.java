@@ -1,8 +1,8 @@
 package dev.lanekeeper.producer.send;
 
-import dev.lanekeeper.program.record.Position;
-import dev.lanekeeper.program.send.Dispatchable;
-import dev.lanekeeper.program.send.EventMessage;
+import dev.lanekeeper.common.send.Dispatchable;
+import dev.lanekeeper.common.send.EventMessage;
+import dev.lanekeeper.ledger.Position;
 
 /**
  * A message that awaits confirmation. Immutable.

@@ -1,10 +1,10 @@
 package dev.lanekeeper.producer.send;
 
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.program.broker.ClientFailure;
-import dev.lanekeeper.program.broker.ClientStart;
-import dev.lanekeeper.program.broker.Mqadmin;
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.broker.ClientFailure;
+import dev.lanekeeper.common.broker.ClientStart;
+import dev.lanekeeper.common.broker.Mqadmin;
 import java.util.Locale;
 
 /** Explains the failure of a send call, after the client has connected. */

@@ -1,9 +1,9 @@
 package dev.lanekeeper.producer.send;
 
-import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.program.broker.ClientFailure;
-import dev.lanekeeper.program.record.Position;
-import dev.lanekeeper.program.send.GroupDispatcher;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.broker.ClientFailure;
+import dev.lanekeeper.common.send.GroupDispatcher;
+import dev.lanekeeper.ledger.Position;
 import java.util.List;
 import java.util.Optional;
 

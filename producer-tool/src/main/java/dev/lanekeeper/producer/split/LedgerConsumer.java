@@ -1,14 +1,14 @@
 package dev.lanekeeper.producer.split;
 
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.program.StallDetector;
-import dev.lanekeeper.program.broker.BoundedClose;
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.StallDetector;
+import dev.lanekeeper.common.broker.BoundedClose;
+import dev.lanekeeper.common.broker.ClientStart;
+import dev.lanekeeper.common.broker.Lease;
+import dev.lanekeeper.common.broker.ReceiveBudget;
+import dev.lanekeeper.common.output.DurationText;
 import dev.lanekeeper.program.broker.BrokerOptions;
-import dev.lanekeeper.program.broker.ClientStart;
-import dev.lanekeeper.program.broker.Lease;
-import dev.lanekeeper.program.broker.ReceiveBudget;
-import dev.lanekeeper.program.output.DurationText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

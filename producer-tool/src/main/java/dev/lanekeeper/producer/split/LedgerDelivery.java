@@ -1,9 +1,9 @@
 package dev.lanekeeper.producer.split;
 
 import dev.lanekeeper.api.MessageAttributes;
-import dev.lanekeeper.program.broker.ClientCalls;
-import dev.lanekeeper.program.broker.Lease;
-import dev.lanekeeper.program.broker.ReceiptHandle;
+import dev.lanekeeper.common.broker.ClientCalls;
+import dev.lanekeeper.common.broker.Lease;
+import dev.lanekeeper.common.broker.ReceiptHandle;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Optional;

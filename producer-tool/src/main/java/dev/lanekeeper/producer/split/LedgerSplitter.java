@@ -1,6 +1,10 @@
 package dev.lanekeeper.producer.split;
 
 import dev.lanekeeper.api.Receipt;
+import dev.lanekeeper.common.broker.ClientFailure;
+import dev.lanekeeper.common.send.Backoff;
+import dev.lanekeeper.common.send.MessageSender;
+import dev.lanekeeper.common.send.SendPolicy;
 import dev.lanekeeper.producer.check.CheckResult;
 import dev.lanekeeper.producer.check.LedgerCheck;
 import dev.lanekeeper.producer.read.InputFormat;
@@ -9,10 +13,6 @@ import dev.lanekeeper.producer.send.LedgerSender;
 import dev.lanekeeper.producer.send.PendingMessage;
 import dev.lanekeeper.producer.send.Progress;
 import dev.lanekeeper.producer.send.SendResult;
-import dev.lanekeeper.program.broker.ClientFailure;
-import dev.lanekeeper.program.send.Backoff;
-import dev.lanekeeper.program.send.MessageSender;
-import dev.lanekeeper.program.send.SendPolicy;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;
@@ -57,7 +57,7 @@ public final class LedgerSplitter {
   /**
    * Sends the records of a ledger message if all of them are valid.
    *
-   * @throws dev.lanekeeper.program.ProgramException if the body cannot be written to the folder
+   * @throws dev.lanekeeper.common.ProgramException if the body cannot be written to the folder
    */
   public SplitOutcome split(LedgerBatch batch) throws InterruptedException {
     Optional<InputFormat> format = batch.format();

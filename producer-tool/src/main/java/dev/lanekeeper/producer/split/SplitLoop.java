@@ -1,9 +1,9 @@
 package dev.lanekeeper.producer.split;
 
-import dev.lanekeeper.program.StopSignal;
-import dev.lanekeeper.program.broker.ReceiptHandle;
-import dev.lanekeeper.program.output.DurationText;
-import dev.lanekeeper.program.send.Backoff;
+import dev.lanekeeper.common.StopSignal;
+import dev.lanekeeper.common.broker.ReceiptHandle;
+import dev.lanekeeper.common.output.DurationText;
+import dev.lanekeeper.common.send.Backoff;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;

@@ -2,10 +2,10 @@ package dev.lanekeeper.producer.split;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.broker.ReceiptHandle;
 import dev.lanekeeper.producer.read.InputFormat;
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.program.broker.ReceiptHandle;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.file.DirectoryStream;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lanekeeper.api.ledger.LedgerOperation;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.ledger.LedgerRecord;
 import dev.lanekeeper.producer.LedgerFiles;
 import dev.lanekeeper.producer.balance.OrderBalance.Status;
 import dev.lanekeeper.producer.generate.LedgerGenerator;
-import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.program.record.LedgerRecord;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;

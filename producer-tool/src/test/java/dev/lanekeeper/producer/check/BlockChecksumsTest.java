@@ -3,8 +3,8 @@ package dev.lanekeeper.producer.check;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.ProgramException;
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -5,8 +5,8 @@ import static dev.lanekeeper.producer.check.GenericDataTest.check;
 import static dev.lanekeeper.producer.check.GenericDataTest.typedBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lanekeeper.ledger.FieldMapping;
 import dev.lanekeeper.producer.LedgerFiles;
-import dev.lanekeeper.program.record.FieldMapping;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.lanekeeper.api.DedupKey;
+import dev.lanekeeper.common.send.EventMessage;
+import dev.lanekeeper.ledger.FieldMapping;
+import dev.lanekeeper.ledger.KeyFields;
+import dev.lanekeeper.ledger.NumberFormat;
 import dev.lanekeeper.producer.LedgerFiles;
 import dev.lanekeeper.producer.message.RecordMessages;
 import dev.lanekeeper.producer.read.LedgerFile;
 import dev.lanekeeper.producer.read.ReadingRules;
-import dev.lanekeeper.program.record.FieldMapping;
-import dev.lanekeeper.program.record.KeyFields;
-import dev.lanekeeper.program.record.NumberFormat;
-import dev.lanekeeper.program.send.EventMessage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.groups.Tuple.tuple;
 
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.send.EventMessage;
 import dev.lanekeeper.producer.LedgerFiles;
-import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.program.send.EventMessage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

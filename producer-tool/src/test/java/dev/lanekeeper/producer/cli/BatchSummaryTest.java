@@ -2,7 +2,7 @@ package dev.lanekeeper.producer.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.output.OutputFormat;
+import dev.lanekeeper.common.output.OutputFormat;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.lanekeeper.producer.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.testing.CompletionContract;
+import dev.lanekeeper.testing.CompletionContract;
 import org.junit.jupiter.api.Test;
 
 class CompletionTest extends CompletionContract {

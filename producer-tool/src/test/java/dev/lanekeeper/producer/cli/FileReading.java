@@ -3,11 +3,11 @@ package dev.lanekeeper.producer.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lanekeeper.common.send.EventMessage;
 import dev.lanekeeper.producer.check.CheckResult;
 import dev.lanekeeper.producer.check.CheckedRecords;
 import dev.lanekeeper.producer.check.LedgerCheck;
 import dev.lanekeeper.producer.message.RecordMessages;
-import dev.lanekeeper.program.send.EventMessage;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.lanekeeper.producer.cli;
 
-import dev.lanekeeper.program.testing.HelpTextsContract;
+import dev.lanekeeper.testing.HelpTextsContract;
 
 class HelpTextsTest extends HelpTextsContract {
   HelpTextsTest() {

@@ -1,9 +1,9 @@
 package dev.lanekeeper.producer.cli;
 
-import dev.lanekeeper.program.reference.CommandTable;
-import dev.lanekeeper.program.reference.ExitCodeTable;
-import dev.lanekeeper.program.reference.OptionTable;
-import dev.lanekeeper.program.reference.ReferencePage;
+import dev.lanekeeper.testing.reference.CommandTable;
+import dev.lanekeeper.testing.reference.ExitCodeTable;
+import dev.lanekeeper.testing.reference.OptionTable;
+import dev.lanekeeper.testing.reference.ReferencePage;
 import java.nio.file.Path;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

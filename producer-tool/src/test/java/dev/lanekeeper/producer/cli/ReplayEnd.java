@@ -1,16 +1,16 @@
 package dev.lanekeeper.producer.cli;
 
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.StopSignal;
+import dev.lanekeeper.common.broker.ClientStart;
+import dev.lanekeeper.common.output.OutputFormat;
+import dev.lanekeeper.common.send.MessageSender;
+import dev.lanekeeper.common.send.SendPolicy;
 import dev.lanekeeper.producer.check.CheckResult;
 import dev.lanekeeper.producer.journal.SendJournal;
 import dev.lanekeeper.producer.journal.SendSettings;
 import dev.lanekeeper.producer.send.Progress;
-import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.program.StopSignal;
 import dev.lanekeeper.program.broker.BrokerOptions;
-import dev.lanekeeper.program.broker.ClientStart;
-import dev.lanekeeper.program.output.OutputFormat;
-import dev.lanekeeper.program.send.MessageSender;
-import dev.lanekeeper.program.send.SendPolicy;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;

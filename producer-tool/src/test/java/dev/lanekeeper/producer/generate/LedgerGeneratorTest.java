@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.api.ledger.LedgerOperation;
+import dev.lanekeeper.common.send.EventMessage;
+import dev.lanekeeper.ledger.LedgerRecord;
 import dev.lanekeeper.producer.LedgerFiles;
 import dev.lanekeeper.producer.check.LedgerCheck;
 import dev.lanekeeper.producer.read.LedgerFile;
-import dev.lanekeeper.program.record.LedgerRecord;
-import dev.lanekeeper.program.send.EventMessage;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;

@@ -1,11 +1,11 @@
 package dev.lanekeeper.producer.journal;
 
 import dev.lanekeeper.api.Receipt;
+import dev.lanekeeper.common.send.EventMessage;
+import dev.lanekeeper.ledger.Position;
 import dev.lanekeeper.producer.LedgerFiles;
 import dev.lanekeeper.producer.check.CheckResult;
 import dev.lanekeeper.producer.send.PendingMessage;
-import dev.lanekeeper.program.record.Position;
-import dev.lanekeeper.program.send.EventMessage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lanekeeper.api.Receipt;
+import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.producer.LedgerFiles;
-import dev.lanekeeper.program.ProgramException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.api.Fingerprint;
+import dev.lanekeeper.common.send.EventMessage;
 import dev.lanekeeper.producer.LedgerFiles;
-import dev.lanekeeper.program.send.EventMessage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

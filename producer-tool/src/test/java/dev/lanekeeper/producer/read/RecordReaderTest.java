@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.ledger.LedgerRecord;
+import dev.lanekeeper.ledger.Money;
+import dev.lanekeeper.ledger.ParsedRecord;
 import dev.lanekeeper.producer.LedgerFiles;
-import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.program.record.LedgerRecord;
-import dev.lanekeeper.program.record.Money;
-import dev.lanekeeper.program.record.ParsedRecord;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.math.BigDecimal;

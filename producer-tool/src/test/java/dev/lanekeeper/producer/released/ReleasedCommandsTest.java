@@ -1,7 +1,7 @@
 package dev.lanekeeper.producer.released;
 
 import dev.lanekeeper.producer.cli.ProducerTool;
-import dev.lanekeeper.program.testing.ReleasedCommandsContract;
+import dev.lanekeeper.testing.ReleasedCommandsContract;
 import java.io.IOException;
 
 class ReleasedCommandsTest extends ReleasedCommandsContract {

@@ -3,6 +3,7 @@ package dev.lanekeeper.producer.released;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lanekeeper.common.send.SendPolicy;
 import dev.lanekeeper.producer.LedgerFiles;
 import dev.lanekeeper.producer.RecordingSender;
 import dev.lanekeeper.producer.check.CheckResult;
@@ -12,7 +13,6 @@ import dev.lanekeeper.producer.journal.SendSettings;
 import dev.lanekeeper.producer.send.LedgerSender;
 import dev.lanekeeper.producer.send.Progress;
 import dev.lanekeeper.producer.send.SendResult;
-import dev.lanekeeper.program.send.SendPolicy;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

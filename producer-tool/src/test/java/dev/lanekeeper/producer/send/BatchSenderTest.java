@@ -3,10 +3,10 @@ package dev.lanekeeper.producer.send;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.producer.LedgerFiles;
 import dev.lanekeeper.producer.RecordingSender;
 import dev.lanekeeper.producer.check.CheckResult;
-import dev.lanekeeper.program.ProgramException;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

@@ -3,10 +3,10 @@ package dev.lanekeeper.producer.send;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.api.Receipt;
+import dev.lanekeeper.common.send.EventMessage;
+import dev.lanekeeper.common.send.MessageSender;
+import dev.lanekeeper.common.send.SendPolicy;
 import dev.lanekeeper.producer.LedgerFiles;
-import dev.lanekeeper.program.send.EventMessage;
-import dev.lanekeeper.program.send.MessageSender;
-import dev.lanekeeper.program.send.SendPolicy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

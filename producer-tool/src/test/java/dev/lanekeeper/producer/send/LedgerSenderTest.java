@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lanekeeper.api.Receipt;
+import dev.lanekeeper.common.send.SendPolicy;
 import dev.lanekeeper.producer.LedgerFiles;
 import dev.lanekeeper.producer.RecordingSender;
-import dev.lanekeeper.program.send.SendPolicy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;

@@ -2,8 +2,8 @@ package dev.lanekeeper.producer.send;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.broker.ClientStart;
-import dev.lanekeeper.program.broker.Endpoints;
+import dev.lanekeeper.common.broker.ClientStart;
+import dev.lanekeeper.common.broker.Endpoints;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;

@@ -9,14 +9,14 @@ import static dev.lanekeeper.producer.split.SplitFixture.json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lanekeeper.common.send.EventMessage;
+import dev.lanekeeper.common.send.MessageLimits;
+import dev.lanekeeper.ledger.LedgerRecord;
 import dev.lanekeeper.producer.LedgerFiles;
 import dev.lanekeeper.producer.RecordingSender;
 import dev.lanekeeper.producer.check.CheckedRecords;
 import dev.lanekeeper.producer.message.BatchMessage;
 import dev.lanekeeper.producer.message.RecordMessages;
-import dev.lanekeeper.program.record.LedgerRecord;
-import dev.lanekeeper.program.send.EventMessage;
-import dev.lanekeeper.program.send.MessageLimits;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,11 +2,11 @@ package dev.lanekeeper.producer.split;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.lanekeeper.common.StopSignal;
+import dev.lanekeeper.common.send.Backoff;
+import dev.lanekeeper.common.send.MessageLimits;
+import dev.lanekeeper.common.send.SendPolicy;
 import dev.lanekeeper.producer.RecordingSender;
-import dev.lanekeeper.program.StopSignal;
-import dev.lanekeeper.program.send.Backoff;
-import dev.lanekeeper.program.send.MessageLimits;
-import dev.lanekeeper.program.send.SendPolicy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.lanekeeper.producer.split;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.send.Backoff;
+import dev.lanekeeper.common.send.Backoff;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;

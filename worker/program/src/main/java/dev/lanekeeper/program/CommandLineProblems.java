@@ -1,6 +1,7 @@
 package dev.lanekeeper.program;
 
-import dev.lanekeeper.program.settings.Problems;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.settings.Problems;
 import dev.lanekeeper.program.settings.Setting;
 import dev.lanekeeper.program.settings.Settings;
 import dev.lanekeeper.program.settings.ValidatingCommand;

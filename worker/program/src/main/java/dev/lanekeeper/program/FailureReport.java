@@ -1,7 +1,9 @@
 package dev.lanekeeper.program;
 
-import dev.lanekeeper.program.jdbc.SqlFailures;
-import dev.lanekeeper.program.settings.Passwords;
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.jdbc.SqlFailures;
+import dev.lanekeeper.common.settings.Passwords;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.Arrays;

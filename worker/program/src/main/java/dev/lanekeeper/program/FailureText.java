@@ -1,6 +1,6 @@
 package dev.lanekeeper.program;
 
-import dev.lanekeeper.program.settings.Suggestion;
+import dev.lanekeeper.common.settings.Suggestion;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

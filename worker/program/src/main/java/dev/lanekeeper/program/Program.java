@@ -2,6 +2,7 @@ package dev.lanekeeper.program;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.lanekeeper.common.ExitCode;
 import dev.lanekeeper.program.help.HelpText;
 import dev.lanekeeper.program.settings.DurationConverter;
 import dev.lanekeeper.program.settings.Settings;

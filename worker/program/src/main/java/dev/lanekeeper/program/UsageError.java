@@ -1,6 +1,7 @@
 package dev.lanekeeper.program;
 
-import dev.lanekeeper.program.settings.Passwords;
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.settings.Passwords;
 import dev.lanekeeper.program.settings.Setting;
 import dev.lanekeeper.program.settings.Settings;
 import java.io.PrintWriter;

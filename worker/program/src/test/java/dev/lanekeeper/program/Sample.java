@@ -1,5 +1,7 @@
 package dev.lanekeeper.program;
 
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;

@@ -2,9 +2,10 @@ package dev.lanekeeper.program;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.settings.Passwords;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.DatabaseOptions;
-import dev.lanekeeper.program.settings.Passwords;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.lanekeeper.api.Outbox;
 import dev.lanekeeper.api.OutboxMessage;
-import dev.lanekeeper.program.jdbc.ConnectionChanges;
+import dev.lanekeeper.common.jdbc.ConnectionChanges;
 import dev.lanekeeper.spring.internal.CompletedTransactions;
 import java.io.IOException;
 import java.sql.Connection;

@@ -3,12 +3,12 @@ package dev.lanekeeper.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.engine.Lanekeeper;
-import dev.lanekeeper.program.jdbc.SqlDatabase;
-import dev.lanekeeper.worker.loss.LossGuard;
-import dev.lanekeeper.worker.loss.LossSettings;
-import dev.lanekeeper.worker.runtime.ApplicationHost;
-import dev.lanekeeper.worker.settings.ConsumerSettings;
+import dev.lanekeeper.engine.internal.restore.LossGuard;
+import dev.lanekeeper.engine.internal.restore.LossSettings;
+import dev.lanekeeper.engine.internal.runtime.ApplicationHost;
+import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;

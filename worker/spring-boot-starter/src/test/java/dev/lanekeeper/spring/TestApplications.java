@@ -1,7 +1,7 @@
 package dev.lanekeeper.spring;
 
-import dev.lanekeeper.program.testing.MariaDbProcess;
-import dev.lanekeeper.program.testing.PostgresProcess;
+import dev.lanekeeper.testing.MariaDbProcess;
+import dev.lanekeeper.testing.PostgresProcess;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;

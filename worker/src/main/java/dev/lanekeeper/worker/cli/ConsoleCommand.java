@@ -1,10 +1,11 @@
 package dev.lanekeeper.worker.cli;
 
 import dev.lanekeeper.api.HandlerProvider;
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.StopSignal;
+import dev.lanekeeper.engine.internal.operate.request.RequestClient;
 import dev.lanekeeper.program.CommonOptions;
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.program.StopSignal;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.help.InSection;
 import dev.lanekeeper.program.help.Section;
@@ -15,7 +16,6 @@ import dev.lanekeeper.worker.config.Login;
 import dev.lanekeeper.worker.config.LoginOptions;
 import dev.lanekeeper.worker.console.Console;
 import dev.lanekeeper.worker.console.ConsoleSettings;
-import dev.lanekeeper.worker.operate.request.RequestClient;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;

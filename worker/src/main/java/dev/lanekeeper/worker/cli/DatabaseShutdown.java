@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.cli;
 
-import dev.lanekeeper.program.broker.BoundedClose;
+import dev.lanekeeper.common.broker.BoundedClose;
 import dev.lanekeeper.program.database.Database;
 import java.time.Duration;
 import org.slf4j.Logger;

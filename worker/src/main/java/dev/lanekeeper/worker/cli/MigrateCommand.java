@@ -1,11 +1,11 @@
 package dev.lanekeeper.worker.cli;
 
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.engine.internal.schema.Schema;
 import dev.lanekeeper.program.CommonOptions;
-import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.DatabaseOptions;
 import dev.lanekeeper.program.database.DatabaseSettings;
-import dev.lanekeeper.worker.database.Schema;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -1,13 +1,13 @@
 package dev.lanekeeper.worker.cli;
 
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.engine.internal.schema.Schema;
 import dev.lanekeeper.program.CommonOptions;
-import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.DatabaseOptions;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
 import dev.lanekeeper.worker.cli.groups.ReportNotes;
-import dev.lanekeeper.worker.database.Schema;
 import dev.lanekeeper.worker.handler.ledger.OrderReport;
 import java.util.List;
 import java.util.concurrent.Callable;

@@ -1,7 +1,7 @@
 package dev.lanekeeper.worker.cli;
 
 import dev.lanekeeper.api.internal.CanonicalJson;
-import dev.lanekeeper.program.output.CountText;
+import dev.lanekeeper.common.output.CountText;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.lanekeeper.worker.cli;
 
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.program.output.OutputFormat;
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.output.OutputFormat;
 import dev.lanekeeper.worker.verify.Finding;
 import dev.lanekeeper.worker.verify.Finding.Kind;
 import dev.lanekeeper.worker.verify.VerificationTotals;

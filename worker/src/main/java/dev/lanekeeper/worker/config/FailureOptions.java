@@ -1,10 +1,10 @@
 package dev.lanekeeper.worker.config;
 
+import dev.lanekeeper.engine.internal.process.OnExhausted;
+import dev.lanekeeper.engine.internal.process.OnReordered;
+import dev.lanekeeper.engine.internal.process.effect.OnUnknownEffect;
 import dev.lanekeeper.program.help.InSection;
 import dev.lanekeeper.program.help.Section;
-import dev.lanekeeper.worker.effect.OnUnknownEffect;
-import dev.lanekeeper.worker.process.OnExhausted;
-import dev.lanekeeper.worker.process.OnReordered;
 import java.time.Duration;
 import picocli.CommandLine.Option;
 

@@ -44,7 +44,7 @@ public final class HandlerOptions {
   /**
    * Validates the options of the HTTP handler, if it is selected.
    *
-   * @throws dev.lanekeeper.program.ProgramException if an option is missing or invalid
+   * @throws dev.lanekeeper.common.ProgramException if an option is missing or invalid
    */
   public void check() {
     if (names.contains(HttpProvider.NAME)) {

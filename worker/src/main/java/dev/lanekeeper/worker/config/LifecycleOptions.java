@@ -1,8 +1,8 @@
 package dev.lanekeeper.worker.config;
 
+import dev.lanekeeper.engine.internal.settings.Preflight;
 import dev.lanekeeper.program.help.InSection;
 import dev.lanekeeper.program.help.Section;
-import dev.lanekeeper.worker.settings.Preflight;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package dev.lanekeeper.worker.config;
 
-import dev.lanekeeper.worker.settings.ConsumerSettings;
-import dev.lanekeeper.worker.settings.EngineSetting;
-import dev.lanekeeper.worker.settings.SettingValues;
+import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
+import dev.lanekeeper.engine.internal.settings.EngineSetting;
+import dev.lanekeeper.engine.internal.settings.SettingValues;
 import java.util.EnumMap;
 import java.util.Map;
 import picocli.CommandLine.Model.CommandSpec;

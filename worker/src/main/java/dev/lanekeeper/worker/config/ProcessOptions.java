@@ -1,10 +1,10 @@
 package dev.lanekeeper.worker.config;
 
-import dev.lanekeeper.program.ProgramException;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
+import dev.lanekeeper.engine.internal.store.InboxBody;
 import dev.lanekeeper.program.help.InSection;
 import dev.lanekeeper.program.help.Section;
-import dev.lanekeeper.worker.settings.ConsumerSettings;
-import dev.lanekeeper.worker.store.InboxBody;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;

@@ -1,11 +1,11 @@
 package dev.lanekeeper.worker.config;
 
-import dev.lanekeeper.program.broker.Endpoints;
+import dev.lanekeeper.common.broker.Endpoints;
+import dev.lanekeeper.engine.internal.restore.OnLostCommits;
+import dev.lanekeeper.engine.internal.settings.Mode;
 import dev.lanekeeper.program.broker.EndpointsConverter;
 import dev.lanekeeper.program.help.InSection;
 import dev.lanekeeper.program.help.Section;
-import dev.lanekeeper.worker.loss.OnLostCommits;
-import dev.lanekeeper.worker.settings.Mode;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;

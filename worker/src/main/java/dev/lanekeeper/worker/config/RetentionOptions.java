@@ -1,8 +1,8 @@
 package dev.lanekeeper.worker.config;
 
+import dev.lanekeeper.engine.internal.store.retention.Retention;
 import dev.lanekeeper.program.help.InSection;
 import dev.lanekeeper.program.help.Section;
-import dev.lanekeeper.worker.retention.Retention;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;

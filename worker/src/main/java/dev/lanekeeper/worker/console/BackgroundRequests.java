@@ -1,13 +1,13 @@
 package dev.lanekeeper.worker.console;
 
-import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.worker.message.ErrorText;
-import dev.lanekeeper.worker.operate.NotPossibleException;
-import dev.lanekeeper.worker.operate.Operator;
-import dev.lanekeeper.worker.operate.request.ItemResult;
-import dev.lanekeeper.worker.operate.request.Request;
-import dev.lanekeeper.worker.operate.request.RequestClient;
-import dev.lanekeeper.worker.operate.request.RequestItem;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.engine.internal.message.ErrorText;
+import dev.lanekeeper.engine.internal.operate.NotPossibleException;
+import dev.lanekeeper.engine.internal.operate.Operator;
+import dev.lanekeeper.engine.internal.operate.request.ItemResult;
+import dev.lanekeeper.engine.internal.operate.request.Request;
+import dev.lanekeeper.engine.internal.operate.request.RequestClient;
+import dev.lanekeeper.engine.internal.operate.request.RequestItem;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

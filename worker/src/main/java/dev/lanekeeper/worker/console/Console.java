@@ -1,10 +1,10 @@
 package dev.lanekeeper.worker.console;
 
+import dev.lanekeeper.engine.internal.operate.CommandHints;
+import dev.lanekeeper.engine.internal.operate.NotPossibleException;
+import dev.lanekeeper.engine.internal.operate.request.RequestClient;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.worker.config.Login;
-import dev.lanekeeper.worker.operate.CommandHints;
-import dev.lanekeeper.worker.operate.NotPossibleException;
-import dev.lanekeeper.worker.operate.request.RequestClient;
 import io.javalin.Javalin;
 import io.javalin.config.JavalinConfig;
 import io.javalin.http.Context;

@@ -1,9 +1,9 @@
 package dev.lanekeeper.worker.console;
 
-import dev.lanekeeper.worker.operate.CommandHints;
-import dev.lanekeeper.worker.operate.DeadLetters;
-import dev.lanekeeper.worker.operate.NewestDeadLetters;
-import dev.lanekeeper.worker.store.GroupKey;
+import dev.lanekeeper.engine.internal.operate.CommandHints;
+import dev.lanekeeper.engine.internal.operate.DeadLetters;
+import dev.lanekeeper.engine.internal.operate.NewestDeadLetters;
+import dev.lanekeeper.engine.internal.store.GroupKey;
 import io.javalin.http.Context;
 import io.javalin.http.NotFoundResponse;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.lanekeeper.worker.console;
 
 import dev.lanekeeper.api.Reconciliation;
-import dev.lanekeeper.worker.operate.EffectOperations;
-import dev.lanekeeper.worker.operate.EffectReport;
-import dev.lanekeeper.worker.operate.NotPossibleException;
+import dev.lanekeeper.engine.internal.operate.EffectOperations;
+import dev.lanekeeper.engine.internal.operate.EffectReport;
+import dev.lanekeeper.engine.internal.operate.NotPossibleException;
 import java.util.Map;
 import java.util.Optional;
 import org.jdbi.v3.core.Jdbi;

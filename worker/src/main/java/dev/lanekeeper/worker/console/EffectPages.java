@@ -1,11 +1,11 @@
 package dev.lanekeeper.worker.console;
 
-import dev.lanekeeper.worker.operate.CommandHints;
-import dev.lanekeeper.worker.operate.EffectAdvice;
-import dev.lanekeeper.worker.operate.EffectOperations;
-import dev.lanekeeper.worker.operate.EffectReport;
-import dev.lanekeeper.worker.store.EffectState;
-import dev.lanekeeper.worker.store.HeldMessage;
+import dev.lanekeeper.engine.internal.operate.CommandHints;
+import dev.lanekeeper.engine.internal.operate.EffectAdvice;
+import dev.lanekeeper.engine.internal.operate.EffectOperations;
+import dev.lanekeeper.engine.internal.operate.EffectReport;
+import dev.lanekeeper.engine.internal.store.EffectState;
+import dev.lanekeeper.engine.internal.store.HeldMessage;
 import io.javalin.http.Context;
 import java.util.EnumSet;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.lanekeeper.worker.console;
 
+import dev.lanekeeper.engine.internal.operate.NotPossibleException;
+import dev.lanekeeper.engine.internal.operate.Operator;
+import dev.lanekeeper.engine.internal.store.GroupKey;
 import dev.lanekeeper.program.settings.DurationConverter;
-import dev.lanekeeper.worker.operate.NotPossibleException;
-import dev.lanekeeper.worker.operate.Operator;
-import dev.lanekeeper.worker.store.GroupKey;
 import io.javalin.http.BadRequestResponse;
 import io.javalin.http.Context;
 import java.time.Duration;

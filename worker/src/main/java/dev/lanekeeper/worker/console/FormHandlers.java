@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.console;
 
-import dev.lanekeeper.worker.operate.NotPossibleException;
+import dev.lanekeeper.engine.internal.operate.NotPossibleException;
 import io.javalin.http.Context;
 import io.javalin.http.Handler;
 import io.javalin.http.HttpStatus;

@@ -1,14 +1,14 @@
 package dev.lanekeeper.worker.console;
 
-import dev.lanekeeper.program.output.ShellCommand;
-import dev.lanekeeper.worker.operate.Advice;
-import dev.lanekeeper.worker.operate.CommandHints;
-import dev.lanekeeper.worker.operate.Explanation;
-import dev.lanekeeper.worker.operate.GroupReport;
-import dev.lanekeeper.worker.operate.HistoryReport;
-import dev.lanekeeper.worker.operate.KnownGroups;
-import dev.lanekeeper.worker.store.GroupKey;
-import dev.lanekeeper.worker.store.Reason;
+import dev.lanekeeper.common.output.ShellCommand;
+import dev.lanekeeper.engine.internal.operate.Advice;
+import dev.lanekeeper.engine.internal.operate.CommandHints;
+import dev.lanekeeper.engine.internal.operate.Explanation;
+import dev.lanekeeper.engine.internal.operate.GroupReport;
+import dev.lanekeeper.engine.internal.operate.HistoryReport;
+import dev.lanekeeper.engine.internal.operate.KnownGroups;
+import dev.lanekeeper.engine.internal.store.GroupKey;
+import dev.lanekeeper.engine.internal.store.Reason;
 import io.javalin.http.Context;
 import io.javalin.http.NotFoundResponse;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package dev.lanekeeper.worker.console;
 
+import dev.lanekeeper.engine.internal.operate.blocked.BlockedSearch;
+import dev.lanekeeper.engine.internal.store.GroupState;
 import dev.lanekeeper.program.settings.DurationConverter;
-import dev.lanekeeper.worker.operate.blocked.BlockedSearch;
-import dev.lanekeeper.worker.store.GroupState;
 import io.javalin.http.BadRequestResponse;
 import java.time.Duration;
 import java.time.Instant;

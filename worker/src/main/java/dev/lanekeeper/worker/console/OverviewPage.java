@@ -1,11 +1,11 @@
 package dev.lanekeeper.worker.console;
 
-import dev.lanekeeper.worker.operate.BlockedGroups;
-import dev.lanekeeper.worker.operate.ConsumerOperations;
-import dev.lanekeeper.worker.operate.ConsumerStatus;
-import dev.lanekeeper.worker.operate.GroupCounts;
-import dev.lanekeeper.worker.operate.RecentActivity;
-import dev.lanekeeper.worker.store.GroupState;
+import dev.lanekeeper.engine.internal.operate.BlockedGroups;
+import dev.lanekeeper.engine.internal.operate.ConsumerOperations;
+import dev.lanekeeper.engine.internal.operate.ConsumerStatus;
+import dev.lanekeeper.engine.internal.operate.GroupCounts;
+import dev.lanekeeper.engine.internal.operate.RecentActivity;
+import dev.lanekeeper.engine.internal.store.GroupState;
 import io.javalin.http.Context;
 import java.util.EnumSet;
 import java.util.List;

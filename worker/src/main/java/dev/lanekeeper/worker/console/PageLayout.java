@@ -1,9 +1,9 @@
 package dev.lanekeeper.worker.console;
 
-import dev.lanekeeper.worker.consumer.ConsumerPause;
-import dev.lanekeeper.worker.message.ErrorText;
-import dev.lanekeeper.worker.operate.IdText;
-import dev.lanekeeper.worker.operate.request.RequestProgress;
+import dev.lanekeeper.engine.internal.message.ErrorText;
+import dev.lanekeeper.engine.internal.operate.IdText;
+import dev.lanekeeper.engine.internal.operate.request.RequestProgress;
+import dev.lanekeeper.engine.internal.store.consumer.ConsumerPause;
 import java.time.Instant;
 import java.util.Optional;
 

@@ -1,13 +1,13 @@
 package dev.lanekeeper.worker.console;
 
+import dev.lanekeeper.engine.internal.message.ErrorText;
+import dev.lanekeeper.engine.internal.operate.BlockedGroups;
+import dev.lanekeeper.engine.internal.operate.request.Request;
+import dev.lanekeeper.engine.internal.operate.request.RequestProgress;
+import dev.lanekeeper.engine.internal.operate.request.Requests;
+import dev.lanekeeper.engine.internal.store.Dialect;
+import dev.lanekeeper.engine.internal.store.consumer.ConsumerPauses;
 import dev.lanekeeper.program.database.Database;
-import dev.lanekeeper.worker.consumer.ConsumerPauses;
-import dev.lanekeeper.worker.message.ErrorText;
-import dev.lanekeeper.worker.operate.BlockedGroups;
-import dev.lanekeeper.worker.operate.request.Request;
-import dev.lanekeeper.worker.operate.request.RequestProgress;
-import dev.lanekeeper.worker.operate.request.Requests;
-import dev.lanekeeper.worker.store.Dialect;
 import io.javalin.http.Context;
 import java.util.Map;
 import java.util.Optional;

@@ -1,14 +1,14 @@
 package dev.lanekeeper.worker.console;
 
-import dev.lanekeeper.program.output.CountText;
-import dev.lanekeeper.worker.operate.BlockedGroups;
-import dev.lanekeeper.worker.operate.NotPossibleException;
-import dev.lanekeeper.worker.operate.blocked.BlockedGroup;
-import dev.lanekeeper.worker.operate.request.ItemOutcome;
-import dev.lanekeeper.worker.operate.request.ItemResult;
-import dev.lanekeeper.worker.operate.request.Request;
-import dev.lanekeeper.worker.operate.request.RequestItem;
-import dev.lanekeeper.worker.store.GroupKey;
+import dev.lanekeeper.common.output.CountText;
+import dev.lanekeeper.engine.internal.operate.BlockedGroups;
+import dev.lanekeeper.engine.internal.operate.NotPossibleException;
+import dev.lanekeeper.engine.internal.operate.blocked.BlockedGroup;
+import dev.lanekeeper.engine.internal.operate.request.ItemOutcome;
+import dev.lanekeeper.engine.internal.operate.request.ItemResult;
+import dev.lanekeeper.engine.internal.operate.request.Request;
+import dev.lanekeeper.engine.internal.operate.request.RequestItem;
+import dev.lanekeeper.engine.internal.store.GroupKey;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;

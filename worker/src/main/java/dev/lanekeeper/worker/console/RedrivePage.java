@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.console;
 
-import dev.lanekeeper.worker.operate.request.RequestProgress;
+import dev.lanekeeper.engine.internal.operate.request.RequestProgress;
 import io.javalin.http.Context;
 import java.util.Map;
 import java.util.Optional;

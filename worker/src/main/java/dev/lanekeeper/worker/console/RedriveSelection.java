@@ -1,11 +1,11 @@
 package dev.lanekeeper.worker.console;
 
-import dev.lanekeeper.worker.operate.BlockedGroups;
-import dev.lanekeeper.worker.operate.NotPossibleException;
-import dev.lanekeeper.worker.operate.blocked.BlockedGroup;
-import dev.lanekeeper.worker.operate.request.RequestItem;
-import dev.lanekeeper.worker.operate.request.Requests;
-import dev.lanekeeper.worker.store.GroupKey;
+import dev.lanekeeper.engine.internal.operate.BlockedGroups;
+import dev.lanekeeper.engine.internal.operate.NotPossibleException;
+import dev.lanekeeper.engine.internal.operate.blocked.BlockedGroup;
+import dev.lanekeeper.engine.internal.operate.request.RequestItem;
+import dev.lanekeeper.engine.internal.operate.request.Requests;
+import dev.lanekeeper.engine.internal.store.GroupKey;
 import io.javalin.http.BadRequestResponse;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.lanekeeper.worker.console;
 
-import dev.lanekeeper.program.output.CountText;
-import dev.lanekeeper.worker.operate.request.ItemResult;
-import dev.lanekeeper.worker.operate.request.RequestProgress;
+import dev.lanekeeper.common.output.CountText;
+import dev.lanekeeper.engine.internal.operate.request.ItemResult;
+import dev.lanekeeper.engine.internal.operate.request.RequestProgress;
 import java.util.List;
 
 /**

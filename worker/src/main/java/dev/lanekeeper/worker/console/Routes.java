@@ -1,8 +1,8 @@
 package dev.lanekeeper.worker.console;
 
+import dev.lanekeeper.engine.internal.operate.CommandHints;
+import dev.lanekeeper.engine.internal.operate.ConsumerStatus;
 import dev.lanekeeper.program.database.Database;
-import dev.lanekeeper.worker.operate.CommandHints;
-import dev.lanekeeper.worker.operate.ConsumerStatus;
 import io.javalin.http.Handler;
 import io.javalin.http.HandlerType;
 import java.util.HashMap;

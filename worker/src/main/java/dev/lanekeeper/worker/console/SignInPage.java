@@ -2,7 +2,7 @@ package dev.lanekeeper.worker.console;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.lanekeeper.worker.operate.NotPossibleException;
+import dev.lanekeeper.engine.internal.operate.NotPossibleException;
 import io.github.resilience4j.ratelimiter.RateLimiter;
 import io.github.resilience4j.ratelimiter.RateLimiterConfig;
 import io.javalin.http.Context;

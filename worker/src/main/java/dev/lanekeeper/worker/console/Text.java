@@ -1,9 +1,9 @@
 package dev.lanekeeper.worker.console;
 
 import dev.lanekeeper.api.DedupKey;
-import dev.lanekeeper.worker.consumer.Condition;
-import dev.lanekeeper.worker.operate.IdText;
-import dev.lanekeeper.worker.store.Reason;
+import dev.lanekeeper.engine.internal.operate.IdText;
+import dev.lanekeeper.engine.internal.store.Reason;
+import dev.lanekeeper.engine.internal.store.consumer.Condition;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;

@@ -1,7 +1,7 @@
 package dev.lanekeeper.worker.console;
 
-import dev.lanekeeper.worker.operate.ConsumerOperations;
-import dev.lanekeeper.worker.operate.ConsumerStatus;
+import dev.lanekeeper.engine.internal.operate.ConsumerOperations;
+import dev.lanekeeper.engine.internal.operate.ConsumerStatus;
 import java.util.List;
 import java.util.concurrent.Executor;
 import org.jdbi.v3.core.Jdbi;

@@ -4,9 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import dev.lanekeeper.api.HandlerProvider;
 import dev.lanekeeper.api.MessageHandler;
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.worker.runtime.ApplicationHandler;
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.engine.internal.runtime.ApplicationHandler;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;

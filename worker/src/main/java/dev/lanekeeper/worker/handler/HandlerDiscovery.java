@@ -1,9 +1,9 @@
 package dev.lanekeeper.worker.handler;
 
 import dev.lanekeeper.api.HandlerProvider;
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.program.settings.Suggestion;
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.settings.Suggestion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

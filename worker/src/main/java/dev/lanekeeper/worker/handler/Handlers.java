@@ -2,8 +2,8 @@ package dev.lanekeeper.worker.handler;
 
 import dev.lanekeeper.api.HandlerProvider;
 import dev.lanekeeper.api.MessageHandler;
-import dev.lanekeeper.program.broker.BoundedClose;
-import dev.lanekeeper.program.output.DurationText;
+import dev.lanekeeper.common.broker.BoundedClose;
+import dev.lanekeeper.common.output.DurationText;
 import java.io.IOException;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
@@ -35,7 +35,7 @@ public final class Handlers implements AutoCloseable {
    * @param builtIn the worker's own handlers
    * @param paths jars or folders of jars, each of which gets its own class loader
    * @param names the handlers to use; at least one, and duplicates are ignored
-   * @throws dev.lanekeeper.program.ProgramException if a path, name or handler is invalid
+   * @throws dev.lanekeeper.common.ProgramException if a path, name or handler is invalid
    */
   public Handlers(List<HandlerProvider> builtIn, List<Path> paths, List<String> names) {
     try {

@@ -1,7 +1,7 @@
 package dev.lanekeeper.worker.handler;
 
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.ProgramException;
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
 import java.io.IOException;
 import java.net.MalformedURLException;
 import java.net.URL;

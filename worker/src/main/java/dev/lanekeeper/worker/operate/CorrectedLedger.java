@@ -2,16 +2,17 @@ package dev.lanekeeper.worker.operate;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.lanekeeper.program.record.JsonObject;
-import dev.lanekeeper.program.record.JsonObjectParser;
-import dev.lanekeeper.program.record.LedgerObjectParser;
-import dev.lanekeeper.program.record.LedgerRecord;
-import dev.lanekeeper.program.record.LedgerRecordParser;
-import dev.lanekeeper.program.record.Notes;
-import dev.lanekeeper.program.record.NumberFormat;
-import dev.lanekeeper.program.record.ParsedRecord;
-import dev.lanekeeper.program.record.Position;
-import dev.lanekeeper.program.record.ValueRules;
+import dev.lanekeeper.engine.internal.operate.BodyText;
+import dev.lanekeeper.ledger.JsonObject;
+import dev.lanekeeper.ledger.JsonObjectParser;
+import dev.lanekeeper.ledger.LedgerObjectParser;
+import dev.lanekeeper.ledger.LedgerRecord;
+import dev.lanekeeper.ledger.LedgerRecordParser;
+import dev.lanekeeper.ledger.Notes;
+import dev.lanekeeper.ledger.NumberFormat;
+import dev.lanekeeper.ledger.ParsedRecord;
+import dev.lanekeeper.ledger.Position;
+import dev.lanekeeper.ledger.ValueRules;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,10 +1,19 @@
 package dev.lanekeeper.worker.operate;
 
 import dev.lanekeeper.api.DedupKey;
-import dev.lanekeeper.program.record.LedgerRecord;
-import dev.lanekeeper.worker.operate.blocked.BlockedGroup;
-import dev.lanekeeper.worker.store.GroupKey;
-import dev.lanekeeper.worker.store.HeldRow;
+import dev.lanekeeper.engine.internal.operate.BlockedGroups;
+import dev.lanekeeper.engine.internal.operate.CommandHints;
+import dev.lanekeeper.engine.internal.operate.GroupOperations;
+import dev.lanekeeper.engine.internal.operate.NotPossibleException;
+import dev.lanekeeper.engine.internal.operate.Operator;
+import dev.lanekeeper.engine.internal.operate.ParkedGroup;
+import dev.lanekeeper.engine.internal.operate.Payload;
+import dev.lanekeeper.engine.internal.operate.PayloadChange;
+import dev.lanekeeper.engine.internal.operate.SelectedGroups;
+import dev.lanekeeper.engine.internal.operate.blocked.BlockedGroup;
+import dev.lanekeeper.engine.internal.store.GroupKey;
+import dev.lanekeeper.engine.internal.store.HeldRow;
+import dev.lanekeeper.ledger.LedgerRecord;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.lanekeeper.worker.verify;
 
 import dev.lanekeeper.api.Receipt;
-import dev.lanekeeper.worker.message.ErrorText;
-import dev.lanekeeper.worker.store.Fate;
+import dev.lanekeeper.engine.internal.message.ErrorText;
+import dev.lanekeeper.engine.internal.store.Fate;
 import dev.lanekeeper.worker.verify.Finding.Kind;
 import dev.lanekeeper.worker.verify.MessageRecord.HeldEntry;
 import dev.lanekeeper.worker.verify.MessageRecord.InboxEntry;

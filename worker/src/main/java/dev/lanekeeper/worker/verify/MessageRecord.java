@@ -1,9 +1,9 @@
 package dev.lanekeeper.worker.verify;
 
-import dev.lanekeeper.worker.store.Fate;
-import dev.lanekeeper.worker.store.GroupState;
-import dev.lanekeeper.worker.store.HeldStatus;
-import dev.lanekeeper.worker.store.Reason;
+import dev.lanekeeper.engine.internal.store.Fate;
+import dev.lanekeeper.engine.internal.store.GroupState;
+import dev.lanekeeper.engine.internal.store.HeldStatus;
+import dev.lanekeeper.engine.internal.store.Reason;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Optional;

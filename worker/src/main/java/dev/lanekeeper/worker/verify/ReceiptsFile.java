@@ -1,8 +1,8 @@
 package dev.lanekeeper.worker.verify;
 
 import dev.lanekeeper.api.Receipt;
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.ProgramException;
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;

@@ -1,17 +1,17 @@
 package dev.lanekeeper.worker.cli;
 
-import static dev.lanekeeper.worker.testing.Messages.sequenced;
-import static dev.lanekeeper.worker.testing.Messages.unsequenced;
+import static dev.lanekeeper.testing.Messages.sequenced;
+import static dev.lanekeeper.testing.Messages.unsequenced;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.jdbc.DatabaseProduct;
-import dev.lanekeeper.worker.operate.GroupOperations;
-import dev.lanekeeper.worker.operate.Operator;
-import dev.lanekeeper.worker.process.OnExhausted;
-import dev.lanekeeper.worker.store.FirstSequence;
-import dev.lanekeeper.worker.store.GroupKey;
-import dev.lanekeeper.worker.testing.EachDatabase;
-import dev.lanekeeper.worker.testing.ProcessingFixture;
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.engine.internal.operate.GroupOperations;
+import dev.lanekeeper.engine.internal.operate.Operator;
+import dev.lanekeeper.engine.internal.process.OnExhausted;
+import dev.lanekeeper.engine.internal.store.FirstSequence;
+import dev.lanekeeper.engine.internal.store.GroupKey;
+import dev.lanekeeper.testing.EachDatabase;
+import dev.lanekeeper.testing.ProcessingFixture;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;

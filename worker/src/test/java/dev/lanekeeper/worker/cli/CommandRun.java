@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.program.Program;
-import dev.lanekeeper.worker.testing.ProcessingFixture;
+import dev.lanekeeper.testing.ProcessingFixture;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

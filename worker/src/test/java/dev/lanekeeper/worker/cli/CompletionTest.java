@@ -2,7 +2,7 @@ package dev.lanekeeper.worker.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.testing.CompletionContract;
+import dev.lanekeeper.testing.CompletionContract;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 

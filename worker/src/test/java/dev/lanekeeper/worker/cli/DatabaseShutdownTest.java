@@ -1,13 +1,13 @@
 package dev.lanekeeper.worker.cli;
 
-import static dev.lanekeeper.worker.testing.Messages.sequenced;
+import static dev.lanekeeper.testing.Messages.sequenced;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.jdbc.DatabaseProduct;
-import dev.lanekeeper.worker.process.Outcome;
-import dev.lanekeeper.worker.testing.EachDatabase;
-import dev.lanekeeper.worker.testing.ProcessingFixture;
-import dev.lanekeeper.worker.testing.TestDatabases;
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.engine.internal.process.Outcome;
+import dev.lanekeeper.testing.EachDatabase;
+import dev.lanekeeper.testing.ProcessingFixture;
+import dev.lanekeeper.testing.TestDatabases;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,17 +1,17 @@
 package dev.lanekeeper.worker.cli;
 
-import static dev.lanekeeper.worker.testing.Messages.sequenced;
+import static dev.lanekeeper.testing.Messages.sequenced;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.api.EffectHandler;
 import dev.lanekeeper.api.IdempotencyKey;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.Reconciliation;
-import dev.lanekeeper.program.jdbc.DatabaseProduct;
-import dev.lanekeeper.worker.effect.OnUnknownEffect;
-import dev.lanekeeper.worker.process.OnExhausted;
-import dev.lanekeeper.worker.store.FirstSequence;
-import dev.lanekeeper.worker.testing.ProcessingFixture;
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.engine.internal.process.OnExhausted;
+import dev.lanekeeper.engine.internal.process.effect.OnUnknownEffect;
+import dev.lanekeeper.engine.internal.store.FirstSequence;
+import dev.lanekeeper.testing.ProcessingFixture;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.cli;
 
-import dev.lanekeeper.program.testing.HelpTextsContract;
+import dev.lanekeeper.testing.HelpTextsContract;
 import java.util.Optional;
 
 class HelpTextsTest extends HelpTextsContract {

@@ -1,20 +1,20 @@
 package dev.lanekeeper.worker.cli;
 
-import static dev.lanekeeper.worker.testing.Messages.sequenced;
+import static dev.lanekeeper.testing.Messages.sequenced;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import dev.lanekeeper.program.jdbc.DatabaseProduct;
-import dev.lanekeeper.worker.observe.GroupMetrics;
-import dev.lanekeeper.worker.operate.GroupCounts;
-import dev.lanekeeper.worker.process.OnExhausted;
-import dev.lanekeeper.worker.process.OnReordered;
-import dev.lanekeeper.worker.process.Outcome;
-import dev.lanekeeper.worker.store.FirstSequence;
-import dev.lanekeeper.worker.testing.Incident;
-import dev.lanekeeper.worker.testing.Messages;
-import dev.lanekeeper.worker.testing.ProcessingFixture;
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.engine.internal.operate.GroupCounts;
+import dev.lanekeeper.engine.internal.process.OnExhausted;
+import dev.lanekeeper.engine.internal.process.OnReordered;
+import dev.lanekeeper.engine.internal.process.Outcome;
+import dev.lanekeeper.engine.internal.store.FirstSequence;
+import dev.lanekeeper.engine.internal.telemetry.GroupMetrics;
+import dev.lanekeeper.testing.Incident;
+import dev.lanekeeper.testing.Messages;
+import dev.lanekeeper.testing.ProcessingFixture;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
@@ -42,7 +42,7 @@ class IncidentsTest {
   void everyRunbookHasATestThatFollowsIt() throws IOException {
     List<String> tested =
         new ClassFileImporter()
-            .importPackages("dev.lanekeeper.worker").stream()
+            .importPackages("dev.lanekeeper").stream()
                 .flatMap(type -> type.getMethods().stream())
                 .filter(method -> method.isAnnotatedWith(Incident.class))
                 .flatMap(IncidentsTest::runbooks)

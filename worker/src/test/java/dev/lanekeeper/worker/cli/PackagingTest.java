@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.program.Program;
-import dev.lanekeeper.worker.testing.Tool;
+import dev.lanekeeper.testing.Tool;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

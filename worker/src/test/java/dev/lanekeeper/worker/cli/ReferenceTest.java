@@ -2,14 +2,14 @@ package dev.lanekeeper.worker.cli;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.lanekeeper.program.reference.CommandTable;
-import dev.lanekeeper.program.reference.ExitCodeTable;
-import dev.lanekeeper.program.reference.MarkdownTable;
-import dev.lanekeeper.program.reference.OptionTable;
-import dev.lanekeeper.program.reference.ReferencePage;
-import dev.lanekeeper.program.reference.SettingsTable;
-import dev.lanekeeper.worker.observe.LogEvent;
-import dev.lanekeeper.worker.observe.Metric;
+import dev.lanekeeper.engine.internal.telemetry.LogEvent;
+import dev.lanekeeper.engine.internal.telemetry.Metric;
+import dev.lanekeeper.testing.reference.CommandTable;
+import dev.lanekeeper.testing.reference.ExitCodeTable;
+import dev.lanekeeper.testing.reference.MarkdownTable;
+import dev.lanekeeper.testing.reference.OptionTable;
+import dev.lanekeeper.testing.reference.ReferencePage;
+import dev.lanekeeper.testing.reference.SettingsTable;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;

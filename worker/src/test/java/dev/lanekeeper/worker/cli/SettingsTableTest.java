@@ -2,8 +2,8 @@ package dev.lanekeeper.worker.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.reference.SettingsTable;
 import dev.lanekeeper.program.settings.SettingNames;
+import dev.lanekeeper.testing.reference.SettingsTable;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
+import dev.lanekeeper.testing.JavaProcess;
+import dev.lanekeeper.testing.Programs;
+import dev.lanekeeper.testing.TestLedger;
 import dev.lanekeeper.worker.cluster.StockCluster.Feature;
 import dev.lanekeeper.worker.cluster.StockCluster.Node;
-import dev.lanekeeper.worker.testing.JavaProcess;
-import dev.lanekeeper.worker.testing.Programs;
-import dev.lanekeeper.worker.testing.TestLedger;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

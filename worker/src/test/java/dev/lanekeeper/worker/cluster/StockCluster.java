@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.lanekeeper.worker.testing.JavaProcess;
+import dev.lanekeeper.testing.JavaProcess;
 import java.io.IOException;
 import java.net.NetworkInterface;
 import java.nio.file.Files;

@@ -3,12 +3,12 @@ package dev.lanekeeper.worker.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.program.jdbc.DatabaseProduct;
-import dev.lanekeeper.worker.retention.Retention;
-import dev.lanekeeper.worker.settings.ConsumerSettings;
-import dev.lanekeeper.worker.settings.PoolSizes;
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
+import dev.lanekeeper.engine.internal.settings.PoolSizes;
+import dev.lanekeeper.engine.internal.store.retention.Retention;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

@@ -3,8 +3,8 @@ package dev.lanekeeper.worker.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.api.MessageHandler;
+import dev.lanekeeper.engine.internal.store.SequencePolicy;
 import dev.lanekeeper.worker.handler.ledger.LedgerHandler;
-import dev.lanekeeper.worker.store.SequencePolicy;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 

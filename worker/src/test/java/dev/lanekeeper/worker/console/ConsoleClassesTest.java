@@ -2,7 +2,7 @@ package dev.lanekeeper.worker.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.worker.testing.JavaProcess;
+import dev.lanekeeper.testing.JavaProcess;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

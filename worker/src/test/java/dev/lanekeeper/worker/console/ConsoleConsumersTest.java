@@ -4,9 +4,9 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
-import dev.lanekeeper.program.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.engine.internal.operate.CommandHints;
 import dev.lanekeeper.worker.config.Login;
-import dev.lanekeeper.worker.operate.CommandHints;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

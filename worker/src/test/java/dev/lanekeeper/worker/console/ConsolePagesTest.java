@@ -3,11 +3,11 @@ package dev.lanekeeper.worker.console;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.jdbc.DatabaseProduct;
-import dev.lanekeeper.worker.consumer.ReceivingPeriods;
-import dev.lanekeeper.worker.operate.CommandHints;
-import dev.lanekeeper.worker.testing.EachDatabase;
-import dev.lanekeeper.worker.testing.ProcessingFixture;
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.engine.internal.operate.CommandHints;
+import dev.lanekeeper.engine.internal.store.consumer.ReceivingPeriods;
+import dev.lanekeeper.testing.EachDatabase;
+import dev.lanekeeper.testing.ProcessingFixture;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

@@ -1,20 +1,20 @@
 package dev.lanekeeper.worker.console;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
-import static dev.lanekeeper.worker.testing.Messages.sequenced;
+import static dev.lanekeeper.testing.Messages.sequenced;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import dev.lanekeeper.api.RejectedMessageException;
-import dev.lanekeeper.program.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.engine.internal.operate.CommandHints;
+import dev.lanekeeper.engine.internal.process.OnExhausted;
+import dev.lanekeeper.engine.internal.store.FirstSequence;
+import dev.lanekeeper.testing.ProcessingFixture;
+import dev.lanekeeper.testing.TestRequests;
 import dev.lanekeeper.worker.config.Login;
-import dev.lanekeeper.worker.operate.CommandHints;
-import dev.lanekeeper.worker.process.OnExhausted;
-import dev.lanekeeper.worker.store.FirstSequence;
-import dev.lanekeeper.worker.testing.ProcessingFixture;
-import dev.lanekeeper.worker.testing.TestRequests;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;

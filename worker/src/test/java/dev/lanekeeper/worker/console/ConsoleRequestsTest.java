@@ -1,23 +1,23 @@
 package dev.lanekeeper.worker.console;
 
-import static dev.lanekeeper.worker.testing.Messages.sequenced;
-import static dev.lanekeeper.worker.testing.ProcessingFixture.CONSUMER_GROUP;
+import static dev.lanekeeper.testing.Messages.sequenced;
+import static dev.lanekeeper.testing.ProcessingFixture.CONSUMER_GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.api.RejectedMessageException;
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.program.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.engine.internal.operate.CommandHints;
+import dev.lanekeeper.engine.internal.operate.WorkerSettings;
+import dev.lanekeeper.engine.internal.operate.request.RequestClient;
+import dev.lanekeeper.engine.internal.operate.request.RequestRunner;
+import dev.lanekeeper.engine.internal.process.effect.OnUnknownEffect;
+import dev.lanekeeper.testing.InProcessCommands;
+import dev.lanekeeper.testing.ProcessingFixture;
+import dev.lanekeeper.testing.TestRequests;
 import dev.lanekeeper.worker.config.Login;
-import dev.lanekeeper.worker.effect.OnUnknownEffect;
-import dev.lanekeeper.worker.operate.CommandHints;
-import dev.lanekeeper.worker.operate.WorkerSettings;
-import dev.lanekeeper.worker.operate.request.RequestClient;
-import dev.lanekeeper.worker.operate.request.RequestRunner;
-import dev.lanekeeper.worker.testing.InProcessCommands;
-import dev.lanekeeper.worker.testing.ProcessingFixture;
-import dev.lanekeeper.worker.testing.TestRequests;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.console;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
 import com.microsoft.playwright.Page;
-import dev.lanekeeper.program.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;

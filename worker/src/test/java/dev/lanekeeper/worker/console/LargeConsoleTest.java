@@ -2,10 +2,10 @@ package dev.lanekeeper.worker.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.engine.internal.operate.CommandHints;
 import dev.lanekeeper.program.database.Database;
-import dev.lanekeeper.program.jdbc.DatabaseProduct;
-import dev.lanekeeper.worker.operate.CommandHints;
-import dev.lanekeeper.worker.testing.TestDatabases;
+import dev.lanekeeper.testing.TestDatabases;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

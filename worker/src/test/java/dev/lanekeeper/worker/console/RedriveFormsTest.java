@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.api.RejectedMessageException;
-import dev.lanekeeper.program.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.worker.config.Login;
-import dev.lanekeeper.worker.testing.EachDatabase;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

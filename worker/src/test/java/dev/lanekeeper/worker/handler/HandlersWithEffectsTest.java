@@ -10,7 +10,7 @@ import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.MessageBuilder;
 import dev.lanekeeper.api.MessageHandler;
 import dev.lanekeeper.api.Reconciliation;
-import dev.lanekeeper.worker.testing.HandlerJar;
+import dev.lanekeeper.testing.HandlerJar;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -2,16 +2,16 @@ package dev.lanekeeper.worker.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.jdbc.DatabaseProduct;
-import dev.lanekeeper.worker.testing.BrokerExtension;
-import dev.lanekeeper.worker.testing.Jars;
-import dev.lanekeeper.worker.testing.JavaProcess;
-import dev.lanekeeper.worker.testing.LedgerDatabase;
-import dev.lanekeeper.worker.testing.ManualPage;
-import dev.lanekeeper.worker.testing.Programs;
-import dev.lanekeeper.worker.testing.ShopEvent;
-import dev.lanekeeper.worker.testing.ShopProducer;
-import dev.lanekeeper.worker.testing.TestBroker;
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.testing.BrokerExtension;
+import dev.lanekeeper.testing.Jars;
+import dev.lanekeeper.testing.JavaProcess;
+import dev.lanekeeper.testing.LedgerDatabase;
+import dev.lanekeeper.testing.ManualPage;
+import dev.lanekeeper.testing.Programs;
+import dev.lanekeeper.testing.ShopEvent;
+import dev.lanekeeper.testing.ShopProducer;
+import dev.lanekeeper.testing.TestBroker;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -10,7 +10,7 @@ import dev.lanekeeper.engine.ConsumerHealth.State;
 import dev.lanekeeper.engine.LaneConsumer;
 import dev.lanekeeper.engine.Lanekeeper;
 import dev.lanekeeper.engine.Operations;
-import dev.lanekeeper.worker.testing.ApplicationPool;
+import dev.lanekeeper.testing.ApplicationPool;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;

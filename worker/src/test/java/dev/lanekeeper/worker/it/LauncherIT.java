@@ -2,9 +2,9 @@ package dev.lanekeeper.worker.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.worker.testing.Jars;
-import dev.lanekeeper.worker.testing.JavaProcess;
-import dev.lanekeeper.worker.testing.Tool;
+import dev.lanekeeper.testing.Jars;
+import dev.lanekeeper.testing.JavaProcess;
+import dev.lanekeeper.testing.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

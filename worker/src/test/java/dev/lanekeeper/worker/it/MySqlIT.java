@@ -1,21 +1,21 @@
 package dev.lanekeeper.worker.it;
 
-import static dev.lanekeeper.worker.testing.Messages.sequenced;
-import static dev.lanekeeper.worker.testing.Messages.unsequenced;
+import static dev.lanekeeper.testing.Messages.sequenced;
+import static dev.lanekeeper.testing.Messages.unsequenced;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lanekeeper.program.jdbc.DatabaseProduct;
-import dev.lanekeeper.worker.database.Schema;
-import dev.lanekeeper.worker.doctor.InboxSize;
-import dev.lanekeeper.worker.process.Outcome;
-import dev.lanekeeper.worker.store.Dialect;
-import dev.lanekeeper.worker.store.Fate;
-import dev.lanekeeper.worker.store.Reason;
-import dev.lanekeeper.worker.testing.MySqlServer;
-import dev.lanekeeper.worker.testing.ProcessingFixture;
-import dev.lanekeeper.worker.testing.RealErrors;
-import dev.lanekeeper.worker.testing.StepsJar;
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.engine.internal.doctor.InboxSize;
+import dev.lanekeeper.engine.internal.process.Outcome;
+import dev.lanekeeper.engine.internal.schema.Schema;
+import dev.lanekeeper.engine.internal.store.Dialect;
+import dev.lanekeeper.engine.internal.store.Fate;
+import dev.lanekeeper.engine.internal.store.Reason;
+import dev.lanekeeper.testing.MySqlServer;
+import dev.lanekeeper.testing.ProcessingFixture;
+import dev.lanekeeper.testing.RealErrors;
+import dev.lanekeeper.testing.StepsJar;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.List;

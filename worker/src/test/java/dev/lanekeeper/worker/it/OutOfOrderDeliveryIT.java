@@ -2,14 +2,14 @@ package dev.lanekeeper.worker.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.jdbc.DatabaseProduct;
-import dev.lanekeeper.worker.testing.BrokerExtension;
-import dev.lanekeeper.worker.testing.Incident;
-import dev.lanekeeper.worker.testing.JavaProcess;
-import dev.lanekeeper.worker.testing.LedgerDatabase;
-import dev.lanekeeper.worker.testing.Programs;
-import dev.lanekeeper.worker.testing.TestBroker;
-import dev.lanekeeper.worker.testing.TestLedger;
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.testing.BrokerExtension;
+import dev.lanekeeper.testing.Incident;
+import dev.lanekeeper.testing.JavaProcess;
+import dev.lanekeeper.testing.LedgerDatabase;
+import dev.lanekeeper.testing.Programs;
+import dev.lanekeeper.testing.TestBroker;
+import dev.lanekeeper.testing.TestLedger;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

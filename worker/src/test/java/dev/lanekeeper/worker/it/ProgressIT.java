@@ -3,10 +3,10 @@ package dev.lanekeeper.worker.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import dev.lanekeeper.worker.testing.BrokerExtension;
-import dev.lanekeeper.worker.testing.Jars;
-import dev.lanekeeper.worker.testing.TestBroker;
-import dev.lanekeeper.worker.testing.TestLedger;
+import dev.lanekeeper.testing.BrokerExtension;
+import dev.lanekeeper.testing.Jars;
+import dev.lanekeeper.testing.TestBroker;
+import dev.lanekeeper.testing.TestLedger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;

@@ -6,11 +6,11 @@ import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.api.Receipt;
 import dev.lanekeeper.api.internal.CanonicalJson;
-import dev.lanekeeper.worker.testing.Jars;
-import dev.lanekeeper.worker.testing.JavaProcess;
-import dev.lanekeeper.worker.testing.LocalTestBroker;
-import dev.lanekeeper.worker.testing.Programs;
-import dev.lanekeeper.worker.testing.TestLedger;
+import dev.lanekeeper.testing.Jars;
+import dev.lanekeeper.testing.JavaProcess;
+import dev.lanekeeper.testing.LocalTestBroker;
+import dev.lanekeeper.testing.Programs;
+import dev.lanekeeper.testing.TestLedger;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

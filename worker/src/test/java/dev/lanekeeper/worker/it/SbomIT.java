@@ -2,7 +2,7 @@ package dev.lanekeeper.worker.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.worker.testing.Jars;
+import dev.lanekeeper.testing.Jars;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -2,11 +2,11 @@ package dev.lanekeeper.worker.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.worker.testing.BrokerExtension;
-import dev.lanekeeper.worker.testing.JavaProcess;
-import dev.lanekeeper.worker.testing.RestartablePostgres;
-import dev.lanekeeper.worker.testing.TestBroker;
-import dev.lanekeeper.worker.testing.TestDatabases;
+import dev.lanekeeper.testing.BrokerExtension;
+import dev.lanekeeper.testing.JavaProcess;
+import dev.lanekeeper.testing.RestartablePostgres;
+import dev.lanekeeper.testing.TestBroker;
+import dev.lanekeeper.testing.TestDatabases;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

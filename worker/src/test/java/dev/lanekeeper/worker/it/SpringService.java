@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.lanekeeper.worker.testing.Jars;
-import dev.lanekeeper.worker.testing.JavaProcess;
-import dev.lanekeeper.worker.testing.LocalTestBroker;
-import dev.lanekeeper.worker.testing.TestBroker;
+import dev.lanekeeper.testing.Jars;
+import dev.lanekeeper.testing.JavaProcess;
+import dev.lanekeeper.testing.LocalTestBroker;
+import dev.lanekeeper.testing.TestBroker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

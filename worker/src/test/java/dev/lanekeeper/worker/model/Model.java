@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.model;
 import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.worker.testing.Endpoint;
+import dev.lanekeeper.testing.Endpoint;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;

@@ -10,10 +10,10 @@ import static dev.lanekeeper.worker.model.Fault.PAUSE_GROUP;
 import static dev.lanekeeper.worker.model.Fault.REPAIR;
 import static dev.lanekeeper.worker.model.Fault.RESTORE_DATABASE;
 
-import dev.lanekeeper.program.jdbc.DatabaseProduct;
-import dev.lanekeeper.worker.testing.LocalTestBroker;
-import dev.lanekeeper.worker.testing.RestartableServer;
-import dev.lanekeeper.worker.testing.TestOptions;
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.testing.LocalTestBroker;
+import dev.lanekeeper.testing.RestartableServer;
+import dev.lanekeeper.testing.TestOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -64,7 +64,7 @@ class ModelIT {
 
   @Tag("long")
   @ParameterizedTest
-  @MethodSource("dev.lanekeeper.worker.testing.TestOptions#modes")
+  @MethodSource("dev.lanekeeper.testing.TestOptions#modes")
   void randomHistoriesWithEveryFault(String mode) throws Exception {
     Instant end = Instant.now().plus(TestOptions.duration(Duration.ZERO));
     long seed = TestOptions.seed().orElse(ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE));

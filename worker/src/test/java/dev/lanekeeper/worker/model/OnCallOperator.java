@@ -2,9 +2,9 @@ package dev.lanekeeper.worker.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.worker.testing.JavaProcess;
-import dev.lanekeeper.worker.testing.LedgerDatabase;
-import dev.lanekeeper.worker.testing.Programs;
+import dev.lanekeeper.testing.JavaProcess;
+import dev.lanekeeper.testing.LedgerDatabase;
+import dev.lanekeeper.testing.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

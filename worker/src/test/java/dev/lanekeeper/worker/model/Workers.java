@@ -3,7 +3,7 @@ package dev.lanekeeper.worker.model;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.lanekeeper.worker.testing.JavaProcess;
+import dev.lanekeeper.testing.JavaProcess;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.released;
 
-import dev.lanekeeper.program.testing.ReleasedCommandsContract;
+import dev.lanekeeper.testing.ReleasedCommandsContract;
 import dev.lanekeeper.worker.cli.WorkerCommand;
 import java.io.IOException;
 import java.util.Optional;

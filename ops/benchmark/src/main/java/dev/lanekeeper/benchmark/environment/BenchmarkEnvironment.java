@@ -1,6 +1,6 @@
 package dev.lanekeeper.benchmark.environment;
 
-import dev.lanekeeper.program.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

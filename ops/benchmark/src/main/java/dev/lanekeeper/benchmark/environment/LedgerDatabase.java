@@ -1,8 +1,8 @@
 package dev.lanekeeper.benchmark.environment;
 
+import dev.lanekeeper.engine.internal.schema.Schema;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.DatabaseSettings;
-import dev.lanekeeper.worker.database.Schema;
 import java.time.Duration;
 import java.util.Optional;
 

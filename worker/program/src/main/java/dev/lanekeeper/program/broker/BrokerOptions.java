@@ -1,6 +1,9 @@
 package dev.lanekeeper.program.broker;
 
-import dev.lanekeeper.program.ProgramException;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.broker.BrokerConnection;
+import dev.lanekeeper.common.broker.Endpoints;
+import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.program.help.InSection;
 import dev.lanekeeper.program.help.Section;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.lanekeeper.program.broker;
 
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.ProgramException;
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.program.settings.Secret;
 import java.time.Duration;
 import java.util.Map;

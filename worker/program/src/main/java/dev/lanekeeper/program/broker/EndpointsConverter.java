@@ -1,5 +1,6 @@
 package dev.lanekeeper.program.broker;
 
+import dev.lanekeeper.common.broker.Endpoints;
 import java.util.function.Function;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;

@@ -1,8 +1,8 @@
 package dev.lanekeeper.program.config;
 
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.settings.Problems;
 import dev.lanekeeper.program.CommonOptions;
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.settings.Problems;
 import dev.lanekeeper.program.settings.Settings;
 import dev.lanekeeper.program.settings.ValidatingCommand;
 import java.util.Map;

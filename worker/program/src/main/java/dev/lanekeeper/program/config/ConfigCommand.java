@@ -1,8 +1,8 @@
 package dev.lanekeeper.program.config;
 
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.program.CommonOptions;
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.settings.ValidatingCommand;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;

@@ -1,11 +1,11 @@
 package dev.lanekeeper.program.config;
 
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.settings.Passwords;
 import dev.lanekeeper.program.CommonOptions;
-import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.help.OptionText;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
-import dev.lanekeeper.program.settings.Passwords;
 import dev.lanekeeper.program.settings.Setting;
 import dev.lanekeeper.program.settings.Settings;
 import java.util.List;

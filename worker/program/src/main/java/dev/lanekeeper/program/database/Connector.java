@@ -2,8 +2,8 @@ package dev.lanekeeper.program.database;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
-import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.program.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package dev.lanekeeper.program.database;
 
-import dev.lanekeeper.program.Causes;
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.program.jdbc.DatabaseProduct;
-import dev.lanekeeper.program.jdbc.SqlFailures;
+import dev.lanekeeper.common.Causes;
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.jdbc.SqlFailures;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 

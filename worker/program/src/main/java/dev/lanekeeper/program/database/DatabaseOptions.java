@@ -1,15 +1,15 @@
 package dev.lanekeeper.program.database;
 
-import dev.lanekeeper.program.ProgramException;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.jdbc.SessionSettings;
+import dev.lanekeeper.common.output.ShellWord;
+import dev.lanekeeper.common.settings.Passwords;
+import dev.lanekeeper.common.settings.Problems;
+import dev.lanekeeper.common.settings.SessionSettingsParser;
 import dev.lanekeeper.program.help.InSection;
 import dev.lanekeeper.program.help.Section;
-import dev.lanekeeper.program.jdbc.DatabaseProduct;
-import dev.lanekeeper.program.jdbc.SessionSettings;
-import dev.lanekeeper.program.output.ShellWord;
-import dev.lanekeeper.program.settings.Passwords;
-import dev.lanekeeper.program.settings.Problems;
 import dev.lanekeeper.program.settings.Secret;
-import dev.lanekeeper.program.settings.SessionSettingsParser;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

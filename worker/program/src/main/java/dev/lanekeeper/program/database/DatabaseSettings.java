@@ -1,9 +1,9 @@
 package dev.lanekeeper.program.database;
 
-import dev.lanekeeper.program.jdbc.SchemaName;
-import dev.lanekeeper.program.jdbc.SessionSettings;
-import dev.lanekeeper.program.jdbc.SessionTimeZone;
-import dev.lanekeeper.program.settings.Passwords;
+import dev.lanekeeper.common.jdbc.SchemaName;
+import dev.lanekeeper.common.jdbc.SessionSettings;
+import dev.lanekeeper.common.jdbc.SessionTimeZone;
+import dev.lanekeeper.common.settings.Passwords;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;

@@ -2,10 +2,10 @@ package dev.lanekeeper.program.database;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.program.jdbc.H2SessionSetup;
-import dev.lanekeeper.program.settings.Passwords;
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.jdbc.H2SessionSetup;
+import dev.lanekeeper.common.settings.Passwords;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;

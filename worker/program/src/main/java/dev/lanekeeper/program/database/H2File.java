@@ -2,8 +2,8 @@ package dev.lanekeeper.program.database;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.ProgramException;
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

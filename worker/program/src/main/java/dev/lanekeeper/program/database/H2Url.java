@@ -1,8 +1,8 @@
 package dev.lanekeeper.program.database;
 
-import dev.lanekeeper.program.ExitCode;
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.program.FileNames;
-import dev.lanekeeper.program.ProgramException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.lanekeeper.program.database;
 
-import dev.lanekeeper.program.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.DriverManager;

@@ -1,9 +1,9 @@
 package dev.lanekeeper.program.database;
 
 import com.zaxxer.hikari.HikariConfig;
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.program.settings.Passwords;
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.settings.Passwords;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.regex.Pattern;

@@ -1,7 +1,7 @@
 package dev.lanekeeper.program.database;
 
-import dev.lanekeeper.program.jdbc.DatabaseProduct;
-import dev.lanekeeper.program.jdbc.PlainStatements;
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.jdbc.PlainStatements;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Properties;

@@ -1,8 +1,8 @@
 package dev.lanekeeper.program.database;
 
-import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.program.jdbc.DatabaseProduct;
-import dev.lanekeeper.program.jdbc.SessionSetup;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.jdbc.SessionSetup;
 import java.io.PrintWriter;
 import java.sql.Connection;
 import java.sql.SQLException;

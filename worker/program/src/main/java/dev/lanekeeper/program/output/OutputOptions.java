@@ -1,5 +1,6 @@
 package dev.lanekeeper.program.output;
 
+import dev.lanekeeper.common.output.OutputFormat;
 import dev.lanekeeper.program.help.InSection;
 import dev.lanekeeper.program.help.Section;
 import picocli.CommandLine.Option;

@@ -1,5 +1,6 @@
 package dev.lanekeeper.program.output;
 
+import dev.lanekeeper.common.output.OutputFormat;
 import java.io.PrintWriter;
 import java.math.BigDecimal;
 import java.util.ArrayList;

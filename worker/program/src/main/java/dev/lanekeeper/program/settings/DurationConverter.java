@@ -1,5 +1,6 @@
 package dev.lanekeeper.program.settings;
 
+import dev.lanekeeper.common.settings.Durations;
 import java.time.Duration;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;

@@ -2,6 +2,7 @@ package dev.lanekeeper.program.settings;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.lanekeeper.common.settings.Suggestion;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -1,6 +1,6 @@
 package dev.lanekeeper.program.settings;
 
-import dev.lanekeeper.program.ProgramException;
+import dev.lanekeeper.common.ProgramException;
 import io.smallrye.config.ConfigValue;
 import io.smallrye.config.EnvConfigSource;
 import io.smallrye.config.PropertiesConfigSource;

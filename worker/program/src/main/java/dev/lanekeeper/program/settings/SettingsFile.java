@@ -1,8 +1,8 @@
 package dev.lanekeeper.program.settings;
 
-import dev.lanekeeper.program.ExitCode;
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.program.FileNames;
-import dev.lanekeeper.program.ProgramException;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.charset.CharacterCodingException;

@@ -1,5 +1,6 @@
 package dev.lanekeeper.program.settings;
 
+import dev.lanekeeper.common.settings.Problems;
 import java.util.Map;
 
 /** A command that validates its settings after they have been parsed. */

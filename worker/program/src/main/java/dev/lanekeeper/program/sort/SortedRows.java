@@ -39,7 +39,7 @@ public final class SortedRows implements AutoCloseable {
   /**
    * Adds a row, which the caller must not modify afterwards.
    *
-   * @throws dev.lanekeeper.program.ProgramException when the temporary file cannot be written
+   * @throws dev.lanekeeper.common.ProgramException when the temporary file cannot be written
    */
   public void add(long... row) {
     if (row.length != width) {

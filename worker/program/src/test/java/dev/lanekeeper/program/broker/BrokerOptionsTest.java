@@ -3,7 +3,7 @@ package dev.lanekeeper.program.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lanekeeper.program.ProgramException;
+import dev.lanekeeper.common.ProgramException;
 import dev.lanekeeper.program.settings.DurationConverter;
 import java.time.Duration;
 import java.util.Map;

@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.ProgramException;
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.broker.BoundedClose;
+import dev.lanekeeper.common.broker.ClientStart;
+import dev.lanekeeper.common.broker.Endpoints;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -2,8 +2,10 @@ package dev.lanekeeper.program.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.ProgramException;
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.broker.ClientStart;
+import dev.lanekeeper.common.broker.Endpoints;
 import java.time.Duration;
 import java.util.Optional;
 import org.apache.rocketmq.client.java.exception.UnauthorizedException;

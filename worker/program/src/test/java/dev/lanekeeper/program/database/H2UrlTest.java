@@ -3,7 +3,7 @@ package dev.lanekeeper.program.database;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lanekeeper.program.ProgramException;
+import dev.lanekeeper.common.ProgramException;
 import org.junit.jupiter.api.Test;
 
 class H2UrlTest {

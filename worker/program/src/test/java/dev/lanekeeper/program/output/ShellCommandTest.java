@@ -2,6 +2,7 @@ package dev.lanekeeper.program.output;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lanekeeper.common.output.ShellCommand;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;

@@ -3,6 +3,7 @@ package dev.lanekeeper.program.output;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lanekeeper.common.output.OutputFormat;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.math.BigDecimal;

@@ -1,8 +1,8 @@
 package dev.lanekeeper.spring.autoconfigure;
 
+import dev.lanekeeper.common.broker.Endpoints;
 import dev.lanekeeper.engine.Configurable;
 import dev.lanekeeper.engine.Lanekeeper;
-import dev.lanekeeper.program.broker.Endpoints;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

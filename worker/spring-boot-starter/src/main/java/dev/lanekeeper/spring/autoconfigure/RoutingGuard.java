@@ -3,7 +3,7 @@ package dev.lanekeeper.spring.autoconfigure;
 import static java.util.Objects.requireNonNull;
 
 import dev.lanekeeper.api.RejectedMessageException;
-import dev.lanekeeper.program.jdbc.Proxies;
+import dev.lanekeeper.common.jdbc.Proxies;
 import jakarta.persistence.EntityManager;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;

@@ -1,13 +1,13 @@
 package dev.lanekeeper.worker.cli.consumer;
 
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.ProgramException;
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.output.OutputFormat;
+import dev.lanekeeper.engine.internal.operate.ConsumerOperations;
+import dev.lanekeeper.engine.internal.operate.ConsumerStatus;
+import dev.lanekeeper.engine.internal.operate.request.Requests;
 import dev.lanekeeper.program.database.Database;
-import dev.lanekeeper.program.output.OutputFormat;
 import dev.lanekeeper.worker.cli.groups.ConsumerGroupOptions;
-import dev.lanekeeper.worker.operate.ConsumerOperations;
-import dev.lanekeeper.worker.operate.ConsumerStatus;
-import dev.lanekeeper.worker.operate.request.Requests;
 import java.io.PrintWriter;
 import java.util.List;
 import picocli.CommandLine.Mixin;

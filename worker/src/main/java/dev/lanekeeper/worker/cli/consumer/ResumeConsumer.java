@@ -1,14 +1,14 @@
 package dev.lanekeeper.worker.cli.consumer;
 
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.engine.internal.operate.ConsumerOperations;
+import dev.lanekeeper.engine.internal.operate.ConsumerStatus;
+import dev.lanekeeper.engine.internal.operate.LossDecision;
+import dev.lanekeeper.engine.internal.operate.Operator;
 import dev.lanekeeper.program.CommonOptions;
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.worker.cli.groups.OperatorOptions;
-import dev.lanekeeper.worker.operate.ConsumerOperations;
-import dev.lanekeeper.worker.operate.ConsumerStatus;
-import dev.lanekeeper.worker.operate.LossDecision;
-import dev.lanekeeper.worker.operate.Operator;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -1,10 +1,11 @@
 package dev.lanekeeper.worker.cli.consumer;
 
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.broker.Endpoints;
+import dev.lanekeeper.engine.internal.operate.Rewind;
 import dev.lanekeeper.program.CommonOptions;
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.broker.BrokerOptions;
-import dev.lanekeeper.program.broker.Endpoints;
 import dev.lanekeeper.program.broker.EndpointsConverter;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.output.OutputOptions;
@@ -12,7 +13,6 @@ import dev.lanekeeper.program.output.Table;
 import dev.lanekeeper.worker.cli.groups.ConsumerGroupOptions;
 import dev.lanekeeper.worker.cli.groups.OperatorOptions;
 import dev.lanekeeper.worker.config.PointInTime;
-import dev.lanekeeper.worker.operate.Rewind;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.ZonedDateTime;

@@ -1,9 +1,9 @@
 package dev.lanekeeper.worker.cli.consumer;
 
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.engine.internal.operate.ConsumerOperations;
 import dev.lanekeeper.program.CommonOptions;
-import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.output.OutputOptions;
-import dev.lanekeeper.worker.operate.ConsumerOperations;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -1,10 +1,10 @@
 package dev.lanekeeper.worker.cli.consumer;
 
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.engine.internal.operate.request.RequestProgress;
+import dev.lanekeeper.engine.internal.operate.request.Requests;
 import dev.lanekeeper.program.CommonOptions;
-import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.worker.cli.groups.ConsumerGroupOptions;
-import dev.lanekeeper.worker.operate.request.RequestProgress;
-import dev.lanekeeper.worker.operate.request.Requests;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -1,9 +1,9 @@
 package dev.lanekeeper.worker.cli.groups;
 
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.output.CountText;
+import dev.lanekeeper.engine.internal.operate.ConflictResolution;
 import dev.lanekeeper.program.CommonOptions;
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.output.CountText;
-import dev.lanekeeper.worker.operate.ConflictResolution;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

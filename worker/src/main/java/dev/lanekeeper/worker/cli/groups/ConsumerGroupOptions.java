@@ -1,18 +1,18 @@
 package dev.lanekeeper.worker.cli.groups;
 
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.ProgramException;
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.engine.internal.message.ErrorText;
+import dev.lanekeeper.engine.internal.operate.CommandHints;
+import dev.lanekeeper.engine.internal.operate.KnownGroups;
+import dev.lanekeeper.engine.internal.operate.NotPossibleException;
+import dev.lanekeeper.engine.internal.schema.Schema;
+import dev.lanekeeper.engine.internal.store.GroupKey;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.database.DatabaseOptions;
 import dev.lanekeeper.program.help.InSection;
 import dev.lanekeeper.program.help.Section;
 import dev.lanekeeper.program.settings.Settings;
-import dev.lanekeeper.worker.database.Schema;
-import dev.lanekeeper.worker.message.ErrorText;
-import dev.lanekeeper.worker.operate.CommandHints;
-import dev.lanekeeper.worker.operate.KnownGroups;
-import dev.lanekeeper.worker.operate.NotPossibleException;
-import dev.lanekeeper.worker.store.GroupKey;
 import java.io.PrintWriter;
 import java.util.Optional;
 import org.jdbi.v3.core.JdbiException;

@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.cli.groups;
 
-import dev.lanekeeper.worker.operate.DeadLetters.DeadLetter;
+import dev.lanekeeper.engine.internal.operate.DeadLetters.DeadLetter;
 import java.util.Base64;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;

@@ -2,19 +2,19 @@ package dev.lanekeeper.worker.cli.groups;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.output.OutputFormat;
+import dev.lanekeeper.engine.internal.operate.BodyText;
+import dev.lanekeeper.engine.internal.operate.ConsumerOperations;
+import dev.lanekeeper.engine.internal.operate.IdText;
+import dev.lanekeeper.engine.internal.operate.MessageSearch;
+import dev.lanekeeper.engine.internal.store.Dialect;
+import dev.lanekeeper.engine.internal.store.FoundMessage;
 import dev.lanekeeper.program.CommonOptions;
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.database.Database;
-import dev.lanekeeper.program.output.OutputFormat;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.worker.config.PointInTime;
-import dev.lanekeeper.worker.operate.BodyText;
-import dev.lanekeeper.worker.operate.ConsumerOperations;
-import dev.lanekeeper.worker.operate.IdText;
-import dev.lanekeeper.worker.operate.MessageSearch;
-import dev.lanekeeper.worker.store.Dialect;
-import dev.lanekeeper.worker.store.FoundMessage;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.ZoneId;

@@ -1,10 +1,10 @@
 package dev.lanekeeper.worker.cli.groups;
 
-import dev.lanekeeper.worker.operate.BodyText;
-import dev.lanekeeper.worker.operate.GroupReport;
-import dev.lanekeeper.worker.operate.HeldSummary;
-import dev.lanekeeper.worker.operate.OperatorActions;
-import dev.lanekeeper.worker.store.HeldMessage;
+import dev.lanekeeper.engine.internal.operate.BodyText;
+import dev.lanekeeper.engine.internal.operate.GroupReport;
+import dev.lanekeeper.engine.internal.operate.HeldSummary;
+import dev.lanekeeper.engine.internal.operate.OperatorActions;
+import dev.lanekeeper.engine.internal.store.HeldMessage;
 import java.io.PrintWriter;
 import java.util.Base64;
 import tools.jackson.databind.node.ArrayNode;

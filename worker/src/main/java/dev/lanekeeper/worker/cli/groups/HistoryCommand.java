@@ -1,13 +1,13 @@
 package dev.lanekeeper.worker.cli.groups;
 
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.output.OutputFormat;
+import dev.lanekeeper.engine.internal.operate.HistoryReport;
+import dev.lanekeeper.engine.internal.operate.Timeline;
 import dev.lanekeeper.program.CommonOptions;
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.program.output.OutputFormat;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
-import dev.lanekeeper.worker.operate.HistoryReport;
-import dev.lanekeeper.worker.operate.Timeline;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;

@@ -1,12 +1,12 @@
 package dev.lanekeeper.worker.cli.groups;
 
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.engine.internal.message.ErrorText;
+import dev.lanekeeper.engine.internal.operate.DeadLetters;
+import dev.lanekeeper.engine.internal.operate.IdText;
 import dev.lanekeeper.program.CommonOptions;
-import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
-import dev.lanekeeper.worker.message.ErrorText;
-import dev.lanekeeper.worker.operate.DeadLetters;
-import dev.lanekeeper.worker.operate.IdText;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -1,12 +1,12 @@
 package dev.lanekeeper.worker.cli.groups;
 
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.engine.internal.operate.EffectReport;
+import dev.lanekeeper.engine.internal.operate.IdText;
+import dev.lanekeeper.engine.internal.store.EffectState;
 import dev.lanekeeper.program.CommonOptions;
-import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
-import dev.lanekeeper.worker.operate.EffectReport;
-import dev.lanekeeper.worker.operate.IdText;
-import dev.lanekeeper.worker.store.EffectState;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.lanekeeper.worker.cli.groups;
 
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.engine.internal.operate.BlockedGroups;
+import dev.lanekeeper.engine.internal.operate.GroupReport;
+import dev.lanekeeper.engine.internal.store.GroupState;
 import dev.lanekeeper.program.CommonOptions;
-import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
-import dev.lanekeeper.worker.operate.BlockedGroups;
-import dev.lanekeeper.worker.operate.GroupReport;
-import dev.lanekeeper.worker.store.GroupState;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.lanekeeper.worker.cli.groups;
 
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.worker.operate.Operator;
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.engine.internal.operate.Operator;
 import picocli.CommandLine.Option;
 
 /** The options that record who performs an operator action, and why; a picocli mixin. */

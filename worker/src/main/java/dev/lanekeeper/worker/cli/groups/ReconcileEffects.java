@@ -1,15 +1,15 @@
 package dev.lanekeeper.worker.cli.groups;
 
 import dev.lanekeeper.api.HandlerProvider;
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.engine.internal.operate.EffectReport;
+import dev.lanekeeper.engine.internal.operate.request.ItemResult;
+import dev.lanekeeper.engine.internal.operate.request.Request;
+import dev.lanekeeper.engine.internal.operate.request.RequestItem;
 import dev.lanekeeper.program.CommonOptions;
-import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
-import dev.lanekeeper.worker.operate.EffectReport;
-import dev.lanekeeper.worker.operate.request.ItemResult;
-import dev.lanekeeper.worker.operate.request.Request;
-import dev.lanekeeper.worker.operate.request.RequestItem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;

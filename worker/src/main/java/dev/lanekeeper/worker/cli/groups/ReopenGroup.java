@@ -1,8 +1,8 @@
 package dev.lanekeeper.worker.cli.groups;
 
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.engine.internal.operate.GroupOperations;
 import dev.lanekeeper.program.CommonOptions;
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.worker.operate.GroupOperations;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

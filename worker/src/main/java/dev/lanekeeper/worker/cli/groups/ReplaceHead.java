@@ -1,12 +1,12 @@
 package dev.lanekeeper.worker.cli.groups;
 
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.engine.internal.operate.CommandHints;
+import dev.lanekeeper.engine.internal.operate.GroupOperations;
+import dev.lanekeeper.engine.internal.operate.Payload;
+import dev.lanekeeper.engine.internal.store.HeldMessage;
 import dev.lanekeeper.program.CommonOptions;
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.worker.operate.CommandHints;
-import dev.lanekeeper.worker.operate.GroupOperations;
-import dev.lanekeeper.worker.operate.Payload;
-import dev.lanekeeper.worker.store.HeldMessage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,16 +1,16 @@
 package dev.lanekeeper.worker.cli.groups;
 
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.output.OutputFormat;
+import dev.lanekeeper.engine.internal.operate.BlockedGroups;
+import dev.lanekeeper.engine.internal.operate.Operator;
+import dev.lanekeeper.engine.internal.operate.SelectedGroups;
 import dev.lanekeeper.program.CommonOptions;
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.ProgramException;
 import dev.lanekeeper.program.database.Database;
-import dev.lanekeeper.program.output.OutputFormat;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
-import dev.lanekeeper.worker.operate.BlockedGroups;
 import dev.lanekeeper.worker.operate.HeadReplacements;
-import dev.lanekeeper.worker.operate.Operator;
-import dev.lanekeeper.worker.operate.SelectedGroups;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

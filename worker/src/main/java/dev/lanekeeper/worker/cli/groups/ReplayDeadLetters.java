@@ -1,13 +1,13 @@
 package dev.lanekeeper.worker.cli.groups;
 
 import dev.lanekeeper.api.HandlerProvider;
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.engine.internal.operate.DeadLetters;
+import dev.lanekeeper.engine.internal.operate.request.ItemResult;
+import dev.lanekeeper.engine.internal.operate.request.Request;
+import dev.lanekeeper.engine.internal.operate.request.RequestItem;
 import dev.lanekeeper.program.CommonOptions;
-import dev.lanekeeper.program.ExitCode;
 import dev.lanekeeper.program.database.Database;
-import dev.lanekeeper.worker.operate.DeadLetters;
-import dev.lanekeeper.worker.operate.request.ItemResult;
-import dev.lanekeeper.worker.operate.request.Request;
-import dev.lanekeeper.worker.operate.request.RequestItem;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.lanekeeper.worker.cli.groups;
 
 import dev.lanekeeper.api.Reconciliation;
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.engine.internal.operate.EffectOperations;
+import dev.lanekeeper.engine.internal.operate.EffectReport;
+import dev.lanekeeper.engine.internal.operate.Operator;
 import dev.lanekeeper.program.CommonOptions;
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.worker.operate.EffectOperations;
-import dev.lanekeeper.worker.operate.EffectReport;
-import dev.lanekeeper.worker.operate.Operator;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;

@@ -1,15 +1,15 @@
 package dev.lanekeeper.worker.cli.groups;
 
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.ProgramException;
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.output.OutputFormat;
+import dev.lanekeeper.engine.internal.operate.BlockedGroups;
+import dev.lanekeeper.engine.internal.operate.SelectedGroups;
+import dev.lanekeeper.engine.internal.operate.blocked.BlockedGroup;
+import dev.lanekeeper.engine.internal.store.GroupKey;
 import dev.lanekeeper.program.database.Database;
-import dev.lanekeeper.program.output.OutputFormat;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
-import dev.lanekeeper.worker.operate.BlockedGroups;
-import dev.lanekeeper.worker.operate.SelectedGroups;
-import dev.lanekeeper.worker.operate.blocked.BlockedGroup;
-import dev.lanekeeper.worker.store.GroupKey;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

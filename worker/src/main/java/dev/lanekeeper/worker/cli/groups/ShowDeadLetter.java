@@ -2,11 +2,11 @@ package dev.lanekeeper.worker.cli.groups;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.engine.internal.operate.BodyText;
+import dev.lanekeeper.engine.internal.operate.DeadLetters;
 import dev.lanekeeper.program.CommonOptions;
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.worker.operate.BodyText;
-import dev.lanekeeper.worker.operate.DeadLetters;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -1,10 +1,10 @@
 package dev.lanekeeper.worker.cli.groups;
 
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.engine.internal.operate.EffectAdvice;
+import dev.lanekeeper.engine.internal.operate.EffectReport;
+import dev.lanekeeper.engine.internal.operate.IdText;
 import dev.lanekeeper.program.CommonOptions;
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.worker.operate.EffectAdvice;
-import dev.lanekeeper.worker.operate.EffectReport;
-import dev.lanekeeper.worker.operate.IdText;
 import java.io.PrintWriter;
 import java.util.Locale;
 import java.util.concurrent.Callable;

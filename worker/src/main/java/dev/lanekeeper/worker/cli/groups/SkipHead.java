@@ -1,8 +1,8 @@
 package dev.lanekeeper.worker.cli.groups;
 
+import dev.lanekeeper.engine.internal.operate.GroupOperations;
+import dev.lanekeeper.engine.internal.operate.Operator;
 import dev.lanekeeper.program.CommonOptions;
-import dev.lanekeeper.worker.operate.GroupOperations;
-import dev.lanekeeper.worker.operate.Operator;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

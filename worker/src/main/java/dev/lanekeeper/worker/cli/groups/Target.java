@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.cli.groups;
 
-import dev.lanekeeper.worker.store.GroupKey;
+import dev.lanekeeper.engine.internal.store.GroupKey;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 

@@ -1,12 +1,12 @@
 package dev.lanekeeper.worker.cli.top;
 
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.output.OutputFormat;
+import dev.lanekeeper.engine.internal.telemetry.HeadOfLine;
 import dev.lanekeeper.program.CommonOptions;
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.program.output.OutputFormat;
 import dev.lanekeeper.program.output.OutputOptions;
 import dev.lanekeeper.program.output.Table;
-import dev.lanekeeper.worker.observe.HeadOfLine;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;

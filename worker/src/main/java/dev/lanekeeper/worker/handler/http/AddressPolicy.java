@@ -1,8 +1,8 @@
 package dev.lanekeeper.worker.handler.http;
 
 import dev.lanekeeper.api.EnvironmentException;
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.ProgramException;
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;

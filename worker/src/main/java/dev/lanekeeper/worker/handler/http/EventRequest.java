@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.lanekeeper.api.IdempotencyKey;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.MessageAttributes;
-import dev.lanekeeper.program.tracing.TraceContext;
+import dev.lanekeeper.common.tracing.TraceContext;
 import io.opentelemetry.context.Context;
 import java.net.URI;
 import java.time.Instant;

@@ -8,7 +8,7 @@ import dev.lanekeeper.api.IdempotencyKey;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.TryAgainException;
 import dev.lanekeeper.api.UnknownOutcomeException;
-import dev.lanekeeper.program.output.DurationText;
+import dev.lanekeeper.common.output.DurationText;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,7 +41,7 @@ public final class HttpHandler implements EffectHandler, AutoCloseable {
    * @param addressPolicy decides which addresses may be called
    * @param nanoTime a monotonic clock, in nanoseconds
    * @param wallClock the clock for times that are exchanged with the endpoint
-   * @throws dev.lanekeeper.program.ProgramException when the endpoint may not be called
+   * @throws dev.lanekeeper.common.ProgramException when the endpoint may not be called
    */
   HttpHandler(
       HttpSettings settings,

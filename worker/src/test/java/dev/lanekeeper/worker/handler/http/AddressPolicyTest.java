@@ -1,19 +1,19 @@
 package dev.lanekeeper.worker.handler.http;
 
-import static dev.lanekeeper.worker.testing.Messages.sequenced;
+import static dev.lanekeeper.testing.Messages.sequenced;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lanekeeper.program.ExitCode;
-import dev.lanekeeper.program.ProgramException;
-import dev.lanekeeper.program.jdbc.DatabaseProduct;
-import dev.lanekeeper.worker.effect.OnUnknownEffect;
-import dev.lanekeeper.worker.failure.FailureClassifier;
-import dev.lanekeeper.worker.process.OnExhausted;
-import dev.lanekeeper.worker.process.Outcome;
-import dev.lanekeeper.worker.store.FirstSequence;
-import dev.lanekeeper.worker.testing.Endpoint;
-import dev.lanekeeper.worker.testing.ProcessingFixture;
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.engine.internal.process.OnExhausted;
+import dev.lanekeeper.engine.internal.process.Outcome;
+import dev.lanekeeper.engine.internal.process.effect.OnUnknownEffect;
+import dev.lanekeeper.engine.internal.process.failure.FailureClassifier;
+import dev.lanekeeper.engine.internal.store.FirstSequence;
+import dev.lanekeeper.testing.Endpoint;
+import dev.lanekeeper.testing.ProcessingFixture;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;

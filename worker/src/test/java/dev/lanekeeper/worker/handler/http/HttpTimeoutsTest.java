@@ -1,6 +1,6 @@
 package dev.lanekeeper.worker.handler.http;
 
-import static dev.lanekeeper.worker.testing.Messages.sequenced;
+import static dev.lanekeeper.testing.Messages.sequenced;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,17 +8,17 @@ import dev.lanekeeper.api.DedupKey;
 import dev.lanekeeper.api.IdempotencyKey;
 import dev.lanekeeper.api.Message;
 import dev.lanekeeper.api.MessageBuilder;
-import dev.lanekeeper.program.jdbc.DatabaseProduct;
-import dev.lanekeeper.worker.effect.OnUnknownEffect;
-import dev.lanekeeper.worker.failure.FailureClassifier;
-import dev.lanekeeper.worker.process.OnExhausted;
-import dev.lanekeeper.worker.process.Outcome;
-import dev.lanekeeper.worker.store.FirstSequence;
-import dev.lanekeeper.worker.testing.Endpoint;
-import dev.lanekeeper.worker.testing.FullBacklog;
-import dev.lanekeeper.worker.testing.IdleCloser;
-import dev.lanekeeper.worker.testing.ProcessingFixture;
-import dev.lanekeeper.worker.testing.SlowResponseServer;
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.engine.internal.process.OnExhausted;
+import dev.lanekeeper.engine.internal.process.Outcome;
+import dev.lanekeeper.engine.internal.process.effect.OnUnknownEffect;
+import dev.lanekeeper.engine.internal.process.failure.FailureClassifier;
+import dev.lanekeeper.engine.internal.store.FirstSequence;
+import dev.lanekeeper.testing.Endpoint;
+import dev.lanekeeper.testing.FullBacklog;
+import dev.lanekeeper.testing.IdleCloser;
+import dev.lanekeeper.testing.ProcessingFixture;
+import dev.lanekeeper.testing.SlowResponseServer;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;

@@ -2,8 +2,8 @@ package org.apache.rocketmq.client.java.impl.consumer;
 
 import apache.rocketmq.v2.ReceiveMessageRequest;
 import apache.rocketmq.v2.Settings;
-import dev.lanekeeper.program.broker.BrokerSelector;
-import dev.lanekeeper.program.broker.ReceiveBudget;
+import dev.lanekeeper.common.broker.BrokerSelector;
+import dev.lanekeeper.common.broker.ReceiveBudget;
 import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Collectors;

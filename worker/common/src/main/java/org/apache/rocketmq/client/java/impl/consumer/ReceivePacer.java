@@ -1,6 +1,6 @@
 package org.apache.rocketmq.client.java.impl.consumer;
 
-import dev.lanekeeper.program.broker.EmptyReceiveBackoff;
+import dev.lanekeeper.common.broker.EmptyReceiveBackoff;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;

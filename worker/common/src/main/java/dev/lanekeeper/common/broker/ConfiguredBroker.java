@@ -1,0 +1,71 @@
+package dev.lanekeeper.common.broker;
+
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
+import java.lang.module.ModuleDescriptor;
+import java.time.Duration;
+import org.apache.rocketmq.client.apis.ClientConfiguration;
+import org.apache.rocketmq.client.apis.ClientConfigurationBuilder;
+
+/** The connection that a {@link ClientConfiguration} describes. Immutable. */
+record ConfiguredBroker(Endpoints endpoints, ClientConfiguration clientConfiguration)
+    implements BrokerConnection {
+  /**
+   * The oldest supported version of the RocketMQ client. Lanekeeper's consumers extend internal
+   * classes of this version.
+   */
+  private static final String MIN_CLIENT_VERSION = "5.2.2";
+
+  static void requireSupportedClient(String version) {
+    if (version.matches("\\d+\\.\\d+\\.\\d+.*")
+        && ModuleDescriptor.Version.parse(version)
+                .compareTo(ModuleDescriptor.Version.parse(MIN_CLIENT_VERSION))
+            < 0) {
+      throw new ProgramException(
+          ExitCode.CONFIGURATION,
+          "rocketmq-client-java "
+              + version
+              + " is on the class path; declare version "
+              + MIN_CLIENT_VERSION
+              + " in the application's dependency management");
+    }
+  }
+
+  static ConfiguredBroker of(ClientConfiguration configuration) {
+    ClientConfigurationBuilder copy =
+        ClientConfiguration.newBuilder()
+            .setEndpoints(configuration.getEndpoints())
+            .setNamespace(configuration.getNamespace())
+            .enableSsl(configuration.isSslEnabled())
+            .setRequestTimeout(configuration.getRequestTimeout())
+            .enableVirtualThreads(configuration.isVirtualThreadsEnabled())
+            .setClientProperties(configuration.getClientProperties())
+            // Disable the RocketMQ client's startup retries, whose errors hide the original cause
+            // (rocketmq-clients#1133).
+            .setMaxStartupAttempts(1);
+    configuration.getCredentialsProvider().ifPresent(copy::setCredentialProvider);
+    try {
+      return new ConfiguredBroker(
+          Endpoints.parse(configuration.getEndpoints().replaceFirst("^https?://", "")),
+          copy.build());
+    } catch (IllegalArgumentException invalid) {
+      throw new ProgramException(
+          ExitCode.CONFIGURATION, "--endpoints: " + invalid.getMessage(), invalid);
+    }
+  }
+
+  @Override
+  public boolean tls() {
+    return clientConfiguration.isSslEnabled();
+  }
+
+  @Override
+  public Duration requestTimeout() {
+    return clientConfiguration.getRequestTimeout();
+  }
+
+  @Override
+  public boolean hasCredentials() {
+    return clientConfiguration.getCredentialsProvider().isPresent();
+  }
+}

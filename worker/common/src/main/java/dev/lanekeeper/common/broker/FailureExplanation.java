@@ -1,0 +1,164 @@
+package dev.lanekeeper.common.broker;
+
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Describes a failure of a RocketMQ client in one line, with its remedy.
+ *
+ * @param start the client's connection settings, topic and group
+ */
+record FailureExplanation(ClientStart start) {
+  private static final Pattern ADDRESS =
+      Pattern.compile("(?:connect to|request to|channel|addr\\w*)\\W+([\\w.-]+:\\d+)");
+
+  ProgramException of(Throwable failure) {
+    return switch (ClientFailure.of(failure)) {
+      case TOPIC_NOT_FOUND ->
+          new ProgramException(
+              ExitCode.UNAVAILABLE,
+              String.format(
+                  Locale.ROOT,
+                  "topic '%s' does not exist at %s, or no broker that has it is running; start its"
+                      + " broker, or create the topic if it never existed: %s",
+                  start.topic(),
+                  start.endpoints(),
+                  Mqadmin.createTopic(start.topic())),
+              failure);
+      case NO_QUEUE ->
+          new ProgramException(
+              ExitCode.UNAVAILABLE,
+              String.format(
+                  Locale.ROOT,
+                  "topic '%s' has no queue to %s at the moment, as during a failover; if this"
+                      + " lasts, check that a master is running, and open the topic: %s",
+                  start.topic(),
+                  start.consumerGroup().isPresent() ? "read" : "write",
+                  Mqadmin.makeReadWrite(start.topic())),
+              failure);
+      case TOPIC_TYPE_MISMATCH ->
+          configuration(
+              String.format(
+                  Locale.ROOT,
+                  "topic '%s' does not take FIFO messages. Changing its type would lock out its other"
+                      + " producers, so send to a new topic: %s",
+                  start.topic(),
+                  Mqadmin.createTopic("NEW_TOPIC")),
+              failure);
+      case CONSUMER_GROUP_NOT_FOUND, STREAM_COMPLETED -> consumerGroupMissing(failure);
+      case TLS_MISMATCH ->
+          configuration(
+              start.tls()
+                  ? String.format(
+                      Locale.ROOT,
+                      "TLS is on, but %s does not support it; use --no-tls",
+                      start.endpoints())
+                  : String.format(
+                      Locale.ROOT, "TLS is off, but %s requires it; use --tls", start.endpoints()),
+              failure);
+      case UNAUTHORIZED -> unauthorized(failure);
+      case REFUSED -> configuration("RocketMQ refuses: " + reason(failure), failure);
+      case UNKNOWN_HOST -> unavailable("the host is unknown", failure);
+      case UNREACHABLE -> unavailable(reason(failure), failure);
+      case TIMED_OUT ->
+          isProxyResponse(failure)
+              ? brokerFailed(failure)
+              : unavailable("no answer in time", failure);
+      case OVERLOADED -> unavailable("it is overloaded", failure);
+      case BROKER_ERROR -> brokerFailed(failure);
+      case UNKNOWN -> unavailable("the client failed: " + reason(failure), failure);
+    };
+  }
+
+  private static boolean isProxyResponse(Throwable failure) {
+    return ClientFailure.parts(failure).stream()
+        .anyMatch(part -> ClientFailure.responseCode(part).isPresent());
+  }
+
+  /**
+   * Returns the error for a failed broker. The broker's address is parsed from the RocketMQ proxy's
+   * error message, which is the only place where it appears.
+   */
+  private ProgramException brokerFailed(Throwable failure) {
+    String reason = reason(failure);
+    Matcher address = ADDRESS.matcher(reason);
+    return new ProgramException(
+        ExitCode.UNAVAILABLE,
+        String.format(
+            Locale.ROOT,
+            "%s behind the proxy %s failed (%s); check the brokers: %s",
+            address.find() ? "the broker at " + address.group(1) : "a broker",
+            start.endpoints(),
+            reason,
+            Mqadmin.listClusters()),
+        failure);
+  }
+
+  private ProgramException unauthorized(Throwable failure) {
+    if (!start.hasCredentials()) {
+      return configuration(
+          String.format(
+              Locale.ROOT,
+              "%s requires credentials, and none are set; set LANEKEEPER_ACCESS_KEY and"
+                  + " LANEKEEPER_SECRET_KEY",
+              start.endpoints()),
+          failure);
+    }
+    return configuration(
+        String.format(
+            Locale.ROOT,
+            "%s refuses these credentials; check LANEKEEPER_ACCESS_KEY, LANEKEEPER_SECRET_KEY and"
+                + " the user's rights on topic '%s'%s",
+            start.endpoints(),
+            start.topic(),
+            start.consumerGroup().map(group -> " and consumer group '" + group + "'").orElse("")),
+        failure);
+  }
+
+  private ProgramException consumerGroupMissing(Throwable failure) {
+    if (start.consumerGroup().isEmpty()) {
+      return unavailable("the proxy closed the stream", failure);
+    }
+    String group = start.consumerGroup().get();
+    return configuration(
+        String.format(
+            Locale.ROOT,
+            "consumer group '%s' probably does not exist at %s, so the proxy refuses its settings;"
+                + " create it, orderly: %s",
+            group,
+            start.endpoints(),
+            Mqadmin.newGroup(group, start.topic())),
+        failure);
+  }
+
+  private ProgramException unavailable(String reason, Throwable failure) {
+    return new ProgramException(
+        ExitCode.UNAVAILABLE,
+        String.format(
+            Locale.ROOT,
+            "no RocketMQ proxy at %s (%s); is the proxy running? check --endpoints, --tls",
+            start.endpoints(),
+            reason),
+        failure);
+  }
+
+  private static ProgramException configuration(String message, Throwable failure) {
+    return new ProgramException(ExitCode.CONFIGURATION, message, failure);
+  }
+
+  /** Returns the first line of the innermost message, which is closest to the cause. */
+  private static String reason(Throwable failure) {
+    List<Throwable> parts = ClientFailure.parts(failure);
+    for (int i = parts.size() - 1; i >= 0; i--) {
+      String message = parts.get(i).getMessage();
+      if (message != null && !message.isBlank()) {
+        return ClientFailure.withoutSystemCall(message.lines().findFirst().orElse(message).strip());
+      }
+    }
+    return failure.getClass().getSimpleName();
+  }
+}

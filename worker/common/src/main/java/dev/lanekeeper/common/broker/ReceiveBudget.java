@@ -1,0 +1,175 @@
+package dev.lanekeeper.common.broker;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.apache.rocketmq.client.apis.message.MessageView;
+
+/**
+ * Limits the bytes of the received messages that a consumer has in memory. Thread-safe.
+ *
+ * <p>A receive call can only ask for a number of messages, and the broker's limit on bytes applies
+ * to compressed bodies. The budget therefore works in two steps. It delays calls and reduces their
+ * size, based on the sizes of recent messages. If that estimate was too low, it <em>refuses</em>
+ * the messages that arrive while it is exhausted, and the consumer returns them to the broker. No
+ * call starts until bytes are released, so refusals cannot use up a waiting message's deliveries.
+ */
+public final class ReceiveBudget {
+  /** How long a call waits for free bytes. Callers must allow for this in their timeouts. */
+  private static final Duration MAX_WAIT = Duration.ofSeconds(1);
+
+  /** A call that takes longer is waiting for new messages, and must not delay other calls. */
+  private static final Duration RESERVATION_TIME = Duration.ofMillis(250);
+
+  /** A call for several messages reserves at most this fraction of the budget. */
+  private static final int MIN_CONCURRENT_CALLS = 8;
+
+  private static final long UNLIMITED = Long.MAX_VALUE;
+
+  private final long maxBytes;
+  private final Set<MessageView> accepted = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final Set<MessageView> refused = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final Deque<Request> waiting = new ArrayDeque<>();
+  private long usedBytes;
+  private long reservedBytes;
+  private long expectedSize = 1;
+
+  /** Returns a budget that never refuses a message, and whose messages need not be released. */
+  public static ReceiveBudget unlimited() {
+    return new ReceiveBudget(UNLIMITED);
+  }
+
+  /** Creates a budget. The message that exhausts it may exceed {@code maxBytes}. */
+  public ReceiveBudget(long maxBytes) {
+    this.maxBytes = maxBytes;
+  }
+
+  private record Request(int messages, CompletableFuture<Optional<Reservation>> result) {}
+
+  /** The permission for one receive call. */
+  public final class Reservation {
+    private final int messages;
+    private final long bytes;
+    private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
+
+    private Reservation(int messages, long bytes) {
+      this.messages = messages;
+      this.bytes = bytes;
+    }
+
+    /** Returns the number of messages that the call may request. */
+    public int messages() {
+      return messages;
+    }
+
+    /** Frees the reserved bytes, after the call has failed or its messages are accounted for. */
+    public void end() {
+      ended.complete(true);
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // Freeing the bytes cannot fail.
+    private void expireLater() {
+      ended
+          .completeOnTimeout(false, RESERVATION_TIME.toMillis(), TimeUnit.MILLISECONDS)
+          .thenRun(() -> free(this));
+    }
+  }
+
+  /**
+   * Reserves bytes for a receive call, in the order of the requests. The result is empty if no
+   * bytes become free within a second.
+   */
+  public CompletableFuture<Optional<Reservation>> reserve(int messages) {
+    Request request = new Request(messages, new CompletableFuture<>());
+    synchronized (this) {
+      waiting.removeIf(earlier -> earlier.result().isDone());
+      waiting.addLast(request);
+    }
+    grant();
+    return request
+        .result()
+        .completeOnTimeout(Optional.empty(), MAX_WAIT.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  /** Grants waiting requests. Completes them outside the lock, because that starts their calls. */
+  private void grant() {
+    List<Runnable> grants = new ArrayList<>();
+    synchronized (this) {
+      while (!waiting.isEmpty() && usedBytes + reservedBytes < maxBytes) {
+        Request request = waiting.removeFirst();
+        long bytes =
+            Math.min(maxBytes / MIN_CONCURRENT_CALLS, maxBytes - usedBytes - reservedBytes);
+        int messages = (int) Math.max(1, Math.min(request.messages(), bytes / expectedSize));
+        Reservation reservation = new Reservation(messages, messages * expectedSize);
+        reservedBytes += reservation.bytes;
+        grants.add(
+            () -> {
+              reservation.expireLater();
+              if (!request.result().complete(Optional.of(reservation))) {
+                reservation.end();
+              }
+            });
+      }
+    }
+    grants.forEach(Runnable::run);
+  }
+
+  private void free(Reservation reservation) {
+    synchronized (this) {
+      reservedBytes -= reservation.bytes;
+    }
+    grant();
+  }
+
+  /** Returns whether further messages must be refused. */
+  public synchronized boolean isExhausted() {
+    return usedBytes >= maxBytes;
+  }
+
+  /** Halves the expected size of messages. Call this once per response, before {@link #accept}. */
+  public synchronized void lowerEstimate() {
+    expectedSize = Math.max(1, expectedSize / 2);
+  }
+
+  /** Counts a message's body until the message is released. */
+  public synchronized void accept(MessageView message) {
+    if (maxBytes == UNLIMITED) {
+      return;
+    }
+    int size = message.getBody().remaining();
+    accepted.add(message);
+    usedBytes += size;
+    expectedSize = Math.max(expectedSize, size);
+  }
+
+  /** Marks a message whose body was discarded, and which must be returned to the broker. */
+  public synchronized void refuse(MessageView message) {
+    refused.add(message);
+  }
+
+  /** Returns whether a message that is not released yet was refused. */
+  public synchronized boolean isRefused(MessageView message) {
+    return refused.contains(message);
+  }
+
+  /** Forgets messages. Ignores those that are unknown or already released. */
+  public void release(List<? extends MessageView> messages) {
+    synchronized (this) {
+      for (MessageView message : messages) {
+        refused.remove(message);
+        if (accepted.remove(message)) {
+          usedBytes -= message.getBody().remaining();
+        }
+      }
+    }
+    grant();
+  }
+}

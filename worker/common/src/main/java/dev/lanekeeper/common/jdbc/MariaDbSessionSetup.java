@@ -1,0 +1,97 @@
+package dev.lanekeeper.common.jdbc;
+
+import static dev.lanekeeper.common.jdbc.PlainStatements.execute;
+import static java.util.stream.Collectors.joining;
+
+import java.math.BigDecimal;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.StringJoiner;
+
+/**
+ * Sets up sessions of MariaDB and MySQL. These databases cannot limit a variable to one
+ * transaction. If a session is shared with other clients, its variables are therefore saved and
+ * restored. Immutable.
+ */
+record MariaDbSessionSetup(SessionSettings settings) implements SessionSetup {
+  /** The timeout that stands for "no limit": one year, the maximum that the servers accept. */
+  private static final Duration NO_LIMIT = Duration.ofDays(365);
+
+  @Override
+  public void initialize(Connection connection) throws SQLException {
+    connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
+    set(connection, variables(connection));
+  }
+
+  @Override
+  public Connection borrow(Connection connection, ConnectionChanges changes) throws SQLException {
+    changes.setReadCommitted();
+    Map<String, Object> variables = variables(connection);
+    Map<String, Object> before = read(connection, variables.keySet());
+    changes.onClose(() -> set(connection, before));
+    set(connection, variables);
+    return connection;
+  }
+
+  private Map<String, Object> variables(Connection connection) throws SQLException {
+    Map<String, Object> variables = new LinkedHashMap<>();
+    variables.put("innodb_lock_wait_timeout", settings.lockTimeoutSeconds());
+    variables.put("lock_wait_timeout", settings.lockTimeoutSeconds());
+    // Pass UTC as an offset, because the server accepts time zone names, even "UTC", only if its
+    // time zone tables are loaded.
+    settings
+        .timeZone()
+        .id()
+        .ifPresent(id -> variables.put("time_zone", id.equals("UTC") ? "+00:00" : id));
+    long statementMillis = settings.statementTimeout().toMillis();
+    Duration idle = settings.idleInTransactionTimeout();
+    long idleSeconds = SessionSettings.seconds(idle.isZero() ? NO_LIMIT : idle);
+    if (connection.getMetaData().getDatabaseProductVersion().contains("MariaDB")) {
+      variables.put("max_statement_time", BigDecimal.valueOf(statementMillis, 3));
+      variables.put("idle_transaction_timeout", idleSeconds);
+    } else {
+      // MySQL applies this timeout only to SELECT statements.
+      variables.put("max_execution_time", statementMillis);
+      // MySQL has no timeout for idle transactions. The substitute, wait_timeout, also closes
+      // sessions that are idle between transactions.
+      variables.put("wait_timeout", idleSeconds);
+      if (connection.getMetaData().getDatabaseMajorVersion() >= 8) {
+        // By default, MySQL caches the table sizes in information_schema for a day.
+        variables.put("information_schema_stats_expiry", 0);
+      }
+    }
+    return variables;
+  }
+
+  private static Map<String, Object> read(Connection connection, Set<String> names)
+      throws SQLException {
+    String sql =
+        names.stream()
+            .map(name -> "@@session." + name + " as " + name)
+            .collect(joining(", ", "select ", ""));
+    try (Statement statement = connection.createStatement();
+        ResultSet row = statement.executeQuery(sql)) {
+      row.next();
+      Map<String, Object> values = new LinkedHashMap<>();
+      for (String name : names) {
+        values.put(name, row.getObject(name));
+      }
+      return values;
+    }
+  }
+
+  private static void set(Connection connection, Map<String, Object> variables)
+      throws SQLException {
+    StringJoiner sql = new StringJoiner(", ", "set session ", "");
+    variables.forEach(
+        (name, value) ->
+            sql.add(name + " = " + (value instanceof Number ? value : "'" + value + "'")));
+    execute(connection, sql.toString());
+  }
+}

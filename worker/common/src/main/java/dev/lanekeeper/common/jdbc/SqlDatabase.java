@@ -1,0 +1,211 @@
+package dev.lanekeeper.common.jdbc;
+
+import java.sql.Connection;
+import java.sql.DatabaseMetaData;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import javax.sql.DataSource;
+import org.jdbi.v3.core.ConnectionFactory;
+import org.jdbi.v3.core.Jdbi;
+import org.jdbi.v3.core.statement.ColonPrefixSqlParser;
+import org.jdbi.v3.core.statement.SqlParser;
+
+/**
+ * Runs Lanekeeper's statements on a data source, which it neither configures nor closes. Statements
+ * are translated for the database, and run with {@code READ COMMITTED} and the {@link
+ * SessionSettings}. Thread-safe.
+ */
+public class SqlDatabase {
+  /**
+   * All Jdbi instances share this parser and its cache, because parsing can take longer than
+   * executing a statement.
+   */
+  private static final SqlParser PARSER = new ColonPrefixSqlParser();
+
+  private final DatabaseProduct product;
+  private final DataSource dataSource;
+  private final SessionSettings settings;
+  private final BooleanSupplier isShared;
+  private final StatementTranslator translator;
+  private final ConnectionWaits waits = new ConnectionWaits();
+  private final Jdbi jdbi;
+  private final Jdbi reading;
+
+  /**
+   * Creates an instance for a subclass that owns its connection pool.
+   *
+   * @param isShared whether other clients may use the same sessions. If false, all connections must
+   *     be in auto-commit mode and have been set up with {@link SessionSetup#initialize}
+   * @param transactions the source of connections for {@link #jdbi}, if it is not the data source
+   */
+  protected SqlDatabase(
+      DatabaseProduct product,
+      DataSource dataSource,
+      SessionSettings settings,
+      BooleanSupplier isShared,
+      Optional<ConnectionFactory> transactions) {
+    this(
+        product,
+        dataSource,
+        settings,
+        isShared,
+        transactions,
+        new StatementTranslator(product, settings.schema()));
+  }
+
+  private SqlDatabase(
+      DatabaseProduct product,
+      DataSource dataSource,
+      SessionSettings settings,
+      BooleanSupplier isShared,
+      Optional<ConnectionFactory> transactions,
+      StatementTranslator translator) {
+    this.translator = translator;
+    this.product = product;
+    this.dataSource = dataSource;
+    this.settings = settings;
+    this.isShared = isShared;
+    ConnectionFactory connections =
+        new BorrowedConnections(dataSource, product, settings, isShared, waits);
+    this.reading = createJdbi(connections);
+    this.jdbi = createJdbi(new GuardedConnections(transactions.orElse(connections), product));
+  }
+
+  /**
+   * Returns an instance that borrows an application's connections, and restores their settings
+   * before it gives them back.
+   *
+   * @param dataSource provides connections with or without auto-commit, but never within a
+   *     transaction
+   * @throws IllegalArgumentException if the database is not supported
+   * @throws SQLException if the database cannot be reached
+   */
+  public static SqlDatabase borrowing(DataSource dataSource, SessionSettings settings)
+      throws SQLException {
+    try (Connection connection = dataSource.getConnection()) {
+      DatabaseMetaData metaData = connection.getMetaData();
+      String productName = metaData.getDatabaseProductName();
+      DatabaseProduct product =
+          DatabaseProduct.ofUrl(metaData.getURL())
+              .orElseThrow(
+                  () ->
+                      new IllegalArgumentException(
+                          "the data source connects to "
+                              + productName
+                              + "; use a driver of H2, PostgreSQL, MariaDB or MySQL"));
+      StatementTranslator translator =
+          product == DatabaseProduct.H2
+              ? new StatementTranslator(
+                  product, settings.schema(), H2Mode.of(connection)::translate)
+              : new StatementTranslator(product, settings.schema());
+      return new SqlDatabase(
+          product, dataSource, settings, () -> true, Optional.empty(), translator);
+    }
+  }
+
+  private Jdbi createJdbi(ConnectionFactory connections) {
+    Jdbi created = Jdbi.create(connections).setSqlParser(PARSER).setTemplateEngine(translator);
+    if (product == DatabaseProduct.MARIADB) {
+      created.registerArgument(new TimeArguments());
+      created.setStatementBuilderFactory(connection -> new UtcStatementBuilder());
+    }
+    return created;
+  }
+
+  public final DatabaseProduct product() {
+    return product;
+  }
+
+  /**
+   * Returns whether the database is H2, which is embedded in this or another Lanekeeper process.
+   */
+  public final boolean isEmbedded() {
+    return product == DatabaseProduct.H2;
+  }
+
+  /** Returns the Jdbi instance for transactions. Its connections are {@link GuardedConnection}s. */
+  public final Jdbi jdbi() {
+    return jdbi;
+  }
+
+  /** Returns a Jdbi instance for transactions on connections that {@link #join} has prepared. */
+  public final Jdbi jdbi(ConnectionFactory connections) {
+    return createJdbi(new GuardedConnections(connections, product));
+  }
+
+  /**
+   * Applies the session settings to a transaction that a framework has just begun. On H2 nothing is
+   * applied, because changing a session setting there can commit the transaction.
+   *
+   * @param changes records the changed settings, which the caller must restore before the
+   *     transaction ends
+   */
+  public final Connection join(Connection connection, ConnectionChanges changes)
+      throws SQLException {
+    if (product == DatabaseProduct.H2) {
+      return connection;
+    }
+    changes.setNetworkTimeout(settings.socketTimeout());
+    return SessionSetup.of(product, settings).borrow(connection, changes);
+  }
+
+  /**
+   * Returns the Jdbi instance for queries that take no locks. On H2, which runs one transaction at
+   * a time, these queries do not wait for the current transaction.
+   */
+  public final Jdbi reading() {
+    return reading;
+  }
+
+  /** Returns a Jdbi instance without the statement, idle and socket timeouts, for migrations. */
+  public final Jdbi withoutTimeLimits() {
+    return createJdbi(
+        new BorrowedConnections(
+            dataSource, product, settings.withoutTimeLimits(), () -> true, waits));
+  }
+
+  /** Adapts one of Lanekeeper's statements for use with plain JDBC. The result is not cached. */
+  public final String translate(String sql) {
+    return translator.translate(sql);
+  }
+
+  /** Returns the configured schema, or empty for the session's current schema. */
+  public final Optional<SchemaName> schema() {
+    return settings.schema();
+  }
+
+  public final SessionSettings sessionSettings() {
+    return settings;
+  }
+
+  /** Returns whether other clients may use the same sessions. */
+  public final boolean sharesSessions() {
+    return isShared.getAsBoolean();
+  }
+
+  /** Returns for how long the pool has provided no connection, although it was asked. */
+  public final Duration waitForConnection() {
+    return waits.length();
+  }
+
+  /** Returns the maximum number of connections. */
+  public int poolSize() {
+    return PoolSizeProbe.of(dataSource);
+  }
+
+  /**
+   * Opens a connection that may lack the session settings. The connection bypasses Lanekeeper's own
+   * pool, but not an application's pool.
+   */
+  public Connection unpooledConnection() throws SQLException {
+    return dataSource.getConnection();
+  }
+
+  /** Closes idle connections while processing is paused. An application's pool is left alone. */
+  public void closeIdleConnections() {}
+
+  /** Ends the effect of {@link #closeIdleConnections}. */
+  public void keepConnections() {}
+}

@@ -1,0 +1,99 @@
+package dev.lanekeeper.common.jdbc;
+
+import dev.lanekeeper.common.Causes;
+import dev.lanekeeper.common.settings.Passwords;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Interprets the exceptions of drivers and pools. Stateless. */
+public final class SqlFailures {
+  /** PostgreSQL's crash_shutdown and cannot_connect_now. */
+  private static final Set<String> SHUTDOWN_STATES = Set.of("57P02", "57P03");
+
+  /** MariaDB's ER_CONNECTION_KILLED, and H2's broken connection and closed database. */
+  private static final Set<Integer> SHUTDOWN_CODES = Set.of(1927, 90067, 90098, 90121);
+
+  private SqlFailures() {}
+
+  /**
+   * Returns the server's or the network's error message, which the pool wraps in a generic timeout
+   * exception. Returns empty if the failure did not come from a database.
+   */
+  public static Optional<String> reason(Throwable failure) {
+    Optional<String> reason = Optional.empty();
+    for (Throwable cause : Causes.of(failure)) {
+      String message = cause.getMessage();
+      if (message != null && cause instanceof SQLException) {
+        reason = Optional.of(firstLine(message));
+      } else if (message != null && cause instanceof IOException && reason.isPresent()) {
+        return reason.map(text -> text.replaceFirst("\\.$", "") + ": " + firstLine(message));
+      }
+    }
+    return reason;
+  }
+
+  /**
+   * Returns the first line of an error message. Passwords are masked, because drivers include the
+   * URL in their messages.
+   */
+  public static String firstLine(@Nullable String reason) {
+    return reason == null
+        ? "no reason given"
+        : Passwords.masked(reason.lines().findFirst().orElse(reason));
+  }
+
+  /**
+   * Converts a failure to obtain a connection into the {@link SQLTransientConnectionException} that
+   * HikariCP would throw; other pools throw less specific exceptions. The worker never counts this
+   * type as a failed attempt of a message. As with HikariCP, the result lacks a cause only if the
+   * pool is exhausted.
+   */
+  public static SQLException noConnection(Exception failure) {
+    for (Throwable cause : Causes.of(failure)) {
+      if (cause instanceof SQLException same && isMissingConnection(same)) {
+        return same;
+      }
+      if (cause instanceof SQLException sql) {
+        return new SQLTransientConnectionException(
+            sql.getMessage(), sql.getSQLState(), sql.getSQLState() == null ? sql.getCause() : sql);
+      }
+    }
+    return new SQLTransientConnectionException(failure.getMessage(), failure);
+  }
+
+  /**
+   * Returns whether a pool could not provide a connection. If it could not connect, its exception
+   * has the driver's as its cause, and repeats that SQL state. MariaDB's driver uses the same type
+   * for errors of statements, but with a state and without a cause.
+   */
+  public static boolean isMissingConnection(SQLException failure) {
+    return failure instanceof SQLTransientConnectionException
+        && (failure.getSQLState() == null || failure.getCause() != null);
+  }
+
+  /**
+   * Returns whether the database cannot be reached, has crashed, or is shutting down or starting.
+   */
+  public static boolean isUnavailable(Throwable failure) {
+    return isConnectionFailure(failure)
+        || Causes.of(failure).stream()
+            .anyMatch(
+                cause ->
+                    cause instanceof SQLException sql
+                        && (isMissingConnection(sql)
+                            || SHUTDOWN_STATES.contains(String.valueOf(sql.getSQLState()))
+                            || SHUTDOWN_CODES.contains(sql.getErrorCode())));
+  }
+
+  /** Returns whether a connection failed, or PostgreSQL terminated its session. */
+  public static boolean isConnectionFailure(Throwable failure) {
+    return Causes.of(failure).stream()
+        .filter(SQLException.class::isInstance)
+        .map(sql -> String.valueOf(((SQLException) sql).getSQLState()))
+        .anyMatch(state -> state.startsWith("08") || state.equals("57P01"));
+  }
+}

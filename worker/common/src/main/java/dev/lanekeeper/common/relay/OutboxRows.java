@@ -1,0 +1,173 @@
+package dev.lanekeeper.common.relay;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Timestamp;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.result.ResultIterable;
+import org.jdbi.v3.core.result.ResultIterator;
+import org.jspecify.annotations.Nullable;
+
+/** Reads unsent rows from the outbox. Thread-safe. */
+final class OutboxRows {
+  private static final String UNSENT =
+      """
+      select unsent.number, unsent.message_group, unsent.sequence, unsent.source, unsent.event_id,
+             unsent.type, unsent.subject, unsent.event_time, unsent.content_type, unsent.tag,
+             unsent.last_in_sequence, unsent.trace_parent, unsent.body,
+             sent.last_sequence as last_sent
+        from outbox unsent
+        left join outbox_sent sent
+          on sent.topic = unsent.topic
+         and sent.message_group = unsent.message_group
+       where unsent.topic = :topic
+         and unsent.sent_at is null
+         and unsent.number > :after
+         and unsent.sequence > coalesce(sent.last_sequence, 0)
+         and unsent.sequence <= coalesce(sent.last_sequence, 0) + :page
+         and unsent.message_group not in (<excluded>)
+         and exists (select 1
+                       from outbox head
+                      where head.topic = unsent.topic
+                        and head.message_group = unsent.message_group
+                        and head.sequence = coalesce(sent.last_sequence, 0) + 1
+                        and head.sent_at is null)
+       order by unsent.number
+       fetch first :page rows only
+      """;
+
+  private static final String IS_UNSENT =
+      """
+      select count(*)
+        from outbox
+       where topic = :topic
+         and message_group = :message_group
+         and sequence = :sequence
+         and sent_at is null
+      """;
+
+  /** The JDBC fetch size is small because bodies may be large. */
+  private static final int FETCH_SIZE = 16;
+
+  private static final long MAX_PAGE_BYTES = 32L * 1024 * 1024;
+
+  /**
+   * A placeholder that keeps the SQL list of excluded groups from being empty. No real group has an
+   * empty name.
+   */
+  private static final String NO_GROUP = "";
+
+  private final String topic;
+
+  OutboxRows(String topic) {
+    this.topic = topic;
+  }
+
+  /**
+   * Returns the next page of unsent rows in insertion order. The page is shorter if the bodies are
+   * large. Rows that cannot be sent yet are omitted, so that their bodies are not read repeatedly:
+   * those of excluded groups, those of groups whose next sequence number is missing, and those more
+   * than {@code page} numbers after their group's last sent row.
+   *
+   * @param after the row number after which to start
+   * @param page the maximum number of rows
+   * @param excluded the message groups to omit
+   */
+  List<OutboxRow> unsent(Handle handle, long after, int page, Collection<String> excluded) {
+    return handle.inTransaction(
+        transaction -> {
+          List<OutboxRow> rows = new ArrayList<>();
+          long bytes = 0;
+          try (ResultIterator<OutboxRow> found =
+              query(transaction, after, page, excluded).iterator()) {
+            while (found.hasNext() && bytes < MAX_PAGE_BYTES) {
+              OutboxRow row = found.next();
+              rows.add(row);
+              bytes += row.body().length;
+            }
+          }
+          return rows;
+        });
+  }
+
+  /**
+   * Returns the rows that follow their group's last sent row without a gap, in sequence order. A
+   * row whose predecessor is uncommitted or missing waits, as do its successors (ops/adr/0006).
+   */
+  static List<OutboxRow> readyRows(List<OutboxRow> page) {
+    Map<String, List<OutboxRow>> groups = new LinkedHashMap<>();
+    for (OutboxRow row : page) {
+      groups.computeIfAbsent(row.messageGroup(), name -> new ArrayList<>()).add(row);
+    }
+    List<OutboxRow> readyRows = new ArrayList<>();
+    for (List<OutboxRow> group : groups.values()) {
+      group.sort(Comparator.comparingLong(OutboxRow::sequence));
+      long next = group.get(0).lastSent() + 1;
+      for (OutboxRow row : group) {
+        if (row.sequence() == next) {
+          readyRows.add(row);
+          next++;
+        }
+      }
+    }
+    return readyRows;
+  }
+
+  /** Returns whether a row exists and is unsent. */
+  boolean isUnsent(Handle handle, String messageGroup, long sequence) {
+    return handle
+            .createQuery(IS_UNSENT)
+            .bind("topic", topic)
+            .bind("message_group", messageGroup)
+            .bind("sequence", sequence)
+            .mapTo(Long.class)
+            .one()
+        > 0;
+  }
+
+  private ResultIterable<OutboxRow> query(
+      Handle transaction, long after, int page, Collection<String> excluded) {
+    return transaction
+        .createQuery(UNSENT)
+        .setFetchSize(FETCH_SIZE)
+        .bind("topic", topic)
+        .bind("after", after)
+        .bind("page", page)
+        .bindList("excluded", Stream.concat(Stream.of(NO_GROUP), excluded.stream()).toList())
+        .map((row, context) -> row(row));
+  }
+
+  private static OutboxRow row(ResultSet row) throws SQLException {
+    return new OutboxRow(
+        row.getLong("number"),
+        row.getString("message_group"),
+        row.getLong("sequence"),
+        row.getLong("last_sent"),
+        row.getString("source"),
+        row.getString("event_id"),
+        row.getString("type"),
+        Optional.ofNullable(row.getString("subject")),
+        time(row.getTimestamp("event_time")),
+        row.getString("content_type"),
+        Optional.ofNullable(row.getString("tag")),
+        row.getBoolean("last_in_sequence"),
+        Optional.ofNullable(row.getString("trace_parent")),
+        row.getBytes("body"));
+  }
+
+  private static Optional<OffsetDateTime> time(@Nullable Timestamp time) {
+    return Optional.ofNullable(time)
+        .map(at -> at.toInstant().truncatedTo(ChronoUnit.MICROS).atOffset(ZoneOffset.UTC));
+  }
+}

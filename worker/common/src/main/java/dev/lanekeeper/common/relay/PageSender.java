@@ -1,0 +1,85 @@
+package dev.lanekeeper.common.relay;
+
+import dev.lanekeeper.common.send.Dispatchable;
+import dev.lanekeeper.common.send.EventMessage;
+import dev.lanekeeper.common.send.GroupDispatcher;
+import dev.lanekeeper.common.send.MessageSender;
+import dev.lanekeeper.common.send.SendPolicy;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Sends a page of outbox rows, each after the previous row of its group is confirmed. Holds no
+ * database connection. Not thread-safe.
+ */
+public final class PageSender {
+
+  private final MessageSender sender;
+  private final SendPolicy policy;
+  private final int maxBodyBytes;
+  private final BooleanSupplier stopRequested;
+
+  /**
+   * @param maxBodyBytes the broker's maximum body size
+   * @param stopRequested checked before each message
+   */
+  public PageSender(
+      MessageSender sender, SendPolicy policy, int maxBodyBytes, BooleanSupplier stopRequested) {
+    this.sender = sender;
+    this.policy = policy;
+    this.maxBodyBytes = maxBodyBytes;
+    this.stopRequested = stopRequested;
+  }
+
+  /**
+   * The result of sending a page.
+   *
+   * @param confirmed the rows to mark as sent, in sequence order within each group
+   * @param unsendable the rows that are not valid messages
+   * @param failures the rows that were attempted and not confirmed
+   */
+  record Result(
+      List<OutboxRow> confirmed, List<UnsendableRow> unsendable, List<FailedRow> failures) {}
+
+  /** A row that the broker would refuse. */
+  record UnsendableRow(OutboxRow row, String problem) {}
+
+  /** A row that was not confirmed. */
+  record FailedRow(OutboxRow row, Throwable cause) {}
+
+  Result send(List<OutboxRow> readyRows) {
+    List<OutboxRow> confirmed = new ArrayList<>();
+    List<UnsendableRow> unsendable = new ArrayList<>();
+    Set<String> blocked = new HashSet<>();
+    GroupDispatcher<PendingRow> dispatcher =
+        new GroupDispatcher<>(
+            sender, policy, (pending, stored) -> confirmed.add(pending.row()), stopRequested);
+    try {
+      boolean proceed = true;
+      for (int i = 0; proceed && i < readyRows.size(); i++) {
+        OutboxRow row = readyRows.get(i);
+        if (!blocked.contains(row.messageGroup())) {
+          try {
+            proceed = dispatcher.add(new PendingRow(row, RowMessage.of(row, maxBodyBytes)));
+          } catch (RowMessage.UnsendableException refused) {
+            blocked.add(row.messageGroup());
+            unsendable.add(new UnsendableRow(row, String.valueOf(refused.getMessage())));
+          }
+        }
+      }
+    } finally {
+      dispatcher.finish();
+    }
+    return new Result(
+        confirmed,
+        unsendable,
+        dispatcher.failures().stream()
+            .map(failed -> new FailedRow(failed.pending().row(), failed.cause()))
+            .toList());
+  }
+
+  private record PendingRow(OutboxRow row, EventMessage message) implements Dispatchable {}
+}

@@ -1,0 +1,56 @@
+package dev.lanekeeper.common.settings;
+
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Collects problems with settings, so that all can be reported at once. Not thread-safe. */
+public final class Problems {
+  private final List<ProgramException> found = new ArrayList<>();
+
+  /** Runs a check, and records the {@link ProgramException} that it may throw. */
+  public Problems collect(Runnable check) {
+    try {
+      check.run();
+    } catch (ProgramException problem) {
+      found.add(problem);
+    }
+    return this;
+  }
+
+  /** Records a usage error if the condition is false. */
+  public Problems require(boolean condition, String message) {
+    return collect(
+        () -> {
+          if (!condition) {
+            throw new ProgramException(ExitCode.USAGE, message);
+          }
+        });
+  }
+
+  public boolean isEmpty() {
+    return found.isEmpty();
+  }
+
+  /**
+   * Reports all recorded problems, one per line.
+   *
+   * @throws ProgramException if there are any; the exit code of a usage error takes precedence
+   */
+  public void throwIfAny() {
+    if (found.size() == 1) {
+      throw found.get(0);
+    }
+    if (!found.isEmpty()) {
+      boolean usage = found.stream().anyMatch(it -> it.exitCode() == ExitCode.USAGE);
+      ProgramException all =
+          new ProgramException(
+              usage ? ExitCode.USAGE : found.get(0).exitCode(),
+              found.stream().map(ProgramException::getMessage).collect(Collectors.joining("\n")));
+      found.forEach(all::addSuppressed);
+      throw all;
+    }
+  }
+}

@@ -1,9 +1,0 @@
-package dev.lanekeeper.program.output;
-
-/** How data is written to standard output. */
-public enum OutputFormat {
-  /** Aligned text for reading in a terminal. */
-  TABLE,
-  /** JSON for scripts. */
-  JSON
-}

@@ -1,5 +1,0 @@
-/** Sends messages to a FIFO topic, with at most one unconfirmed message per group. */
-@NullMarked
-package dev.lanekeeper.program.send;
-
-import org.jspecify.annotations.NullMarked;

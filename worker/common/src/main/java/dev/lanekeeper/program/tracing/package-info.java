@@ -1,5 +1,0 @@
-/** Message spans, and the propagation of trace context through message properties. */
-@NullMarked
-package dev.lanekeeper.program.tracing;
-
-import org.jspecify.annotations.NullMarked;

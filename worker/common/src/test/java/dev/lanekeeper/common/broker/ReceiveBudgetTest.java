@@ -1,0 +1,86 @@
+package dev.lanekeeper.common.broker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import apache.rocketmq.v2.Message;
+import apache.rocketmq.v2.SystemProperties;
+import dev.lanekeeper.common.broker.ReceiveBudget.Reservation;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.apache.rocketmq.client.apis.message.MessageView;
+import org.apache.rocketmq.client.java.message.MessageViewImpl;
+import org.apache.rocketmq.shaded.com.google.protobuf.ByteString;
+import org.junit.jupiter.api.Test;
+
+class ReceiveBudgetTest {
+  private static final int MAX_BYTES = 8000;
+
+  private final ReceiveBudget budget = new ReceiveBudget(MAX_BYTES);
+
+  @Test
+  void callsShrinkAfterALargeMessageAndGrowAgain() {
+    assertThat(grantedMessages()).isEqualTo(32);
+
+    budget.release(accept(500));
+    assertThat(grantedMessages()).isEqualTo(2);
+
+    for (int response = 0; response < 4; response++) {
+      budget.lowerEstimate();
+    }
+    assertThat(grantedMessages()).isEqualTo(32);
+  }
+
+  @Test
+  void noCallStartsWhileTheBudgetIsExhausted() {
+    accept(MAX_BYTES);
+
+    assertThat(budget.reserve(32).join()).isEmpty();
+  }
+
+  @Test
+  void messageLargerThanTheBudgetIsReceivedAloneAfterARelease() {
+    List<MessageView> large = accept(2 * MAX_BYTES);
+    CompletableFuture<Optional<Reservation>> waiting = budget.reserve(32);
+
+    budget.release(large);
+
+    assertThat(waiting.join().orElseThrow().messages()).isEqualTo(1);
+  }
+
+  @Test
+  void longPollDoesNotKeepItsReservation() {
+    budget.release(accept(MAX_BYTES));
+    assertThat(budget.reserve(32).join()).isPresent();
+
+    assertThat(budget.reserve(32).join()).isPresent();
+  }
+
+  @Test
+  void repeatedReleaseFreesNothing() {
+    List<MessageView> first = accept(MAX_BYTES);
+    accept(MAX_BYTES);
+
+    budget.release(first);
+    budget.release(first);
+
+    assertThat(budget.isExhausted()).isTrue();
+  }
+
+  private int grantedMessages() {
+    Reservation reservation = budget.reserve(32).join().orElseThrow();
+    reservation.end();
+    return reservation.messages();
+  }
+
+  private List<MessageView> accept(int bytes) {
+    MessageView message =
+        MessageViewImpl.fromProtobuf(
+            Message.newBuilder()
+                .setSystemProperties(SystemProperties.newBuilder().setMessageId("id"))
+                .setBody(ByteString.copyFrom(new byte[bytes]))
+                .build());
+    budget.accept(message);
+    return List.of(message);
+  }
+}

@@ -1,0 +1,186 @@
+package dev.lanekeeper.engine.internal.backlog;
+
+import dev.lanekeeper.common.broker.Endpoints;
+import dev.lanekeeper.common.broker.NameServers;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+
+/** Looks up the brokers of a topic at a NameServer, and queries them. Thread-safe. */
+final class Brokers {
+  private static final int GET_ROUTE = 105;
+  private static final int GET_CLUSTER_INFO = 106;
+  private static final int NO_PERMISSION = 16;
+  private static final int TOPIC_NOT_EXIST = 17;
+  private static final String MASTER = "0";
+  private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(3);
+
+  private final NameServers nameServers;
+  private final String topic;
+
+  Brokers(NameServers nameServers, String topic) {
+    this.nameServers = nameServers;
+    this.topic = topic;
+  }
+
+  /** The requests to send to each broker. */
+  @FunctionalInterface
+  interface BrokerQuery<T> {
+    /**
+     * Queries one broker.
+     *
+     * @param broker the broker's name
+     * @param queues the topic's number of queues on this broker
+     */
+    List<T> request(String broker, int queues, RemotingConnection connection) throws IOException;
+  }
+
+  /**
+   * Queries every master broker, and concatenates the results.
+   *
+   * @throws IOException if a broker is unreachable or refuses the request
+   */
+  <T> List<T> request(BrokerQuery<T> query) throws IOException {
+    JsonNode route = route();
+    return request(route.path("brokerDatas"), route, query);
+  }
+
+  /** Like {@link #request}, but includes the brokers of the same clusters that lack the topic. */
+  <T> List<T> requestCluster(BrokerQuery<T> query) throws IOException {
+    JsonNode route = route();
+    List<JsonNode> clusters = route.findValues("cluster");
+    List<JsonNode> brokers =
+        askNameServer(GET_CLUSTER_INFO, Map.of())
+            .path("brokerAddrTable")
+            .valueStream()
+            .filter(broker -> clusters.contains(broker.path("cluster")))
+            .toList();
+    return request(brokers, route, query);
+  }
+
+  /**
+   * Throws if a broker of the topic has only replicas, because {@link #request} would skip a broker
+   * without a master.
+   */
+  void requireMasters() throws IOException {
+    for (JsonNode broker : route().path("brokerDatas")) {
+      if (!broker.path("brokerAddrs").has(MASTER)) {
+        throw new IOException(
+            "broker " + broker.path("brokerName").asString("") + " has no master");
+      }
+    }
+  }
+
+  /**
+   * Returns the number of queues of each broker that has a master; none if the topic is unknown.
+   */
+  Map<String, Integer> queuesByMaster() throws IOException {
+    JsonNode route;
+    try {
+      route = route();
+    } catch (IOException failure) {
+      if (failure.getCause() instanceof UnknownTopicException) {
+        return Map.of();
+      }
+      throw failure;
+    }
+    Map<String, Integer> queues = new HashMap<>();
+    for (JsonNode broker : route.path("brokerDatas")) {
+      if (broker.path("brokerAddrs").has(MASTER)) {
+        String name = broker.path("brokerName").asString("");
+        queues.put(name, numberOfQueues(route, name));
+      }
+    }
+    return queues;
+  }
+
+  private <T> List<T> request(Iterable<JsonNode> brokers, JsonNode route, BrokerQuery<T> query)
+      throws IOException {
+    List<T> results = new ArrayList<>();
+    for (JsonNode broker : brokers) {
+      String name = broker.path("brokerName").asString("");
+      String master = broker.path("brokerAddrs").path(MASTER).asString("");
+      if (!master.isEmpty()) {
+        results.addAll(request(name, address(master), numberOfQueues(route, name), query));
+      }
+    }
+    return results;
+  }
+
+  private <T> List<T> request(
+      String broker, Endpoints.Address address, int queues, BrokerQuery<T> query)
+      throws IOException {
+    try (RemotingConnection connection =
+        new RemotingConnection(address, REQUEST_TIMEOUT, nameServers.credentials())) {
+      return query.request(broker, queues, connection);
+    } catch (IOException cause) {
+      throw new IOException(
+          String.format(Locale.ROOT, "broker %s at %s: %s", broker, address, cause.getMessage()),
+          cause);
+    }
+  }
+
+  private JsonNode route() throws IOException {
+    return askNameServer(GET_ROUTE, Map.of("topic", topic, "acceptStandardJsonOnly", "true"));
+  }
+
+  private JsonNode askNameServer(int code, Map<String, String> fields) throws IOException {
+    IOException failure = new IOException("no NameServer is configured");
+    for (Endpoints.Address nameServer : nameServers.endpoints().addresses()) {
+      try (RemotingConnection connection =
+          new RemotingConnection(nameServer, REQUEST_TIMEOUT, Optional.empty())) {
+        return requireSuccess(connection.request(code, fields)).json();
+      } catch (IOException cause) {
+        failure = new IOException("NameServer " + nameServer + ": " + cause.getMessage(), cause);
+      }
+    }
+    throw failure;
+  }
+
+  private static int numberOfQueues(JsonNode route, String broker) {
+    for (JsonNode queues : route.path("queueDatas")) {
+      if (queues.path("brokerName").asString("").equals(broker)) {
+        return queues.path("readQueueNums").asInt(0);
+      }
+    }
+    return 0;
+  }
+
+  private static Endpoints.Address address(String text) {
+    return Endpoints.parse(text).addresses().get(0);
+  }
+
+  static RemotingConnection.Response requireSuccess(RemotingConnection.Response response)
+      throws IOException {
+    if (response.code() == NO_PERMISSION) {
+      throw new IOException(
+          "access denied ("
+              + response.remark()
+              + "); check LANEKEEPER_ACCESS_KEY, LANEKEEPER_SECRET_KEY and the rights in"
+              + " worker/docs/clusters.md#access-control");
+    }
+    if (response.code() != 0) {
+      String refusal =
+          String.format(
+              Locale.ROOT, "refused with code %d: %s", response.code(), response.remark());
+      throw response.code() == TOPIC_NOT_EXIST
+          ? new UnknownTopicException(refusal)
+          : new IOException(refusal);
+    }
+    return response;
+  }
+
+  private static final class UnknownTopicException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    UnknownTopicException(String message) {
+      super(message);
+    }
+  }
+}

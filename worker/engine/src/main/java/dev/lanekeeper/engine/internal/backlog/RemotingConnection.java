@@ -1,0 +1,166 @@
+package dev.lanekeeper.engine.internal.backlog;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.lanekeeper.api.internal.JsonTrees;
+import dev.lanekeeper.common.broker.Endpoints;
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import org.apache.rocketmq.client.apis.SessionCredentials;
+import org.apache.rocketmq.client.apis.SessionCredentialsProvider;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonReadFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+
+/**
+ * A connection to a NameServer or broker over RocketMQ's remoting protocol, which has the
+ * administrative requests that gRPC lacks. A frame consists of its length, the header's length, a
+ * JSON header and a body (see {@code RemotingCommand} in RocketMQ 5.5.0). Requests are sequential
+ * and unencrypted. Not thread-safe.
+ */
+final class RemotingConnection implements AutoCloseable {
+  /** The maximum frame length in bytes, as in RocketMQ's {@code NettySystemConfig}. */
+  private static final int MAX_FRAME = 16 << 20;
+
+  private static final String SIGNATURE_ALGORITHM = "HmacSHA1";
+
+  /** Accepts unquoted JSON keys, because NameServers write numeric map keys without quotes. */
+  private static final JsonTrees JSON =
+      new JsonTrees(
+          JsonFactory.builder().enable(JsonReadFeature.ALLOW_UNQUOTED_PROPERTY_NAMES).build());
+
+  private final Socket socket = new Socket();
+  private final Optional<SessionCredentialsProvider> credentials;
+  private int requestId;
+
+  /**
+   * Opens the connection.
+   *
+   * @param timeout the timeout for connecting and for each response
+   * @param credentials signs each request, if present
+   */
+  RemotingConnection(
+      Endpoints.Address address, Duration timeout, Optional<SessionCredentialsProvider> credentials)
+      throws IOException {
+    this.credentials = credentials;
+    int millis = (int) timeout.toMillis();
+    try {
+      String host = address.host().replaceAll("[\\[\\]]", "");
+      socket.connect(new InetSocketAddress(host, address.port()), millis);
+      socket.setSoTimeout(millis);
+    } catch (IOException unreachable) {
+      socket.close();
+      throw unreachable;
+    }
+  }
+
+  /**
+   * A server's response.
+   *
+   * @param code 0 on success
+   * @param version the ordinal of the server's {@code MQVersion}
+   * @param remark the error message
+   * @param fields the custom header fields
+   * @param body the payload, possibly empty
+   */
+  record Response(int code, int version, String remark, JsonNode fields, byte[] body) {
+
+    JsonNode json() throws IOException {
+      return parse(body);
+    }
+  }
+
+  /** Sends a request and waits for its response. */
+  Response request(int code, Map<String, String> fields) throws IOException {
+    requestId++;
+    Map<String, String> signed =
+        credentials.map(provider -> sign(fields, provider.getSessionCredentials())).orElse(fields);
+    byte[] header =
+        JSON.bytes(
+            JsonNodeFactory.instance
+                .objectNode()
+                .put("code", code)
+                .put("language", "OTHER")
+                .put("version", 0)
+                .put("opaque", requestId)
+                .put("flag", 0)
+                .set("extFields", JsonTrees.object(signed)));
+    DataOutputStream out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
+    out.writeInt(4 + header.length);
+    out.writeInt(header.length);
+    out.write(header);
+    out.flush();
+    return read(new DataInputStream(socket.getInputStream()));
+  }
+
+  /**
+   * Adds the access key and a signature to a request's fields. As in RocketMQ's {@code
+   * AclClientRPCHook}, the signature covers all values, sorted by field name.
+   */
+  private static Map<String, String> sign(Map<String, String> fields, SessionCredentials user) {
+    Map<String, String> signed = new TreeMap<>(fields);
+    signed.put("AccessKey", user.getAccessKey());
+    try {
+      Mac mac = Mac.getInstance(SIGNATURE_ALGORITHM);
+      mac.init(new SecretKeySpec(user.getAccessSecret().getBytes(UTF_8), SIGNATURE_ALGORITHM));
+      signed.values().forEach(value -> mac.update(value.getBytes(UTF_8)));
+      signed.put("Signature", Base64.getEncoder().encodeToString(mac.doFinal()));
+      return signed;
+    } catch (GeneralSecurityException unsupported) {
+      throw new IllegalStateException("every JDK has " + SIGNATURE_ALGORITHM, unsupported);
+    }
+  }
+
+  private static Response read(DataInputStream in) throws IOException {
+    int length = in.readInt();
+    // The header's length has three bytes, after one byte that identifies the header's encoding.
+    int headerLength = in.readInt() & 0xFFFFFF;
+    if (length > MAX_FRAME || headerLength > length - 4) {
+      throw new IOException("this is not RocketMQ's remoting protocol");
+    }
+    JsonNode header = parse(readExactly(in, headerLength));
+    byte[] body = readExactly(in, length - 4 - headerLength);
+    return new Response(
+        header.path("code").asInt(-1),
+        header.path("version").asInt(0),
+        header.path("remark").asString(""),
+        header.path("extFields"),
+        body);
+  }
+
+  private static byte[] readExactly(DataInputStream in, int length) throws IOException {
+    byte[] bytes = in.readNBytes(length);
+    if (bytes.length < length) {
+      throw new EOFException("the connection was closed in the middle of a response");
+    }
+    return bytes;
+  }
+
+  private static JsonNode parse(byte[] json) throws IOException {
+    try {
+      return JSON.read(json);
+    } catch (JacksonException malformed) {
+      throw new IOException("no JSON in the answer: " + new String(json, UTF_8), malformed);
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    socket.close();
+  }
+}

@@ -1,0 +1,108 @@
+package dev.lanekeeper.engine.internal.doctor;
+
+import dev.lanekeeper.common.broker.ClientFailure;
+import dev.lanekeeper.common.broker.ProbeResult;
+import dev.lanekeeper.common.broker.TopicRoute;
+import dev.lanekeeper.common.jdbc.SqlDatabase;
+import dev.lanekeeper.common.output.CountText;
+import dev.lanekeeper.common.output.ShellCommand;
+import dev.lanekeeper.engine.internal.schema.Schema;
+import dev.lanekeeper.engine.internal.store.consumer.KnownBroker;
+import dev.lanekeeper.engine.internal.store.consumer.KnownBrokers;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Reports missing brokers, and explains how the failure of a broker can change the order of
+ * messages. These findings never prevent a worker's start, because the messages of the remaining
+ * brokers must still be consumed.
+ */
+final class BrokersCheck implements Check {
+  private final ProbeResult<TopicRoute> route;
+  private final CheckContext checkContext;
+  private final Supplier<List<KnownBroker>> known;
+
+  BrokersCheck(
+      ProbeResult<TopicRoute> route, CheckContext checkContext, Supplier<List<KnownBroker>> known) {
+    this.route = route;
+    this.checkContext = checkContext;
+    this.known = known;
+  }
+
+  /**
+   * Returns the brokers that have served the topic according to the database, or none if schema
+   * migrations are pending.
+   */
+  static List<KnownBroker> recordedIn(SqlDatabase database, CheckContext checkContext) {
+    return new Schema(database).pending() > 0
+        ? List.of()
+        : database
+            .reading()
+            .withHandle(
+                handle ->
+                    new KnownBrokers()
+                        .list(handle, checkContext.consumerGroup(), checkContext.topic()));
+  }
+
+  @Override
+  public String name() {
+    return "brokers";
+  }
+
+  @Override
+  public List<Finding> examine() {
+    if (route instanceof ProbeResult.Failed<TopicRoute> failed
+        && failed.kind() != ClientFailure.TOPIC_NOT_FOUND) {
+      return List.of(Finding.notChecked(name(), failed.reason()));
+    }
+    Map<String, Integer> present =
+        route instanceof ProbeResult.Success<TopicRoute> given ? given.value().brokers() : Map.of();
+    Stream<Finding> missing =
+        known.get().stream()
+            .filter(broker -> !present.containsKey(broker.name()))
+            .map(this::missing);
+    return Stream.concat(missing, Stream.of(describe(present))).toList();
+  }
+
+  private Finding missing(KnownBroker broker) {
+    return Finding.warning(
+        name(),
+        "broker "
+            + broker.name()
+            + " is missing"
+            + broker.missingSince().map(time -> " since " + time).orElse(""),
+        "its messages are not delivered, and newer messages of their groups can overtake them",
+        "start it; if it will never return: "
+            + ShellCommand.of("worker.jar brokers retire " + checkContext.databaseFlags())
+                .option("--topic", checkContext.topic())
+                .option("--group", checkContext.consumerGroup())
+                .option("--reason", "TEXT")
+                .operand(broker.name()));
+  }
+
+  private Finding describe(Map<String, Integer> copies) {
+    if (copies.isEmpty()) {
+      return Finding.notChecked(name(), "no broker serves the topic");
+    }
+    String brokers =
+        copies.entrySet().stream()
+            .map(
+                broker ->
+                    broker.getKey() + " with " + CountText.of(broker.getValue() - 1, "replica"))
+            .sorted()
+            .collect(Collectors.joining(", "));
+    if (copies.size() == 1) {
+      return Finding.ok(name(), brokers);
+    }
+    return Finding.note(
+        name(),
+        brokers,
+        "while a broker has no master, its groups move to the others. Messages without sequence"
+            + " numbers can then be applied out of order",
+        "send sequence numbers, or keep the topic on one replicated broker; see"
+            + " worker/docs/clusters.md");
+  }
+}

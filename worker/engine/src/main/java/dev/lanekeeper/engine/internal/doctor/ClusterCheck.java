@@ -1,0 +1,106 @@
+package dev.lanekeeper.engine.internal.doctor;
+
+import dev.lanekeeper.common.broker.EmptyReceiveBackoff;
+import dev.lanekeeper.common.broker.GroupSettings;
+import dev.lanekeeper.common.broker.Mqadmin;
+import dev.lanekeeper.common.broker.ProbeResult;
+import dev.lanekeeper.common.output.CountText;
+import dev.lanekeeper.engine.internal.backlog.BrokerConfig;
+import dev.lanekeeper.engine.internal.backlog.ClusterReader.Member;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Checks that the consumer group has the same settings on all brokers, and reports broker settings
+ * with known problems.
+ */
+final class ClusterCheck implements Check {
+  private final ProbeResult<List<Member>> cluster;
+  private final String group;
+
+  ClusterCheck(ProbeResult<List<Member>> cluster, String group) {
+    this.cluster = cluster;
+    this.group = group;
+  }
+
+  @Override
+  public String name() {
+    return "cluster";
+  }
+
+  @Override
+  public List<Finding> examine() {
+    if (cluster instanceof ProbeResult.Failed<List<Member>> failed) {
+      return List.of(
+          Finding.warning(
+              name(),
+              "not known: " + failed.reason(),
+              "the consumer group may have other settings on some brokers",
+              "check the brokers, and --admin-endpoint: a NameServer's HOST:9876"));
+    }
+    List<Member> brokers = ((ProbeResult.Success<List<Member>>) cluster).value();
+    return Stream.concat(
+            Stream.of(compareGroup(brokers)),
+            brokers.stream().filter(Member::hasTopic).map(this::checkSettings))
+        .toList();
+  }
+
+  private Finding compareGroup(List<Member> brokers) {
+    List<GroupSettings> existing =
+        brokers.stream().flatMap(broker -> broker.group().stream()).toList();
+    if (existing.isEmpty()) {
+      return Finding.notChecked(name(), "no broker has the consumer group");
+    }
+    if (brokers.stream().map(Member::group).distinct().count() == 1) {
+      return Finding.ok(
+          name(),
+          "'" + group + "' has the same settings on " + CountText.of(brokers.size(), "broker"));
+    }
+    return new Finding(
+        name(),
+        existing.stream().allMatch(GroupSettings::orderly) ? Severity.WARNING : Severity.ERROR,
+        "consumer group '"
+            + group
+            + "' differs: "
+            + brokers.stream().map(ClusterCheck::describeGroup).collect(Collectors.joining(", ")),
+        "a proxy uses the settings of any broker, even of one without the topic",
+        Mqadmin.orderlyGroup(group));
+  }
+
+  private static String describeGroup(Member broker) {
+    return broker
+            .group()
+            .map(
+                settings ->
+                    (settings.orderly() ? "orderly" : "not orderly")
+                        + " with retryMaxTimes "
+                        + settings.retryMaxTimes())
+            .orElse("missing")
+        + " on "
+        + broker.name();
+  }
+
+  private Finding checkSettings(Member broker) {
+    BrokerConfig config = broker.config();
+    String version = "broker " + broker.name() + " has version " + config.version();
+    if (config.authorizes() && config.version().startsWith("5.3.")) {
+      // With authorization enabled, receive calls return nothing on RocketMQ 5.3.3. For other 5.3.x
+      // versions this bug was reported but not reproduced, so they only get a warning.
+      return new Finding(
+          name(),
+          config.version().equals("5.3.3") ? Severity.ERROR : Severity.WARNING,
+          version + " and authorizationEnabled=true",
+          EmptyReceiveBackoff.KNOWN_CAUSE,
+          EmptyReceiveBackoff.REMEDY);
+    }
+    if (!config.resetsOffsets()) {
+      return Finding.warning(
+          name(),
+          version + " and useServerSideResetOffset=false",
+          "rewind cannot reset its offsets",
+          "set useServerSideResetOffset=true at every broker");
+    }
+    return Finding.ok(name(), version);
+  }
+}

@@ -1,0 +1,76 @@
+package dev.lanekeeper.engine.internal.doctor;
+
+import dev.lanekeeper.common.broker.ClientFailure;
+import dev.lanekeeper.common.broker.EmptyReceiveBackoff;
+import dev.lanekeeper.common.broker.ProbeResult;
+import dev.lanekeeper.common.broker.ProbeResult.Failed;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** Checks that the proxy accepts the credentials, for the topic and for the group. */
+final class CredentialsCheck implements Check {
+  private final BrokerResponses responses;
+  private final CheckContext context;
+  private final boolean hasCredentials;
+
+  CredentialsCheck(BrokerResponses responses, CheckContext context, boolean hasCredentials) {
+    this.responses = responses;
+    this.context = context;
+    this.hasCredentials = hasCredentials;
+  }
+
+  @Override
+  public String name() {
+    return "credentials";
+  }
+
+  @Override
+  public List<Finding> examine() {
+    List<Failed<?>> failures =
+        Stream.<ProbeResult<?>>of(responses.route(), responses.settings())
+            .filter(Failed.class::isInstance)
+            .<Failed<?>>map(answer -> (Failed<?>) answer)
+            .toList();
+    if (failures.stream().anyMatch(failed -> failed.kind() == ClientFailure.UNAUTHORIZED)) {
+      return List.of(hasCredentials ? refused() : missing());
+    }
+    if (failures.stream().anyMatch(Failed::isInconclusive)) {
+      return List.of(Finding.notChecked(name(), "the proxy does not answer"));
+    }
+    Finding accepted =
+        Finding.ok(name(), hasCredentials ? "not refused" : "none are set, and none are required");
+    if (!hasCredentials || context.nameServers().isPresent()) {
+      return List.of(accepted);
+    }
+    return List.of(
+        accepted,
+        Finding.note(
+            name(),
+            "clients cannot read whether the brokers check rights too",
+            EmptyReceiveBackoff.KNOWN_CAUSE,
+            "check it with --admin-endpoint; if so, " + EmptyReceiveBackoff.REMEDY));
+  }
+
+  private Finding refused() {
+    return Finding.error(
+        name(),
+        "the proxy refuses these credentials",
+        "nothing can be received",
+        "check LANEKEEPER_ACCESS_KEY and LANEKEEPER_SECRET_KEY; mqadmin updateAcl -n"
+            + String.format(
+                Locale.ROOT,
+                " NAMESERVER:9876 -c CLUSTER -s User:ACCESS_KEY -r Topic:%s,Group:%s -a Sub -d"
+                    + " Allow",
+                context.topic(),
+                context.consumerGroup()));
+  }
+
+  private Finding missing() {
+    return Finding.error(
+        name(),
+        "the proxy requires credentials, and none are set",
+        "nothing can be received",
+        "set LANEKEEPER_ACCESS_KEY and LANEKEEPER_SECRET_KEY");
+  }
+}

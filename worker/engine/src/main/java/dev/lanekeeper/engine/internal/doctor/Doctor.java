@@ -1,0 +1,171 @@
+package dev.lanekeeper.engine.internal.doctor;
+
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.broker.BrokerConnection;
+import dev.lanekeeper.common.jdbc.SqlDatabase;
+import dev.lanekeeper.engine.internal.store.consumer.KnownBroker;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Checks everything that a worker depends on. A check that throws becomes a finding, and the
+ * remaining checks still run. Writes nothing to the broker or the database. Not thread-safe.
+ */
+public final class Doctor {
+  /** Precedes the exception in the finding of a check that has thrown one. */
+  public static final String CHECK_FAILED = "the check failed: ";
+
+  private final List<Check> checks;
+
+  Doctor(List<Check> checks) {
+    this.checks = List.copyOf(checks);
+  }
+
+  /**
+   * Examines the broker, the database and the settings.
+   *
+   * @param database an open database, which the caller must close
+   */
+  public static Diagnosis examine(
+      BrokerConnection broker, SqlDatabase database, CheckContext context) {
+    return examine(ask(broker, context), broker, database, context, false);
+  }
+
+  /**
+   * Runs the checks for a starting worker. If RocketMQ reports the consumer group as missing, first
+   * waits briefly for it to appear.
+   */
+  public static Diagnosis examineForStart(
+      BrokerConnection broker, SqlDatabase database, CheckContext context) {
+    return examine(
+        GroupWait.await(() -> BrokerResponses.ask(broker, context), context),
+        broker,
+        database,
+        context,
+        true);
+  }
+
+  private static Diagnosis examine(
+      BrokerResponses responses,
+      BrokerConnection broker,
+      SqlDatabase database,
+      CheckContext context,
+      boolean starting) {
+    BooleanSupplier receivedBefore = new ReceiveHistory(database, context);
+    List<Check> checks =
+        brokerChecks(
+            responses,
+            broker,
+            context,
+            receivedBefore,
+            () -> BrokersCheck.recordedIn(database, context));
+    checks.addAll(databaseChecks(database, context, receivedBefore));
+    checks.add(new LostCommitsCheck(database, context, starting));
+    if (!starting) {
+      checks.add(new RulesCheck(database, context));
+    }
+    checks.addAll(settingChecks(context));
+    return new Doctor(checks).examine();
+  }
+
+  /** Reports that the database could not be opened, and runs the checks that need no database. */
+  public static Diagnosis examine(
+      BrokerConnection broker, ProgramException databaseFailure, CheckContext context) {
+    List<Check> checks = brokerChecks(ask(broker, context), broker, context, () -> false, List::of);
+    checks.add(new ClosedDatabaseCheck(databaseFailure));
+    checks.addAll(settingChecks(context));
+    return new Doctor(checks).examine();
+  }
+
+  /** Runs the checks that apply if the embedded database's file does not exist yet. */
+  public static Diagnosis examineWithoutDatabase(BrokerConnection broker, CheckContext context) {
+    List<Check> checks = brokerChecks(ask(broker, context), broker, context, () -> false, List::of);
+    checks.add(new MissingDatabaseCheck(context));
+    checks.addAll(settingChecks(context));
+    return new Doctor(checks).examine();
+  }
+
+  private static BrokerResponses ask(BrokerConnection broker, CheckContext context) {
+    return BrokerResponses.askCurrent(broker, context);
+  }
+
+  private static List<Check> brokerChecks(
+      BrokerResponses responses,
+      BrokerConnection broker,
+      CheckContext context,
+      BooleanSupplier receivedBefore,
+      Supplier<List<KnownBroker>> knownBrokers) {
+    List<Check> checks =
+        new ArrayList<>(
+            List.of(
+                new EndpointsCheck(responses, broker.tls()),
+                new CredentialsCheck(responses, context, broker.hasCredentials()),
+                new TopicCheck(responses, context),
+                new GroupCheck(responses, context, receivedBefore),
+                new RetriesCheck(responses, context),
+                new BrokersCheck(responses.route(), context, knownBrokers)));
+    responses
+        .cluster()
+        .ifPresent(cluster -> checks.add(new ClusterCheck(cluster, context.consumerGroup())));
+    return checks;
+  }
+
+  private static List<Check> databaseChecks(
+      SqlDatabase database, CheckContext context, BooleanSupplier receivedBefore) {
+    List<Check> checks =
+        new ArrayList<>(
+            List.of(
+                new SchemaCheck(database, context),
+                new SessionCheck(database),
+                new DurabilityCheck(database),
+                new PacketSizeCheck(database),
+                new ClockCheck(database),
+                new PoolCheck(database, context),
+                new InboxCheck(database, context)));
+    // StartOffsetCheck uses the database to guess whether a new consumer group may skip messages.
+    // It is not needed if a NameServer address is configured, because SkippedMessagesCheck asks the
+    // brokers.
+    if (context.nameServers().isEmpty()) {
+      checks.add(new StartOffsetCheck(receivedBefore, context));
+    }
+    return checks;
+  }
+
+  private static List<Check> settingChecks(CheckContext context) {
+    List<Check> checks =
+        new ArrayList<>(
+            List.of(
+                new InvisibleTimeCheck(context), new RetentionCheck(context), new VersionsCheck()));
+    context
+        .nameServers()
+        .ifPresent(nameServers -> checks.add(new SkippedMessagesCheck(nameServers, context)));
+    checks.add(new RetryTopicCheck(context));
+    return checks;
+  }
+
+  Diagnosis examine() {
+    List<Finding> findings = new ArrayList<>();
+    for (Check check : checks) {
+      try {
+        findings.addAll(check.examine());
+      } catch (ProgramException failure) {
+        findings.add(failed(check, failure));
+      } catch (RuntimeException failure) { // One failed check must not hide the others.
+        findings.add(Finding.unknown(check.name(), CHECK_FAILED + failure, "it may be wrong"));
+      }
+    }
+    return new Diagnosis(findings);
+  }
+
+  private static Finding failed(Check check, ProgramException failure) {
+    return new Finding(
+        check.name(),
+        failure.exitCode() == ExitCode.UNAVAILABLE ? Severity.UNREACHABLE : Severity.ERROR,
+        failure.getMessage(),
+        "a worker fails in the same way",
+        "see what was found");
+  }
+}

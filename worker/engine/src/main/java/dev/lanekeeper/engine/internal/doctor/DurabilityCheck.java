@@ -1,0 +1,35 @@
+package dev.lanekeeper.engine.internal.doctor;
+
+import dev.lanekeeper.common.jdbc.SqlDatabase;
+import dev.lanekeeper.engine.internal.store.Dialect;
+import java.util.List;
+
+/**
+ * Checks that commits survive a crash of the database's machine. Messages are acknowledged once
+ * they are committed, so the broker does not redeliver the messages of a lost commit (guarantee G3
+ * in worker/design.md).
+ */
+final class DurabilityCheck implements Check {
+  private static final String NAME = "durability";
+
+  private final SqlDatabase database;
+
+  DurabilityCheck(SqlDatabase database) {
+    this.database = database;
+  }
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public List<Finding> examine() {
+    Dialect dialect = Dialect.of(database.product());
+    List<Finding> findings =
+        database.reading().withHandle(dialect::durabilityProblems).stream()
+            .map(problem -> Finding.warning(NAME, problem))
+            .toList();
+    return findings.isEmpty() ? List.of(Finding.ok(NAME, dialect.durability())) : findings;
+  }
+}

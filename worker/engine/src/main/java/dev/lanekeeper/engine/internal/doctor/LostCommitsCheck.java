@@ -1,0 +1,63 @@
+package dev.lanekeeper.engine.internal.doctor;
+
+import dev.lanekeeper.common.jdbc.SqlDatabase;
+import dev.lanekeeper.engine.internal.restore.Checkpoints;
+import dev.lanekeeper.engine.internal.schema.Schema;
+import dev.lanekeeper.engine.internal.store.consumer.CommitLoss;
+import dev.lanekeeper.engine.internal.store.consumer.CommitLosses;
+import java.util.List;
+import org.jdbi.v3.core.Handle;
+
+/**
+ * Reports commits that the database has lost, for example in a restore, and configurations in which
+ * workers may fail to detect them. A loss does not prevent a worker's start: the worker starts
+ * paused, and may have to reset the broker's offsets so that the lost messages are redelivered.
+ */
+record LostCommitsCheck(SqlDatabase database, CheckContext context, boolean starting)
+    implements Check {
+
+  @Override
+  public String name() {
+    return "lost commits";
+  }
+
+  @Override
+  public List<Finding> examine() {
+    return new Schema(database).pending() > 0
+        ? List.of(coverage(false))
+        : database.reading().withHandle(this::examine);
+  }
+
+  private List<Finding> examine(Handle handle) {
+    List<CommitLoss> losses = new CommitLosses(context.consumerGroup()).list(handle);
+    if (!losses.isEmpty()) {
+      Severity severity = starting ? Severity.WARNING : Severity.ERROR;
+      return losses.stream()
+          .map(
+              loss ->
+                  new Finding(
+                      name(),
+                      severity,
+                      loss.description(),
+                      "the consumer group is paused",
+                      loss.remedy()))
+          .toList();
+    }
+    Checkpoints checkpoints = new Checkpoints(context.consumerGroup(), context.topic());
+    return List.of(
+        coverage(checkpoints.state(handle).filter(Checkpoints.TopicState::hasGaps).isPresent()));
+  }
+
+  private Finding coverage(boolean hasGaps) {
+    if (hasGaps || context.filtersTags()) {
+      return Finding.note(
+          name(),
+          "with --tags, an older worker or unordered deliveries, only a running worker notices the loss of its own commits",
+          "offsets have gaps, so a restore while the workers are stopped is not detected",
+          "run 'worker.jar rewind --to-restore' after a restore, before workers start; or replace --tags with --ignore-types");
+    }
+    return Finding.ok(
+        name(),
+        "none recorded; workers check after each reconnect, or within 3 s if a pooler hides it");
+  }
+}

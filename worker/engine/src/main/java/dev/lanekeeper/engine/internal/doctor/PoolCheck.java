@@ -1,0 +1,77 @@
+package dev.lanekeeper.engine.internal.doctor;
+
+import dev.lanekeeper.common.jdbc.SqlDatabase;
+import dev.lanekeeper.engine.internal.store.Dialect;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * Checks that both the connection pool and the database server allow enough connections for all
+ * handlers.
+ */
+final class PoolCheck implements Check {
+  private final SqlDatabase database;
+  private final CheckContext context;
+
+  PoolCheck(SqlDatabase database, CheckContext context) {
+    this.database = database;
+    this.context = context;
+  }
+
+  @Override
+  public String name() {
+    return "connections";
+  }
+
+  @Override
+  public List<Finding> examine() {
+    Dialect dialect = Dialect.of(database.product());
+    List<Finding> findings = new ArrayList<>();
+    if (dialect.hasOneTransactionAtATime()) {
+      if (context.concurrency() > 1) {
+        findings.add(oneHandler());
+      }
+    } else if (context.poolSize() <= context.concurrency()) {
+      findings.add(smallPool());
+    }
+    database
+        .reading()
+        .withHandle(handle -> dialect.connectionProblems(handle, context.poolSize()))
+        .forEach(problem -> findings.add(Finding.warning(name(), problem)));
+    return findings.isEmpty()
+        ? List.of(
+            Finding.ok(
+                name(),
+                String.format(
+                    Locale.ROOT, "%d for %d handlers", context.poolSize(), context.concurrency())))
+        : findings;
+  }
+
+  private Finding oneHandler() {
+    return Finding.note(
+        name(),
+        String.format(
+            Locale.ROOT,
+            "the embedded H2 runs one transaction at a time, so one handler runs and not %d",
+            context.concurrency()),
+        "a handler that waits delays all groups",
+        "--db jdbc:postgresql://HOST/DATABASE");
+  }
+
+  private Finding smallPool() {
+    return Finding.warning(
+        name(),
+        String.format(
+            Locale.ROOT,
+            "%d connections for --concurrency %d",
+            context.poolSize(),
+            context.concurrency()),
+        "the number of handlers that run at the same time is one less than the connections",
+        String.format(
+            Locale.ROOT,
+            "--db-pool-size %d or more, or --concurrency %d",
+            context.concurrency() + 1,
+            context.poolSize() - 1));
+  }
+}

@@ -1,0 +1,96 @@
+package dev.lanekeeper.engine.internal.doctor;
+
+import dev.lanekeeper.common.broker.Mqadmin;
+import dev.lanekeeper.common.broker.NameServers;
+import dev.lanekeeper.engine.internal.backlog.TopicReader;
+import dev.lanekeeper.engine.internal.backlog.TopicReader.BrokerRetention;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * Checks that inbox rows are kept longer than the brokers keep messages. The brokers' retention is
+ * available only through their admin protocol.
+ */
+final class RetentionCheck implements Check {
+  /**
+   * Brokers delete expired messages once a day, at the hour of their {@code deleteWhen} setting.
+   */
+  private static final Duration DELETION_INTERVAL = Duration.ofDays(1);
+
+  private static final String WHY =
+      "the broker deletes messages after this time, and a message can arrive again until then";
+
+  private final CheckContext context;
+
+  RetentionCheck(CheckContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public String name() {
+    return "retention";
+  }
+
+  @Override
+  public List<Finding> examine() {
+    return List.of(
+        context
+            .nameServers()
+            .map(this::queryBrokers)
+            .orElseGet(
+                () ->
+                    Finding.note(
+                        name(),
+                        "clients cannot read how long the broker keeps messages"
+                            + " (fileReservedTime, hours)",
+                        WHY,
+                        Mqadmin.brokerSettings()
+                            + " | grep fileReservedTime; or --admin-endpoint NAMESERVER:9876")));
+  }
+
+  private Finding queryBrokers(NameServers nameServers) {
+    try {
+      return new TopicReader(nameServers, context.topic(), context.consumerGroup())
+          .retentionTimes().stream()
+              .max(Comparator.comparing(BrokerRetention::time))
+              .map(this::evaluate)
+              .orElseGet(() -> unknown("no broker has the topic"));
+    } catch (IOException failure) {
+      return unknown(String.valueOf(failure.getMessage()));
+    }
+  }
+
+  Finding evaluate(BrokerRetention longest) {
+    Duration latest = longest.time().plus(DELETION_INTERVAL);
+    long hours = longest.time().toHours();
+    boolean outlasts =
+        context.redeliveryHorizon().filter(horizon -> horizon.compareTo(latest) < 0).isEmpty();
+    if (outlasts) {
+      return Finding.ok(
+          name(),
+          String.format(Locale.ROOT, "broker %s keeps messages for %d h", longest.broker(), hours));
+    }
+    return Finding.warning(
+        name(),
+        String.format(
+                Locale.ROOT,
+                "broker %s keeps messages for %d h, and removes them once a day: longer than",
+                longest.broker(),
+                hours)
+            + " --redelivery-horizon",
+        "a message without a sequence that is delivered again after its record was deleted is"
+            + " applied twice",
+        String.format(
+            Locale.ROOT,
+            "--redelivery-horizon %1$dh --inbox-retention %1$dh, or a lower fileReservedTime",
+            latest.toHours()));
+  }
+
+  private Finding unknown(String cause) {
+    return Finding.warning(
+        name(), "not known: " + cause, WHY, "check --admin-endpoint: a NameServer's HOST:9876");
+  }
+}

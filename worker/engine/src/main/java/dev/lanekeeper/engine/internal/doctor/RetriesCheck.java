@@ -1,0 +1,80 @@
+package dev.lanekeeper.engine.internal.doctor;
+
+import dev.lanekeeper.common.broker.GroupSettings;
+import dev.lanekeeper.common.broker.Mqadmin;
+import dev.lanekeeper.common.broker.ProbeResult;
+import dev.lanekeeper.common.broker.ProbeResult.Failed;
+import dev.lanekeeper.common.broker.ProbeResult.Success;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * Checks that the consumer group allows enough redeliveries. After {@code retryMaxTimes}
+ * redeliveries, RocketMQ's proxy silently moves a message to the dead-letter queue and delivers its
+ * successor. Crashes and outages also cause redeliveries, so the limit must be far above the
+ * worker's own limit on attempts.
+ */
+final class RetriesCheck implements Check {
+  /**
+   * The lowest retry limit that causes no warning. The hosted RocketMQ services ApsaraMQ and TDMQ
+   * allow no higher limit.
+   */
+  private static final int SUFFICIENT_RETRIES = 1000;
+
+  private final BrokerResponses responses;
+  private final CheckContext context;
+
+  RetriesCheck(BrokerResponses responses, CheckContext context) {
+    this.responses = responses;
+    this.context = context;
+  }
+
+  @Override
+  public String name() {
+    return "retryMaxTimes";
+  }
+
+  @Override
+  public List<Finding> examine() {
+    ProbeResult<GroupSettings> settings = responses.settings();
+    return List.of(
+        settings instanceof Success<GroupSettings> given
+            ? examine(given.value())
+            : Finding.notChecked(name(), ((Failed<GroupSettings>) settings).reason()));
+  }
+
+  private Finding examine(GroupSettings settings) {
+    int retries = settings.retryMaxTimes();
+    String group = context.consumerGroup();
+    String what =
+        String.format(Locale.ROOT, "consumer group '%s' has retryMaxTimes %d", group, retries);
+    // One mqadmin command both sets the retry limit and enables ordered delivery.
+    String remedy = Mqadmin.orderlyGroup(group);
+    if (retries < 1) {
+      return Finding.error(
+          name(),
+          what,
+          "with 0 or less, the broker delivers each message only once. If a worker dies, its"
+              + " message goes to the dead-letter queue, and later messages are applied without"
+              + " it",
+          remedy);
+    }
+    if (retries < context.maxAttempts()) {
+      return Finding.error(
+          name(),
+          what + String.format(Locale.ROOT, ", less than --max-attempts %d", context.maxAttempts()),
+          "the proxy moves a message to the dead-letter queue, without notice and out of order,"
+              + " before the worker has made its attempts",
+          remedy);
+    }
+    if (retries < SUFFICIENT_RETRIES) {
+      return Finding.warning(
+          name(),
+          what,
+          "each crash, and each return during an outage, uses one. After the last one, the proxy"
+              + " moves the message to the dead-letter queue, without notice and out of order",
+          remedy);
+    }
+    return Finding.ok(name(), String.format(Locale.ROOT, "%d", retries));
+  }
+}

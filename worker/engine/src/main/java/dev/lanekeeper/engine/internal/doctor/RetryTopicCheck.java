@@ -1,0 +1,69 @@
+package dev.lanekeeper.engine.internal.doctor;
+
+import dev.lanekeeper.common.broker.NameServers;
+import dev.lanekeeper.common.output.CountText;
+import dev.lanekeeper.engine.internal.backlog.RetryTopicReader;
+import dev.lanekeeper.engine.internal.backlog.RetryTopicReader.RetryQueue;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Reports messages in the consumer group's retry topic, which ordered receive calls never read.
+ * This is only a warning, because workers must run to recover them.
+ */
+final class RetryTopicCheck implements Check {
+  private static final int MAX_INSPECTED_MESSAGES = 1000;
+  private static final String CONSEQUENCE = "ordered receives never read the retry topic";
+
+  private final CheckContext checkContext;
+
+  RetryTopicCheck(CheckContext checkContext) {
+    this.checkContext = checkContext;
+  }
+
+  @Override
+  public String name() {
+    return "retry topic";
+  }
+
+  @Override
+  public List<Finding> examine() {
+    return checkContext.nameServers().map(this::examine).stream().toList();
+  }
+
+  private Finding examine(NameServers nameServers) {
+    try {
+      List<RetryQueue> queues =
+          new RetryTopicReader(nameServers, checkContext.topic(), checkContext.consumerGroup())
+              .read(MAX_INSPECTED_MESSAGES);
+      return queues.isEmpty()
+          ? Finding.ok(name(), "no message waits in it")
+          : Finding.warning(
+              name(),
+              describe(queues),
+              CONSEQUENCE,
+              "rewind the consumer group; see ops/README.md#messages-are-in-the-retry-topic");
+    } catch (IOException failure) {
+      return Finding.warning(
+          name(),
+          "not known: " + failure.getMessage(),
+          CONSEQUENCE,
+          "check --admin-endpoint: a NameServer's HOST:9876");
+    }
+  }
+
+  private static String describe(List<RetryQueue> queues) {
+    long count = queues.stream().mapToLong(RetryQueue::messages).sum();
+    String topics =
+        queues.stream().map(RetryQueue::topic).distinct().collect(Collectors.joining(" and "));
+    Optional<Instant> oldest =
+        queues.stream().flatMap(queue -> queue.oldest().stream()).min(Instant::compareTo);
+    return CountText.of(count, "message")
+        + " in "
+        + topics
+        + oldest.map(time -> ", sent since " + time).orElse("");
+  }
+}

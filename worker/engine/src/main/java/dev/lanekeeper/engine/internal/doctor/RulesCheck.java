@@ -1,0 +1,42 @@
+package dev.lanekeeper.engine.internal.doctor;
+
+import dev.lanekeeper.common.jdbc.SqlDatabase;
+import dev.lanekeeper.engine.internal.schema.Schema;
+import dev.lanekeeper.engine.internal.store.consumer.WorkerHealth;
+import dev.lanekeeper.engine.internal.store.consumer.WorkerRow;
+import dev.lanekeeper.engine.internal.store.consumer.WorkerRows;
+import java.util.List;
+
+/** Reports workers that wait because their topic or rules differ from those of a live worker. */
+record RulesCheck(SqlDatabase database, CheckContext context) implements Check {
+
+  @Override
+  public String name() {
+    return "rules";
+  }
+
+  @Override
+  public List<Finding> examine() {
+    if (new Schema(database).pending() > 0) {
+      return List.of();
+    }
+    List<Finding> waiting =
+        database
+            .reading()
+            .withHandle(handle -> new WorkerRows().list(handle, context.consumerGroup()))
+            .stream()
+            .filter(WorkerRow::isAlive)
+            .flatMap(worker -> worker.health().flatMap(WorkerHealth::differentRules).stream())
+            .map(
+                condition ->
+                    Finding.warning(
+                        name(),
+                        "workers have different rules",
+                        condition.detail(),
+                        "see ops/README.md#workers-have-different-rules"))
+            .toList();
+    return waiting.isEmpty()
+        ? List.of(Finding.ok(name(), "no worker waits for one with other rules"))
+        : waiting;
+  }
+}

@@ -1,0 +1,61 @@
+package dev.lanekeeper.engine.internal.doctor;
+
+import dev.lanekeeper.common.broker.Mqadmin;
+import dev.lanekeeper.common.broker.NameServers;
+import dev.lanekeeper.common.output.CountText;
+import dev.lanekeeper.engine.internal.backlog.TopicReader;
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * Asks the brokers whether the consumer group would skip messages, because it would start near the
+ * end of queues that are new to it. See {@link StartOffsetCheck}.
+ */
+final class SkippedMessagesCheck implements Check {
+  private final NameServers nameServers;
+  private final CheckContext context;
+
+  SkippedMessagesCheck(NameServers nameServers, CheckContext context) {
+    this.nameServers = nameServers;
+    this.context = context;
+  }
+
+  @Override
+  public String name() {
+    return "start offset";
+  }
+
+  @Override
+  public List<Finding> examine() {
+    try {
+      TopicReader reader = new TopicReader(nameServers, context.topic(), context.consumerGroup());
+      return List.of(evaluate(reader.skipped()));
+    } catch (IOException failure) {
+      return List.of(
+          Finding.warning(
+              name(),
+              "not known: " + failure.getMessage(),
+              "a new group may start near the end of the topic, and skip what was sent before",
+              "check --admin-endpoint: a NameServer's HOST:9876"));
+    }
+  }
+
+  Finding evaluate(long skipped) {
+    String group = context.consumerGroup();
+    return skipped == 0
+        ? Finding.ok(name(), String.format(Locale.ROOT, "'%s' skips no message", group))
+        : Finding.note(
+            name(),
+            String.format(
+                Locale.ROOT,
+                "consumer group '%s' is new, and would skip %s of topic '%s'",
+                group,
+                CountText.of(skipped, "message"),
+                context.topic()),
+            "it starts near the end of queues whose first message is not in the broker's memory",
+            "use run with --admin-endpoint to start at the first message; otherwise, before"
+                + " any worker starts: "
+                + Mqadmin.resetOffsetToStart(group, context.topic()));
+  }
+}

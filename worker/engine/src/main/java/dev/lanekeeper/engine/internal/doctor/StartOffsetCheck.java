@@ -1,0 +1,50 @@
+package dev.lanekeeper.engine.internal.doctor;
+
+import dev.lanekeeper.common.broker.Mqadmin;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Warns that a new consumer group may skip earlier messages. RocketMQ starts such a group near the
+ * end of each queue whose first message is no longer in memory. The proxy of RocketMQ 5.5.0
+ * implements no gRPC call for offsets, so this check uses the database to decide whether the group
+ * is new.
+ */
+final class StartOffsetCheck implements Check {
+  private final BooleanSupplier receivedBefore;
+  private final CheckContext context;
+
+  StartOffsetCheck(BooleanSupplier receivedBefore, CheckContext context) {
+    this.receivedBefore = receivedBefore;
+    this.context = context;
+  }
+
+  @Override
+  public String name() {
+    return "start offset";
+  }
+
+  @Override
+  public List<Finding> examine() {
+    if (receivedBefore.getAsBoolean()) {
+      return List.of(
+          Finding.ok(
+              name(),
+              String.format(Locale.ROOT, "'%s' has received before", context.consumerGroup())));
+    }
+    return List.of(
+        Finding.note(
+            name(),
+            String.format(
+                Locale.ROOT,
+                "nothing of topic '%s' is recorded for consumer group '%s'",
+                context.topic(),
+                context.consumerGroup()),
+            "a new group starts near the end of the topic, so it may skip messages that were sent"
+                + " before its first receive",
+            "run a worker once before the first message is sent; or run it with --admin-endpoint, to"
+                + " start at the first message; or, before any worker runs: "
+                + Mqadmin.resetOffsetToStart(context.consumerGroup(), context.topic())));
+  }
+}

@@ -1,0 +1,89 @@
+package dev.lanekeeper.engine.internal.doctor;
+
+import dev.lanekeeper.common.broker.ClientFailure;
+import dev.lanekeeper.common.broker.Mqadmin;
+import dev.lanekeeper.common.broker.ProbeResult;
+import dev.lanekeeper.common.broker.ProbeResult.Failed;
+import dev.lanekeeper.common.broker.ProbeResult.Success;
+import dev.lanekeeper.common.broker.TopicRoute;
+import dev.lanekeeper.common.output.CountText;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * Checks that the topic exists and has a type whose queues keep their order. {@link GroupCheck}
+ * checks the other requirement, an ordered consumer group.
+ */
+final class TopicCheck implements Check {
+  private static final String FIFO = "FIFO";
+  private static final String NORMAL = "NORMAL";
+
+  private final BrokerResponses responses;
+  private final CheckContext context;
+
+  TopicCheck(BrokerResponses responses, CheckContext context) {
+    this.responses = responses;
+    this.context = context;
+  }
+
+  @Override
+  public String name() {
+    return "topic";
+  }
+
+  @Override
+  public List<Finding> examine() {
+    ProbeResult<TopicRoute> route = responses.route();
+    if (route instanceof Success<TopicRoute> given) {
+      return List.of(examine(given.value()));
+    }
+    return List.of(failed((Failed<TopicRoute>) route));
+  }
+
+  private Finding examine(TopicRoute route) {
+    String type = route.types().contains(FIFO) ? FIFO : NORMAL;
+    if (!route.types().contains(type)) {
+      return Finding.error(
+          name(),
+          String.format(
+              Locale.ROOT,
+              "topic '%s' takes %s messages, not FIFO or NORMAL",
+              context.topic(),
+              String.join(", ", route.types())),
+          "the broker does not keep the order of its messages",
+          "send the messages to a new topic: " + Mqadmin.createTopic("NEW_TOPIC"));
+    }
+    if (route.queues() == 0) {
+      return Finding.unreachable(
+          name(),
+          String.format(Locale.ROOT, "topic '%s' has no queue that can be read", context.topic()),
+          "nothing can be received, as during a failover",
+          "if this lasts, open the topic: " + Mqadmin.makeReadWrite(context.topic()));
+    }
+    return Finding.ok(
+        name(),
+        String.format(
+            Locale.ROOT,
+            "'%s' is %s, %s",
+            context.topic(),
+            type,
+            CountText.of(route.queues(), "queue")));
+  }
+
+  private Finding failed(Failed<TopicRoute> failed) {
+    if (failed.kind() == ClientFailure.TOPIC_NOT_FOUND) {
+      return Finding.unreachable(
+          name(),
+          String.format(
+              Locale.ROOT,
+              "topic '%s' does not exist, or no broker that has it is running",
+              context.topic()),
+          "nothing can be received",
+          "start its broker, or create the topic if it never existed: "
+              + Mqadmin.createTopic(context.topic()));
+    }
+    return failed.isInconclusive() || failed.kind() == ClientFailure.UNAUTHORIZED
+        ? Finding.notChecked(name(), failed.reason())
+        : Finding.unknown(name(), failed.reason(), "only a FIFO or NORMAL topic keeps the order");
+  }
+}

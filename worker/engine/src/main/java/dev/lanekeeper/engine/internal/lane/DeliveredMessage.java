@@ -1,0 +1,20 @@
+package dev.lanekeeper.engine.internal.lane;
+
+import dev.lanekeeper.engine.internal.message.RawMessage;
+import dev.lanekeeper.engine.internal.trace.DeliveryTrace;
+import java.util.function.BooleanSupplier;
+
+/**
+ * A message that the broker has delivered.
+ *
+ * @param hasLease whether the broker still reserves the message for this worker; checked before
+ *     each attempt, and again before the handler runs
+ * @param trace the trace of this delivery
+ */
+public record DeliveredMessage(RawMessage raw, BooleanSupplier hasLease, DeliveryTrace trace) {
+
+  /** Creates a message that is not traced. */
+  public DeliveredMessage(RawMessage raw, BooleanSupplier hasLease) {
+    this(raw, hasLease, DeliveryTrace.NONE);
+  }
+}

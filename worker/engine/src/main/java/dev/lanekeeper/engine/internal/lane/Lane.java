@@ -1,0 +1,271 @@
+package dev.lanekeeper.engine.internal.lane;
+
+import dev.lanekeeper.engine.internal.process.Outcome;
+import dev.lanekeeper.engine.internal.process.ProcessingState;
+import dev.lanekeeper.engine.internal.store.DeferredCopy;
+import dev.lanekeeper.engine.internal.store.GroupKey;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The tasks of one message group in their order: deferred messages first, then delivered ones,
+ * which came directly from the broker and are still unacknowledged. Only the first deferred
+ * messages are in memory, and the lane loads the others when it reaches them. Not thread-safe:
+ * guarded by the lock of {@link Lanes}.
+ */
+final class Lane {
+
+  enum State {
+    READY,
+    RUNNING,
+    SLEEPING
+  }
+
+  private final GroupKey key;
+  private final Deque<LaneTask> tasks = new ArrayDeque<>();
+  private final Set<DeferredCopy> settledCopies = new HashSet<>();
+  private State state = State.READY;
+  private long stateSince;
+  private long headSince;
+  private Duration delay = Duration.ZERO;
+  private int runningTasks;
+  private boolean mustLoad;
+  private boolean takenOver = true;
+  private boolean full;
+
+  Lane(GroupKey key, long now) {
+    this.key = key;
+    this.stateSince = now;
+    this.headSince = now;
+  }
+
+  GroupKey key() {
+    return key;
+  }
+
+  State state() {
+    return state;
+  }
+
+  LaneTask head() {
+    return tasks.getFirst();
+  }
+
+  boolean isEmpty() {
+    return tasks.isEmpty();
+  }
+
+  void add(LaneTask task) {
+    tasks.addLast(task);
+  }
+
+  void ready(long now) {
+    enter(State.READY, now);
+  }
+
+  /** Marks the lane as running its first {@code taskCount} tasks. */
+  void run(int taskCount, long now) {
+    enter(State.RUNNING, now);
+    runningTasks = taskCount;
+  }
+
+  /**
+   * Marks the lane as waiting for a retry.
+   *
+   * @param isFull whether the group has reached its limit of held messages
+   */
+  void sleep(Duration time, boolean isFull, long now) {
+    enter(State.SLEEPING, now);
+    delay = time;
+    full = isFull;
+  }
+
+  private void enter(State next, long now) {
+    state = next;
+    stateSince = now;
+    runningTasks = 0;
+  }
+
+  Duration timeInState(long now) {
+    return Duration.ofNanos(now - stateSince);
+  }
+
+  /** Returns the time until the retry, or zero if the lane is not waiting for one. */
+  Duration retryIn(long now) {
+    Duration left = delay.minus(timeInState(now));
+    return state != State.SLEEPING || left.isNegative() ? Duration.ZERO : left;
+  }
+
+  /** Returns the leading messages that may share a transaction. */
+  List<MessageTask> shareable(int limit) {
+    List<MessageTask> shareable = new ArrayList<>();
+    for (LaneTask task : tasks) {
+      // Do not mix deferred and delivered messages in one transaction: the database may have
+      // further deferred messages that must be processed between them.
+      if (shareable.size() == limit
+          || !(task instanceof MessageTask message)
+          || !message.mayShare()
+          || isDelivered(task) != isDelivered(head())) {
+        break;
+      }
+      shareable.add(message);
+    }
+    return shareable;
+  }
+
+  /**
+   * Ends the first task with the given outcome, and returns the messages that must therefore leave
+   * the lane unprocessed.
+   */
+  List<MessageTask> end(Outcome outcome, long now) {
+    LaneTask task = head();
+    headSince = now;
+    full = false;
+    if (outcome instanceof Outcome.BehindDeferred) {
+      mustLoad = true;
+      return remove(MessageTask::isDeferred);
+    }
+    if (task instanceof MessageTask message && outcome instanceof Outcome.Unprocessed) {
+      // If a delivered message returns to the broker, the later deliveries must return too, or
+      // they would overtake it. Deferred messages are dropped from memory and loaded again.
+      boolean isDeferred = message.isDeferred();
+      return remove(later -> later.isDeferred() == isDeferred);
+    }
+    tasks.removeFirst();
+    if (task instanceof MessageTask message) {
+      message.state().deferredCopy().ifPresent(this::settled);
+    }
+    if (outcome instanceof Outcome.Settled settled && settled.moreMayFollow()) {
+      tasks.addFirst(new LaneTask.NextHeld(new ProcessingState(true)));
+    }
+    return List.of();
+  }
+
+  private void settled(DeferredCopy copy) {
+    settledCopies.add(copy);
+    takenOver = false;
+  }
+
+  private List<MessageTask> remove(Predicate<MessageTask> filter) {
+    List<MessageTask> removed = messages().filter(filter).toList();
+    tasks.removeAll(removed);
+    takenOver = true;
+    return removed;
+  }
+
+  Stream<MessageTask> messages() {
+    return tasks.stream().filter(MessageTask.class::isInstance).map(MessageTask.class::cast);
+  }
+
+  /**
+   * Returns the messages that are not deferred. They are unacknowledged, and so block their queue
+   * in the broker.
+   */
+  Stream<MessageTask> delivered() {
+    return messages().filter(Lane::isDelivered);
+  }
+
+  private static boolean isDelivered(LaneTask task) {
+    return task instanceof MessageTask message && !message.isDeferred();
+  }
+
+  /** Returns whether the group has deferred messages, as far as this process knows. */
+  boolean hasDeferred() {
+    return mustLoad || tasks.peekFirst() instanceof LaneTask.LoadDeferred;
+  }
+
+  /**
+   * Returns whether the given messages may be deferred. The group must be below its limit of held
+   * messages, and the messages must be the lane's first delivered messages, because they would
+   * otherwise overtake an earlier one.
+   */
+  boolean mayDefer(List<MessageTask> messages) {
+    return !full && delivered().limit(messages.size()).toList().equals(messages);
+  }
+
+  /**
+   * Marks the given messages as deferred after they were stored in the database. If the group
+   * already had deferred messages, the new ones are dropped from memory, so that they are loaded
+   * after the older ones. Messages that are running or first in the lane stay in memory.
+   */
+  void deferred(List<MessageTask> stored) {
+    if (hasDeferred()) {
+      tasks.removeAll(
+          tasks.stream().skip(Math.max(1, runningTasks)).filter(stored::contains).toList());
+    }
+    for (MessageTask message : stored) {
+      if (message.outcome().getNow(new Outcome.Unprocessed()) instanceof Outcome.Settled) {
+        settledCopies.add(message.state().deferredCopy().orElseThrow());
+      }
+      message.state().markDeferred();
+      message.complete(new Outcome.Deferred());
+    }
+    mustLoad = true;
+  }
+
+  /**
+   * Inserts a {@link LaneTask.LoadDeferred} task at the head of the lane if the group's next
+   * message may be a deferred one that is not in memory.
+   */
+  void loadIfNecessary() {
+    if (mustLoad && (tasks.isEmpty() || isDelivered(head()))) {
+      mustLoad = false;
+      tasks.addFirst(new LaneTask.LoadDeferred());
+      delivered().forEach(MessageTask::markBlocked);
+    }
+  }
+
+  /**
+   * Returns the row identifiers of the deferred messages that this lane has finished processing
+   * since it last loaded messages from the database.
+   */
+  Set<DeferredCopy> settledCopies() {
+    return Set.copyOf(settledCopies);
+  }
+
+  /**
+   * Returns whether this or another worker may already have attempted the next deferred messages.
+   */
+  boolean isTakenOver() {
+    return takenOver;
+  }
+
+  /**
+   * Replaces the {@link LaneTask.LoadDeferred} task at the head of the lane with the messages that
+   * it has read.
+   */
+  void loaded(List<MessageTask> page) {
+    tasks.removeFirst();
+    for (int i = page.size() - 1; i >= 0; i--) {
+      tasks.addFirst(page.get(i));
+    }
+    if (!page.isEmpty()) {
+      settledCopies.clear();
+      takenOver = true;
+      mustLoad = true;
+    }
+  }
+
+  LaneView view(long now) {
+    int failed = 0;
+    if (head() instanceof MessageTask message) {
+      failed = message.state().failedAttempts();
+    } else if (head() instanceof LaneTask.NextHeld held) {
+      failed = held.state().failedAttempts();
+    }
+    return new LaneView(
+        key,
+        Duration.ofNanos(now - headSince),
+        failed + 1,
+        state == State.SLEEPING ? Optional.of(retryIn(now)) : Optional.empty(),
+        tasks.size() - 1);
+  }
+}

@@ -1,0 +1,192 @@
+package dev.lanekeeper.engine.internal.lane;
+
+import dev.lanekeeper.engine.internal.message.RawMessage;
+import dev.lanekeeper.engine.internal.process.CrashDetection;
+import dev.lanekeeper.engine.internal.process.Outcome;
+import dev.lanekeeper.engine.internal.process.Processing;
+import dev.lanekeeper.engine.internal.process.ProcessingState;
+import dev.lanekeeper.engine.internal.store.DeferredGroup;
+import dev.lanekeeper.engine.internal.store.GroupKey;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/**
+ * Runs the messages of each group one at a time in the order of submission, and different groups in
+ * parallel (guarantees G2 and G4 in worker/design.md). A message that waits for a retry blocks its
+ * lane, but holds no thread or transaction. If a message returns to the broker, so do the later
+ * ones of its lane, which would otherwise overtake it. Thread-safe.
+ */
+public final class LaneScheduler {
+
+  /**
+   * How many groups with deferred messages one call of {@link #continueDeferred} may take over per
+   * idle handler thread.
+   */
+  private static final int TAKEOVERS_PER_HANDLER = 16;
+
+  /**
+   * An estimate of the most bytes that one query for deferred messages loads. It equals the
+   * broker's default maximum message size, because a query may have to load a message that large.
+   */
+  private static final long MAX_PAGE_BYTES = 4 << 20;
+
+  private final String consumerGroup;
+  private final Processing processing;
+  private final CrashDetection crashDetection;
+  private final LaneSettings settings;
+  private final LongSupplier nanoTime;
+  private final Capacity capacity;
+  private final WorkerPool workerPool;
+  private final Lanes lanes;
+  private final TurnRunner runner;
+
+  /**
+   * Creates the scheduler.
+   *
+   * @param threads the executor that runs the attempts; its size is the concurrency
+   * @param timer wakes lanes that wait for their next attempt
+   * @param nanoTime a monotonic clock, in nanoseconds
+   * @param onFatal receives errors that must stop the worker, such as an {@link OutOfMemoryError}
+   */
+  public LaneScheduler(
+      String consumerGroup,
+      LaneSettings settings,
+      Processing processing,
+      CrashDetection crashDetection,
+      ThreadPoolExecutor threads,
+      ScheduledExecutorService timer,
+      LongSupplier nanoTime,
+      Consumer<Throwable> onFatal) {
+    this.consumerGroup = consumerGroup;
+    this.processing = processing;
+    this.crashDetection = crashDetection;
+    this.settings = settings;
+    this.nanoTime = nanoTime;
+    this.capacity = new Capacity(threads.getMaximumPoolSize(), settings.connections(), nanoTime);
+    this.workerPool = new WorkerPool(threads, settings, capacity, onFatal);
+    this.lanes =
+        new Lanes(
+            capacity,
+            settings.deferAfter().orElse(Duration.ZERO),
+            this::scheduleTurn,
+            processing.processor()::handBack,
+            nanoTime);
+    this.runner =
+        new TurnRunner(
+            lanes,
+            workerPool,
+            processing,
+            crashDetection,
+            new Throttle(settings.maxRate(), lanes, capacity, nanoTime),
+            timer,
+            nanoTime);
+  }
+
+  private void scheduleTurn() {
+    workerPool.execute(runner::runNext);
+  }
+
+  /** Submits one message, which is never deferred. */
+  public CompletableFuture<Outcome> submit(DeliveredMessage message) {
+    return submit(List.of(message)).outcomes().get(0);
+  }
+
+  /** Submits messages in their order. All are in their lanes before the first one starts. */
+  public Batch submit(List<DeliveredMessage> messages) {
+    List<MessageTask> tasks = messages.stream().map(this::task).toList();
+    Batch batch = new Batch(tasks, lanes, capacity, processing.deferrals(), settings, nanoTime);
+    lanes.add(tasks);
+    return batch;
+  }
+
+  private MessageTask task(DeliveredMessage delivered) {
+    RawMessage raw = processing.processor().grouped(delivered.raw());
+    return new MessageTask(
+        new GroupKey(consumerGroup, raw.topic(), raw.messageGroup()),
+        raw,
+        crashDetection.begin(raw, delivered.hasLease()),
+        delivered.trace());
+  }
+
+  /**
+   * Starts to process the held messages of a group. Does nothing if the group already has a lane; a
+   * periodic task then calls this method again later.
+   */
+  public void drain(GroupKey key) {
+    lanes.open(key, new LaneTask.NextHeld(new ProcessingState(true)));
+  }
+
+  /**
+   * Renews this worker's claims on groups with deferred messages, and takes over such groups if no
+   * other worker has claimed them. Claims expire unless they are renewed. This method must be
+   * called every second.
+   */
+  public void continueDeferred() {
+    processing.deferrals().renew(lanes.claimsToRenew());
+    // A busy worker also takes over some groups, so that new messages cannot starve deferred ones.
+    int groups = Math.max(1, idleHandlers()) * TAKEOVERS_PER_HANDLER;
+    long bytes = lanes.freeBytes();
+    for (DeferredGroup group : processing.deferrals().refresh().available()) {
+      if (groups > 0 && bytes > 0 && lanes.open(group.key(), new LaneTask.LoadDeferred())) {
+        groups--;
+        bytes -= Math.min(group.bytes(), MAX_PAGE_BYTES);
+      }
+    }
+  }
+
+  /** Returns how many more groups could be processed now. */
+  public int idleHandlers() {
+    return capacity.idleHandlers();
+  }
+
+  /** Returns the number of groups with work in this process. */
+  public int lanes() {
+    return lanes.size();
+  }
+
+  /** Returns the number of running attempts. */
+  public int busy() {
+    return workerPool.busy();
+  }
+
+  /** Returns the lanes whose first messages have waited longest, in descending order. */
+  public List<LaneView> slowest(int limit) {
+    return lanes.slowest(limit);
+  }
+
+  /**
+   * Lets running attempts finish and starts no new ones. Waiting messages are removed from their
+   * lanes without being processed.
+   */
+  public void stop() {
+    lanes.stop();
+  }
+
+  /** Halts the lanes like {@link #stop}, until {@link #resume} is called. */
+  public void pause() {
+    lanes.pause();
+  }
+
+  public void resume() {
+    lanes.resume();
+  }
+
+  /** Returns whether the lanes are paused or stopped. */
+  public boolean isHalted() {
+    return lanes.isHalted();
+  }
+
+  /**
+   * Waits until no group has work in this process.
+   *
+   * @return false if the time limit elapsed first
+   */
+  public boolean awaitIdle(Duration limit) throws InterruptedException {
+    return lanes.awaitNone(limit);
+  }
+}

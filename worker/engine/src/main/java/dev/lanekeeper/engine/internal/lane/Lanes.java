@@ -1,0 +1,435 @@
+package dev.lanekeeper.engine.internal.lane;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.groupingBy;
+
+import dev.lanekeeper.engine.internal.message.BodyLimits;
+import dev.lanekeeper.engine.internal.process.Deferrals;
+import dev.lanekeeper.engine.internal.process.Outcome;
+import dev.lanekeeper.engine.internal.process.ProcessingState;
+import dev.lanekeeper.engine.internal.store.DeferredCopy;
+import dev.lanekeeper.engine.internal.store.GroupKey;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/**
+ * The lanes of this process, and the queue of <em>ready</em> lanes, which are those waiting for a
+ * thread. A lane exists only while its group has tasks, such as messages to process. In one
+ * <em>turn</em>, a thread runs a lane's first task, or several that share a transaction. The lane
+ * then goes to the end of the queue, so no group starves another. Thread-safe.
+ */
+final class Lanes {
+
+  private static final long MAX_DEFERRED_BYTES_IN_MEMORY = BodyLimits.deferred();
+
+  /**
+   * How long a ready lane may wait for a thread before this worker stops renewing its reservation
+   * of the group's deferred messages, so that another worker can take them over.
+   */
+  private static final Duration MAX_READY_TIME = Duration.ofSeconds(1);
+
+  /** The most lanes that look for further deferred messages with the same statements. */
+  private static final int MAX_SHARED_LOADS = 32;
+
+  /** The leading tasks of a lane, which one thread has taken. */
+  record Turn(GroupKey key, List<? extends LaneTask> tasks) {}
+
+  /**
+   * The state that a lane needs to load deferred messages: which ones it has already finished, and
+   * whether this or another worker may already have attempted the next ones.
+   */
+  record LoadRequest(Set<DeferredCopy> settled, boolean isTakenOver) {}
+
+  private final Map<GroupKey, Lane> lanes = new HashMap<>();
+  private final Deque<Lane> ready = new ArrayDeque<>();
+
+  /**
+   * The lanes that wait for a retry after a failure that their message did not cause, such as an
+   * outage. Cleared whenever a message is applied.
+   */
+  private final Set<Lane> stalled = new HashSet<>();
+
+  /**
+   * The groups whose messages are being stored as deferred. Their lanes may finish and be removed
+   * in the meantime.
+   */
+  private final Set<GroupKey> storing = new HashSet<>();
+
+  private final Capacity capacity;
+  private final Duration deferAfter;
+  private final Runnable onReady;
+  private final Consumer<ProcessingState> onUnsettled;
+  private final LongSupplier nanoTime;
+  private int sleeping;
+  private volatile boolean stopping;
+  private volatile boolean paused;
+
+  /**
+   * Creates the lanes. The callbacks run under this object's lock.
+   *
+   * @param deferAfter if a lane must wait longer than this for a retry, its messages may be
+   *     deferred immediately
+   * @param onReady is called once each time a lane becomes ready
+   * @param onUnsettled is called for each message that is removed from its lane without being
+   *     processed
+   */
+  Lanes(
+      Capacity capacity,
+      Duration deferAfter,
+      Runnable onReady,
+      Consumer<ProcessingState> onUnsettled,
+      LongSupplier nanoTime) {
+    this.capacity = capacity;
+    this.deferAfter = deferAfter;
+    this.onReady = onReady;
+    this.onUnsettled = onUnsettled;
+    this.nanoTime = nanoTime;
+  }
+
+  /** Appends messages to their lanes atomically, so that none starts before all are added. */
+  synchronized void add(List<MessageTask> messages) {
+    for (MessageTask message : messages) {
+      Lane lane = laneOrNew(message.key());
+      lane.add(message);
+      if (lane.hasDeferred() || sleepsLong(lane)) {
+        message.markBlocked();
+      }
+    }
+  }
+
+  /**
+   * Creates a group's lane with the given task. Returns false if the group already has a lane, or
+   * the lanes are paused or stopped.
+   */
+  synchronized boolean open(GroupKey key, LaneTask task) {
+    if (isHalted() || lanes.containsKey(key)) {
+      return false;
+    }
+    laneOrNew(key).add(task);
+    return true;
+  }
+
+  private Lane laneOrNew(GroupKey key) {
+    Lane lane = lanes.get(key);
+    if (lane == null) {
+      lane = new Lane(key, nanoTime.getAsLong());
+      lanes.put(key, lane);
+      makeReady(lane);
+    }
+    return lane;
+  }
+
+  private void makeReady(Lane lane) {
+    lane.ready(nanoTime.getAsLong());
+    ready.addLast(lane);
+    updateCapacity();
+    onReady.run();
+  }
+
+  /**
+   * Takes the next ready task, several messages that may share a transaction, or several {@link
+   * LaneTask.LoadDeferred} tasks of one topic, and returns one turn per lane. The caller owns each
+   * lane until it calls {@link #end}, {@link #loaded}, {@link #sleep} or {@link #putBack} for that
+   * lane.
+   */
+  synchronized List<Turn> take(int maxShared) {
+    if (!ready.isEmpty() && ready.getFirst().head() instanceof LaneTask.LoadDeferred) {
+      return takeLoads(ready.getFirst().key().topic());
+    }
+    List<Lane> taken = new ArrayList<>();
+    while (!ready.isEmpty()
+        && taken.size() < maxShared
+        && (taken.isEmpty() || (mayShare(taken.get(0)) && mayShare(ready.getFirst())))) {
+      taken.add(ready.removeFirst());
+    }
+    List<Turn> turns = new ArrayList<>();
+    int spare = maxShared - taken.size();
+    for (Lane lane : taken) {
+      List<MessageTask> shareable = lane.shareable(1 + spare);
+      List<? extends LaneTask> tasks = shareable.isEmpty() ? List.of(lane.head()) : shareable;
+      spare -= tasks.size() - 1;
+      lane.run(tasks.size(), nanoTime.getAsLong());
+      turns.add(new Turn(lane.key(), tasks));
+    }
+    return turns;
+  }
+
+  private List<Turn> takeLoads(String topic) {
+    List<Lane> taken =
+        ready.stream()
+            .filter(lane -> lane.head() instanceof LaneTask.LoadDeferred)
+            .filter(lane -> lane.key().topic().equals(topic))
+            .limit(MAX_SHARED_LOADS)
+            .toList();
+    ready.removeAll(taken);
+    taken.forEach(lane -> lane.run(1, nanoTime.getAsLong()));
+    return taken.stream().map(lane -> new Turn(lane.key(), List.of(lane.head()))).toList();
+  }
+
+  private static boolean mayShare(Lane lane) {
+    return lane.head() instanceof MessageTask message && message.mayShare();
+  }
+
+  /** Ends all tasks of a turn with the given outcome. */
+  synchronized void end(Turn turn, Outcome outcome) {
+    Lane lane = lane(turn.key());
+    for (LaneTask task : turn.tasks()) {
+      for (MessageTask unsettled : lane.end(outcome, nanoTime.getAsLong())) {
+        onUnsettled.accept(unsettled.state());
+        unsettled.complete(new Outcome.Unprocessed());
+      }
+      if (task instanceof MessageTask message && outcome.isDurable()) {
+        message.complete(outcome);
+      }
+    }
+    if (outcome instanceof Outcome.Applied) {
+      stalled.clear();
+    }
+    proceed(lane);
+  }
+
+  /**
+   * Completes a lane's {@link LaneTask.LoadDeferred} task, and puts the loaded messages at the head
+   * of the lane.
+   */
+  synchronized void loaded(GroupKey key, List<MessageTask> page) {
+    Lane lane = lane(key);
+    lane.loaded(page);
+    proceed(lane);
+  }
+
+  private void proceed(Lane lane) {
+    if (!isHalted()) {
+      lane.loadIfNecessary();
+    }
+    if (lane.isEmpty()) {
+      lanes.remove(lane.key());
+      updateCapacity();
+      notifyAll();
+    } else {
+      makeReady(lane);
+    }
+  }
+
+  /**
+   * Puts a lane obtained from {@link #take} back into the ready queue without completing its tasks.
+   */
+  synchronized void putBack(GroupKey key) {
+    makeReady(lane(key));
+  }
+
+  /**
+   * Lets a lane sleep until {@link #wake} is called.
+   *
+   * @param isStalled whether the lane waits because of a failure that its message did not cause
+   * @param isFull whether the group has reached its limit of held messages
+   */
+  synchronized void sleep(GroupKey key, Duration delay, boolean isStalled, boolean isFull) {
+    Lane lane = lane(key);
+    if (isHalted()) {
+      makeReady(lane);
+      return;
+    }
+    lane.sleep(delay, isFull, nanoTime.getAsLong());
+    sleeping++;
+    if (isStalled) {
+      stalled.add(lane);
+    }
+    updateCapacity();
+    if (sleepsLong(lane)) {
+      lane.delivered().forEach(MessageTask::markBlocked);
+    }
+  }
+
+  private boolean sleepsLong(Lane lane) {
+    return lane.state() == Lane.State.SLEEPING
+        && lane.retryIn(nanoTime.getAsLong()).compareTo(deferAfter) > 0;
+  }
+
+  synchronized void wake(GroupKey key) {
+    Lane lane = lanes.get(key);
+    if (lane != null && lane.state() == Lane.State.SLEEPING) {
+      sleeping--;
+      stalled.remove(lane);
+      makeReady(lane);
+    }
+  }
+
+  private void updateCapacity() {
+    capacity.setLanes(lanes.size() - sleeping, stalled.size());
+  }
+
+  /**
+   * Returns the unfinished messages of a received batch in order, or none if they cannot be
+   * deferred now. The caller stores them in the database, and then calls {@link #storeEnded}.
+   */
+  synchronized Map<MessageTask, Deferrals.Request> toDefer(List<MessageTask> batch) {
+    List<MessageTask> unsettled =
+        batch.stream()
+            .filter(message -> !message.outcome().getNow(new Outcome.Unprocessed()).isDurable())
+            .toList();
+    if (isHalted()
+        || unsettled.stream()
+            .anyMatch(message -> message.outcome().isDone() || !message.state().hasLease())
+        || !byGroup(unsettled).entrySet().stream()
+            .allMatch(group -> lane(group.getKey()).mayDefer(group.getValue()))
+        || freeBytes() <= 0) {
+      return Map.of();
+    }
+    Map<MessageTask, Deferrals.Request> requests = new LinkedHashMap<>();
+    for (MessageTask message : unsettled) {
+      Lane lane = lane(message.key());
+      storing.add(message.key());
+      Duration retryIn =
+          lane.head().equals(message) ? lane.retryIn(nanoTime.getAsLong()) : Duration.ZERO;
+      requests.put(
+          message, new Deferrals.Request(message.key(), message.raw(), message.state(), retryIn));
+    }
+    return requests;
+  }
+
+  /**
+   * Records whether the messages from {@link #toDefer} were stored. Some may have been processed in
+   * the meantime.
+   */
+  synchronized void storeEnded(Collection<MessageTask> requested, boolean stored) {
+    requested.forEach(message -> storing.remove(message.key()));
+    if (!stored) {
+      return;
+    }
+    byGroup(requested)
+        .forEach(
+            (key, messages) -> {
+              Lane lane = laneOrNew(key);
+              lane.deferred(messages);
+              if (lane.isEmpty()) {
+                lane.loadIfNecessary();
+              }
+            });
+  }
+
+  private static Map<GroupKey, List<MessageTask>> byGroup(Collection<MessageTask> messages) {
+    return messages.stream().collect(groupingBy(MessageTask::key));
+  }
+
+  /** Returns how many more bytes of deferred messages may be kept in memory. */
+  synchronized long freeBytes() {
+    return MAX_DEFERRED_BYTES_IN_MEMORY
+        - lanes.values().stream()
+            .flatMap(Lane::messages)
+            .filter(MessageTask::isDeferred)
+            .mapToLong(message -> message.raw().body().length)
+            .sum();
+  }
+
+  /**
+   * Returns the state needed to load a group's deferred messages. Returns empty while messages of
+   * the group are being stored, because the lane could load messages that it already has, and
+   * process them twice.
+   */
+  synchronized Optional<LoadRequest> toLoad(GroupKey key) {
+    Lane lane = lane(key);
+    return storing.contains(key)
+        ? Optional.empty()
+        : Optional.of(new LoadRequest(lane.settledCopies(), lane.isTakenOver()));
+  }
+
+  /**
+   * Returns whether the lane has an unacknowledged message, which blocks its queue in the broker.
+   */
+  synchronized boolean hasDelivered(GroupKey key) {
+    return lane(key).delivered().findAny().isPresent();
+  }
+
+  /** Returns the groups whose deferred messages this process is working on. */
+  synchronized List<GroupKey> claimsToRenew() {
+    long now = nanoTime.getAsLong();
+    return lanes.values().stream()
+        .filter(Lane::hasDeferred)
+        .filter(
+            lane ->
+                lane.state() != Lane.State.READY
+                    || lane.timeInState(now).compareTo(MAX_READY_TIME) < 0)
+        .map(Lane::key)
+        .toList();
+  }
+
+  private Lane lane(GroupKey key) {
+    return requireNonNull(lanes.get(key));
+  }
+
+  synchronized void stop() {
+    stopping = true;
+    wakeAll();
+  }
+
+  synchronized void pause() {
+    paused = true;
+    wakeAll();
+  }
+
+  synchronized void resume() {
+    paused = false;
+  }
+
+  private void wakeAll() {
+    lanes.keySet().forEach(this::wake);
+    notifyAll();
+  }
+
+  boolean isHalted() {
+    return stopping || paused;
+  }
+
+  synchronized int size() {
+    return lanes.size();
+  }
+
+  /** Returns the lanes whose first messages have waited longest, in descending order. */
+  synchronized List<LaneView> slowest(int limit) {
+    long now = nanoTime.getAsLong();
+    return lanes.values().stream()
+        .map(lane -> lane.view(now))
+        .sorted(Comparator.comparing(LaneView::waited).reversed())
+        .limit(limit)
+        .toList();
+  }
+
+  /** Waits until no lane is left. Returns false after the time limit. */
+  boolean awaitNone(Duration limit) throws InterruptedException {
+    return await(lanes::isEmpty, limit);
+  }
+
+  /** Waits until the lanes are paused or stopped, or the time has passed. */
+  void awaitHalt(Duration limit) throws InterruptedException {
+    await(this::isHalted, limit);
+  }
+
+  private synchronized boolean await(BooleanSupplier condition, Duration limit)
+      throws InterruptedException {
+    long deadline = nanoTime.getAsLong() + limit.toNanos();
+    while (!condition.getAsBoolean()) {
+      long left = deadline - nanoTime.getAsLong();
+      if (left <= 0) {
+        return false;
+      }
+      TimeUnit.NANOSECONDS.timedWait(this, left);
+    }
+    return true;
+  }
+}

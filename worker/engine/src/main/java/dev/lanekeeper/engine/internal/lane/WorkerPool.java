@@ -1,0 +1,133 @@
+package dev.lanekeeper.engine.internal.lane;
+
+import dev.lanekeeper.engine.internal.process.HandlerSlot;
+import dev.lanekeeper.engine.internal.process.failure.AbandonedAttemptError;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+
+/**
+ * The threads that run attempts. Each attempt also holds a permit for a database connection, except
+ * while it calls another service. If a handler times out, its attempt is abandoned and its thread
+ * is replaced. Thread-safe.
+ */
+final class WorkerPool {
+
+  private final ThreadPoolExecutor threads;
+  private final Semaphore connections;
+  private final ConnectionBudget.Share budget;
+  private final Capacity capacity;
+  private final Consumer<Throwable> onFatal;
+  private final AtomicInteger busy = new AtomicInteger();
+
+  /**
+   * Creates the pool.
+   *
+   * @param threads a dedicated executor, whose size is the concurrency
+   * @param onFatal receives the exceptions of tasks
+   */
+  WorkerPool(
+      ThreadPoolExecutor threads,
+      LaneSettings settings,
+      Capacity capacity,
+      Consumer<Throwable> onFatal) {
+    this.threads = threads;
+    this.connections = new Semaphore(settings.connections(), true);
+    this.budget = settings.budget();
+    this.capacity = capacity;
+    this.onFatal = onFatal;
+  }
+
+  /** Runs a task as soon as a thread and a connection are free. */
+  void execute(Consumer<Slot> task) {
+    threads.execute(
+        () -> {
+          acquirePermit();
+          busy.incrementAndGet();
+          Slot slot = new Slot();
+          try {
+            task.accept(slot);
+            slot.free();
+          } catch (AbandonedAttemptError returnedLate) {
+            resize(-1);
+          } catch (Throwable failure) {
+            slot.free();
+            onFatal.accept(failure);
+          }
+        });
+  }
+
+  /** Returns the number of running tasks. */
+  int busy() {
+    return busy.get();
+  }
+
+  private void acquirePermit() {
+    connections.acquireUninterruptibly();
+    budget.acquire();
+  }
+
+  private void releasePermit() {
+    budget.release();
+    connections.release();
+  }
+
+  private synchronized void resize(int change) {
+    int size = threads.getCorePoolSize() + change;
+    threads.setMaximumPoolSize(Math.max(size, threads.getCorePoolSize()));
+    threads.setCorePoolSize(size);
+    threads.setMaximumPoolSize(size);
+  }
+
+  /**
+   * The thread and connection permit of one task. The task's own thread uses this object. The
+   * watchdog thread, which abandons attempts that time out, uses it only while the task is inside a
+   * handler.
+   */
+  final class Slot implements HandlerSlot {
+
+    private boolean hasConnection = true;
+    private boolean abandoned;
+    private Runnable takeOver = () -> {};
+
+    /** Sets the action that passes the task's work to another thread if the attempt times out. */
+    void onAbandon(Runnable action) {
+      takeOver = action;
+    }
+
+    @Override
+    public void releaseConnection() {
+      hasConnection = false;
+      capacity.addExternalCalls(1);
+      releasePermit();
+    }
+
+    @Override
+    public void acquireConnection() {
+      if (!abandoned) {
+        capacity.addExternalCalls(-1);
+        acquirePermit();
+        hasConnection = true;
+      }
+    }
+
+    @Override
+    public boolean abandon() {
+      abandoned = true;
+      resize(1);
+      free();
+      takeOver.run();
+      return true;
+    }
+
+    private void free() {
+      busy.decrementAndGet();
+      if (hasConnection) {
+        releasePermit();
+      } else {
+        capacity.addExternalCalls(-1);
+      }
+    }
+  }
+}

@@ -1,0 +1,85 @@
+package dev.lanekeeper.engine.internal.operate;
+
+import dev.lanekeeper.common.broker.NameServers;
+import dev.lanekeeper.engine.internal.restore.LossListener;
+import dev.lanekeeper.engine.internal.restore.LossWatch;
+import dev.lanekeeper.engine.internal.store.consumer.CommitLoss;
+import dev.lanekeeper.engine.internal.store.consumer.CommitLosses;
+import dev.lanekeeper.engine.internal.store.consumer.ConsumerPauses;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Optional;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.Jdbi;
+
+/**
+ * Recovers from lost database commits without an operator. When all workers have paused, one of
+ * them resets the broker's offsets with a {@link Rewind}, and ends the pause. Each queue is reset
+ * to its checkpoint, the offset up to which the database has recorded its messages. If the broker
+ * can no longer redeliver every lost message, the consumer group stays paused. One thread runs this
+ * task periodically.
+ */
+public final class AutomaticRewind implements Runnable {
+
+  private static final Operator OPERATOR =
+      new Operator(LossWatch.AUTHOR, "--on-lost-commits rewind");
+
+  private final Jdbi jdbi;
+  private final Rewind rewind;
+  private final String topic;
+  private final String consumerGroup;
+  private final CommitLosses losses;
+  private final LossListener listener;
+
+  /** When the loss was detected that this worker has left to an operator. */
+  private Instant abandoned = Instant.EPOCH;
+
+  public AutomaticRewind(
+      Jdbi jdbi,
+      NameServers nameServers,
+      String topic,
+      String consumerGroup,
+      LossListener listener) {
+    this.jdbi = jdbi;
+    this.rewind = new Rewind(jdbi, nameServers, topic, consumerGroup);
+    this.topic = topic;
+    this.consumerGroup = consumerGroup;
+    this.losses = new CommitLosses(consumerGroup);
+    this.listener = listener;
+  }
+
+  @Override
+  public void run() {
+    ConsumerStatus status = new ConsumerOperations(jdbi).status(consumerGroup);
+    Optional<CommitLoss> loss =
+        status.losses().stream()
+            .filter(open -> open.topic().equals(topic) && !open.detectedAt().equals(abandoned))
+            .findFirst();
+    if (loss.isEmpty()
+        || !status.unpausedWorkers().isEmpty()
+        || !jdbi.inTransaction(handle -> losses.claim(handle, topic))) {
+      return;
+    }
+    try {
+      Rewind.Plan plan = rewind.planToCheckpoints();
+      if (plan.deleted() > 0) {
+        abandoned = loss.get().detectedAt();
+        listener.rewindImpossible(plan.deleted());
+        return;
+      }
+      rewind.run(plan, OPERATOR, false, this::endOwnPause);
+      listener.rewound(plan.redeliveries());
+    } catch (IOException | NotPossibleException failure) {
+      listener.rewindFailed(failure);
+    }
+  }
+
+  private void endOwnPause(Handle handle) {
+    ConsumerPauses pauses = new ConsumerPauses();
+    boolean isOwn =
+        pauses.current(handle, consumerGroup).filter(pause -> LossWatch.isOwn(pause)).isPresent();
+    if (isOwn && losses.list(handle).isEmpty()) {
+      pauses.end(handle, consumerGroup);
+    }
+  }
+}

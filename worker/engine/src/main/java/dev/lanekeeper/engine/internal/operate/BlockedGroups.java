@@ -1,0 +1,234 @@
+package dev.lanekeeper.engine.internal.operate;
+
+import dev.lanekeeper.engine.internal.operate.blocked.BlockedGroup;
+import dev.lanekeeper.engine.internal.operate.blocked.BlockedSearch;
+import dev.lanekeeper.engine.internal.operate.blocked.GroupHeads;
+import dev.lanekeeper.engine.internal.operate.blocked.WaitingPeriods;
+import dev.lanekeeper.engine.internal.store.GroupKey;
+import dev.lanekeeper.engine.internal.store.GroupState;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jdbi.v3.core.Jdbi;
+
+/**
+ * Aggregates blocked (waiting, parked or paused) groups by cause, and selects them by error. Takes
+ * no locks. Thread-safe.
+ */
+public final class BlockedGroups {
+  /**
+   * The maximum number of separate causes, which limits memory use and the length of a report.
+   * Further errors are combined into one entry.
+   */
+  static final int MAX_CAUSES = 1000;
+
+  /**
+   * The text that replaces a group's error after an operator has corrected the payload of its
+   * blocking message. A search for this text selects such groups.
+   */
+  public static final String CORRECTED = ErrorPattern.CORRECTED;
+
+  private static final String OTHERS = "(other errors)";
+
+  private final Jdbi jdbi;
+  private final UnaryOperator<String> redaction;
+  private final GroupHeads heads = new GroupHeads();
+  private final BlockedSearch search = new BlockedSearch();
+
+  public BlockedGroups(Jdbi jdbi) {
+    this(jdbi, UnaryOperator.identity());
+  }
+
+  /**
+   * Creates an instance that redacts errors before it aggregates or searches them, so that a search
+   * cannot reveal the redacted text.
+   */
+  public BlockedGroups(Jdbi jdbi, UnaryOperator<String> redaction) {
+    this.redaction = redaction;
+    this.jdbi = jdbi;
+  }
+
+  /**
+   * Groups that are blocked for the same reason and error. Immutable.
+   *
+   * @param error the error without ids and numbers, or an empty string
+   * @param groups the number of groups
+   * @param oldest the time at which the first group was blocked
+   * @param example the name of that group
+   */
+  public record Cause(
+      String topic,
+      GroupState state,
+      String reason,
+      String error,
+      int groups,
+      Instant oldest,
+      String example) {
+
+    /**
+     * Returns whether this cause stands for one error, rather than for all errors beyond the
+     * maximum number of causes.
+     */
+    public boolean isSingleError() {
+      return !error.equals(OTHERS);
+    }
+
+    private Cause and(Cause other) {
+      Cause first = other.oldest.isBefore(oldest) ? other : this;
+      return new Cause(
+          topic, state, reason, error, groups + other.groups, first.oldest, first.example);
+    }
+
+    private List<Object> key() {
+      return List.of(topic, state, reason, error);
+    }
+  }
+
+  /** Returns the causes of the groups in these states, most frequent first. */
+  public List<Cause> causes(String consumerGroup, Collection<GroupState> states) {
+    Map<List<Object>, Cause> causes = new HashMap<>();
+    jdbi.useTransaction(
+        handle ->
+            heads.forEachBlocked(
+                handle,
+                consumerGroup,
+                states,
+                group -> {
+                  Cause cause = cause(group, ErrorPattern.of(redact(group)).text());
+                  boolean isKept = causes.size() < MAX_CAUSES || causes.containsKey(cause.key());
+                  Cause counted = isKept ? cause : cause(group, OTHERS);
+                  causes.merge(counted.key(), counted, Cause::and);
+                }));
+    return causes.values().stream()
+        .sorted(Comparator.comparing(Cause::groups).reversed().thenComparing(Cause::oldest))
+        .toList();
+  }
+
+  private static Cause cause(BlockedGroup group, String error) {
+    return new Cause(
+        group.key().topic(),
+        group.state(),
+        group.reason().orElse(""),
+        error,
+        1,
+        group.changedAt(),
+        group.key().name());
+  }
+
+  /**
+   * Returns the parked groups of a topic, oldest first, with ids and numbers masked in their
+   * errors.
+   *
+   * @param reason restricts the result to one parking reason
+   * @param errorLike restricts the result to groups whose error matches this text; see {@link
+   *     ErrorSelection}
+   * @throws NotPossibleException if the error text is blank, which would select every group
+   */
+  public List<BlockedGroup> parked(
+      String consumerGroup, String topic, Optional<String> reason, Optional<String> errorLike) {
+    NotPossibleException.unless(
+        errorLike.filter(String::isBlank).isEmpty(), "the text of the error is empty");
+    ErrorSelection selection = new ErrorSelection(errorLike);
+    forEachParked(
+        consumerGroup,
+        group -> {
+          if (group.key().topic().equals(topic)
+              && (reason.isEmpty() || reason.equals(group.reason()))) {
+            selection.add(group);
+          }
+        });
+    return selection
+        .groups()
+        .map(BlockedGroups::withPattern)
+        .sorted(Comparator.comparing(BlockedGroup::changedAt))
+        .toList();
+  }
+
+  /** Returns a group if it is parked. */
+  public Optional<BlockedGroup> parked(GroupKey key) {
+    return jdbi.withHandle(handle -> heads.blocked(handle, key))
+        .map(this::redact)
+        .filter(group -> group.state() == GroupState.PARKED)
+        .map(BlockedGroups::withPattern);
+  }
+
+  /**
+   * Returns the parked groups that match a filter, oldest first, or sorted by name if the filter
+   * has a name prefix.
+   */
+  public List<BlockedGroup> parked(String consumerGroup, BlockedSearch.Filter filter, int limit) {
+    return find(consumerGroup, filter.in(GroupState.PARKED), limit, List::of).stream()
+        .map(BlockedGroups::withPattern)
+        .toList();
+  }
+
+  /** Returns those of the given groups that are parked, in the given order. */
+  public List<BlockedGroup> parkedAmong(String consumerGroup, List<GroupKey> keys) {
+    Set<GroupKey> wanted = new HashSet<>(keys);
+    Map<GroupKey, BlockedGroup> parked = new HashMap<>();
+    forEachParked(
+        consumerGroup,
+        group -> {
+          if (wanted.contains(group.key())) {
+            parked.put(group.key(), withPattern(group));
+          }
+        });
+    return keys.stream().flatMap(key -> Stream.ofNullable(parked.get(key))).toList();
+  }
+
+  /**
+   * Returns the groups that match a filter, with the first line of their errors.
+   *
+   * @param allCauses supplies the errors of all groups, including those outside the filter's time
+   *     range. A search text that equals one of these errors is matched exactly instead of as a
+   *     substring, so that the time range does not change the kind of match
+   */
+  public List<BlockedGroup> find(
+      String consumerGroup,
+      BlockedSearch.Filter filter,
+      int limit,
+      Supplier<List<Cause>> allCauses) {
+    ErrorSelection selection = new ErrorSelection(filter.error());
+    int maxRows = filter.error().isPresent() ? Integer.MAX_VALUE : limit;
+    jdbi.useTransaction(
+        handle ->
+            search.forEach(
+                handle, consumerGroup, filter, maxRows, group -> selection.add(redact(group))));
+    if (selection.hasInexactMatch()
+        && filter.period().filter(WaitingPeriods.Period::isPartial).isPresent()) {
+      allCauses.get().stream()
+          .filter(cause -> filter.reason().map(cause.reason()::equals).orElse(true))
+          .forEach(selection::addCause);
+    }
+    return selection.groups().limit(limit).toList();
+  }
+
+  private void forEachParked(String consumerGroup, Consumer<BlockedGroup> action) {
+    jdbi.useTransaction(
+        handle ->
+            heads.forEachBlocked(
+                handle,
+                consumerGroup,
+                EnumSet.of(GroupState.PARKED),
+                group -> action.accept(redact(group))));
+  }
+
+  private BlockedGroup redact(BlockedGroup group) {
+    return group.error().map(redaction).map(group::withError).orElse(group);
+  }
+
+  private static BlockedGroup withPattern(BlockedGroup group) {
+    return group.withError(ErrorPattern.of(group).text());
+  }
+}

@@ -1,0 +1,122 @@
+package dev.lanekeeper.engine.internal.operate;
+
+import dev.lanekeeper.engine.internal.restore.Checkpoints;
+import dev.lanekeeper.engine.internal.store.ConsumerGroups;
+import dev.lanekeeper.engine.internal.store.DeferredMessages;
+import dev.lanekeeper.engine.internal.store.Dialect;
+import dev.lanekeeper.engine.internal.store.GroupKey;
+import dev.lanekeeper.engine.internal.store.consumer.CommitLoss;
+import dev.lanekeeper.engine.internal.store.consumer.CommitLosses;
+import dev.lanekeeper.engine.internal.store.consumer.ConsumerPauses;
+import dev.lanekeeper.engine.internal.store.consumer.WorkerRows;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.jdbi.v3.core.Jdbi;
+
+/** Pauses and resumes all workers of a consumer group. Thread-safe. */
+public final class ConsumerOperations {
+  private final Jdbi jdbi;
+  private final ConsumerPauses pauses = new ConsumerPauses();
+  private final WorkerRows workers = new WorkerRows();
+  private final OperatorActions actions = new OperatorActions();
+
+  public ConsumerOperations(Jdbi jdbi) {
+    this.jdbi = jdbi;
+  }
+
+  /**
+   * Pauses all running workers, and those that start later. An earlier pause is replaced.
+   *
+   * @param until when the pause ends automatically
+   */
+  public void pause(String consumerGroup, Operator operator, Optional<Instant> until) {
+    jdbi.useTransaction(
+        handle -> {
+          pauses.begin(handle, consumerGroup, operator.author(), operator.reason(), until);
+          actions.record(
+              handle, consumerGroupKey(consumerGroup), Action.PAUSE_CONSUMER, operator, 0);
+        });
+  }
+
+  /**
+   * Lets all workers continue.
+   *
+   * @throws NotPossibleException if the consumer group is not paused, or the database has lost some
+   *     of its commits in a restore or failover
+   */
+  public void resume(String consumerGroup, Operator operator) {
+    resume(consumerGroup, operator, LossDecision.NONE);
+  }
+
+  /**
+   * Lets all workers continue. If the database has lost commits in a restore or failover, records
+   * the operator's decision: either the loss is accepted, or the broker's offsets were reset so
+   * that the messages are delivered again.
+   *
+   * @throws NotPossibleException if the consumer group is not paused, or commits were lost and no
+   *     decision is given
+   */
+  public void resume(String consumerGroup, Operator operator, LossDecision decision) {
+    jdbi.useTransaction(
+        handle -> {
+          NotPossibleException.unless(
+              pauses.current(handle, consumerGroup).isPresent(),
+              "consumer group " + consumerGroup + " is not paused");
+          for (CommitLoss loss : new CommitLosses(consumerGroup).list(handle)) {
+            NotPossibleException.unless(
+                decision != LossDecision.NONE,
+                "consumer group "
+                    + consumerGroup
+                    + " stays paused, because "
+                    + loss.description()
+                    + "; "
+                    + loss.remedy());
+            Checkpoints checkpoints = new Checkpoints(consumerGroup, loss.topic());
+            GroupKey topic = new GroupKey(consumerGroup, loss.topic(), "");
+            if (decision == LossDecision.ACCEPT) {
+              checkpoints.acceptLoss(handle);
+              actions.record(handle, topic, Action.ACCEPT_LOSS, operator, 0);
+            } else {
+              checkpoints.resolveLoss(handle);
+              actions.record(handle, topic, Action.REWIND, operator, 0);
+            }
+          }
+          pauses.end(handle, consumerGroup);
+          actions.record(
+              handle, consumerGroupKey(consumerGroup), Action.RESUME_CONSUMER, operator, 0);
+        });
+  }
+
+  /** Returns the names of all consumer groups, including those that were paused but never used. */
+  public List<String> names() {
+    return jdbi.withHandle(new ConsumerGroups()::usedOrPaused);
+  }
+
+  /** Returns the states of several consumer groups, the most urgent first. */
+  public List<ConsumerStatus> statuses(List<String> consumerGroups) {
+    return consumerGroups.stream().map(this::status).sorted(ConsumerStatus.WORST_FIRST).toList();
+  }
+
+  /** Returns the state of a consumer group. */
+  public ConsumerStatus status(String consumerGroup) {
+    return jdbi.inTransaction(
+        handle ->
+            new ConsumerStatus(
+                consumerGroup,
+                pauses.current(handle, consumerGroup),
+                workers.list(handle, consumerGroup),
+                new CommitLosses(consumerGroup).list(handle),
+                new ConsumerGroups().parkedGroups(handle, consumerGroup),
+                new DeferredMessages().groups(handle, consumerGroup),
+                Dialect.of(handle).now(handle)));
+  }
+
+  /**
+   * Returns the {@link GroupKey} under which an action on a whole consumer group is recorded. Its
+   * topic and message group name are empty.
+   */
+  private static GroupKey consumerGroupKey(String consumerGroup) {
+    return new GroupKey(consumerGroup, "", "");
+  }
+}

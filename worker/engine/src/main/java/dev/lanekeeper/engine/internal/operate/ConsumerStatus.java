@@ -1,0 +1,166 @@
+package dev.lanekeeper.engine.internal.operate;
+
+import dev.lanekeeper.common.output.CountText;
+import dev.lanekeeper.engine.internal.store.DeferredGroup;
+import dev.lanekeeper.engine.internal.store.consumer.CommitLoss;
+import dev.lanekeeper.engine.internal.store.consumer.Condition;
+import dev.lanekeeper.engine.internal.store.consumer.ConsumerPause;
+import dev.lanekeeper.engine.internal.store.consumer.WorkerRow;
+import dev.lanekeeper.engine.internal.store.consumer.WorkerState;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * The state of a consumer group, from its workers' heartbeats and its tables. The state is
+ * summarized as conditions, such as a pause or parked groups. Commands and the web console show the
+ * most urgent condition as their headline. Immutable.
+ *
+ * @param workers the workers that have not stopped cleanly, latest heartbeat first
+ * @param parked the number of parked groups
+ * @param deferred the groups with deferred messages, which are normal and are not reported as a
+ *     condition
+ * @param now the database's time
+ */
+public record ConsumerStatus(
+    String consumerGroup,
+    Optional<ConsumerPause> pause,
+    List<WorkerRow> workers,
+    List<CommitLoss> losses,
+    long parked,
+    List<DeferredGroup> deferred,
+    Instant now) {
+
+  /** Orders consumer groups by their most urgent condition. */
+  public static final Comparator<ConsumerStatus> WORST_FIRST =
+      Comparator.comparing((ConsumerStatus status) -> status.headline().kind())
+          .thenComparing(ConsumerStatus::parked, Comparator.reverseOrder())
+          .thenComparing(ConsumerStatus::consumerGroup);
+
+  /** The maximum age of a heartbeat that counts as recent. Allows for two missed heartbeats. */
+  private static final Duration MAX_HEARTBEAT_AGE = Duration.ofSeconds(20);
+
+  private static final int MAX_HOT_GROUPS = 5;
+
+  private static final String UNKNOWN = "The state is unknown";
+
+  /** Returns the live workers that are not paused, or are still processing messages. */
+  public List<WorkerRow> unpausedWorkers() {
+    return workers.stream()
+        .filter(WorkerRow::isAlive)
+        .filter(worker -> worker.state() != WorkerState.PAUSED || worker.running() > 0)
+        .toList();
+  }
+
+  /** Returns the workers whose last heartbeat is recent enough to describe the present. */
+  public List<WorkerRow> workersWithRecentHeartbeat() {
+    Instant oldest = now.minus(MAX_HEARTBEAT_AGE);
+    return workers.stream()
+        .filter(worker -> worker.isAlive() && worker.heartbeatAt().isAfter(oldest))
+        .toList();
+  }
+
+  public long deferredMessages() {
+    return deferred.stream().mapToLong(DeferredGroup::messages).sum();
+  }
+
+  /** Returns the groups with the most deferred messages, in descending order. */
+  public List<DeferredGroup> hotGroups() {
+    return deferred.stream()
+        .sorted(Comparator.comparingInt(DeferredGroup::messages).reversed())
+        .limit(MAX_HOT_GROUPS)
+        .toList();
+  }
+
+  /** Returns the most urgent condition. */
+  public Condition headline() {
+    return conditions().get(0);
+  }
+
+  /** Returns one condition of each kind that applies, the most urgent first. Never empty. */
+  public List<Condition> conditions() {
+    Map<Condition.Kind, Condition> byKind = new EnumMap<>(Condition.Kind.class);
+    Stream.of(
+            workersWithRecentHeartbeat().stream().flatMap(ConsumerStatus::reportedBy),
+            losses.stream().map(CommitLoss::condition),
+            missingWorkers().stream(),
+            parkedGroups().stream(),
+            pause.map(ConsumerStatus::paused).stream())
+        .flatMap(Function.identity())
+        .forEach(condition -> byKind.putIfAbsent(condition.kind(), condition));
+    return byKind.isEmpty()
+        ? List.of(new Condition(Condition.Kind.OK, "Nothing is stuck", ""))
+        : List.copyOf(byKind.values());
+  }
+
+  /** Returns the latest reported number of unacknowledged messages in the broker. */
+  public OptionalLong backlog() {
+    return workersWithRecentHeartbeat().stream()
+        .flatMap(worker -> worker.health().stream())
+        .flatMapToLong(health -> health.backlog().stream())
+        .findFirst();
+  }
+
+  private static Stream<Condition> reportedBy(WorkerRow worker) {
+    return worker
+        .health()
+        .map(health -> health.conditions().stream())
+        .orElseGet(
+            () ->
+                Stream.of(
+                    new Condition(
+                        Condition.Kind.UNKNOWN,
+                        UNKNOWN,
+                        "The worker on "
+                            + worker.identity().host()
+                            + " has an older version, which does not report outages.")));
+  }
+
+  private Optional<Condition> missingWorkers() {
+    if (pause.isPresent() || !workersWithRecentHeartbeat().isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        workers.stream()
+            .filter(worker -> worker.state() != WorkerState.LOST)
+            .findFirst()
+            .map(ConsumerStatus::staleHeartbeat)
+            .orElseGet(
+                () ->
+                    new Condition(
+                        Condition.Kind.NO_WORKER,
+                        "No worker is running",
+                        "Messages wait in the broker until a worker starts.")));
+  }
+
+  private static Condition staleHeartbeat(WorkerRow worker) {
+    return new Condition(
+        Condition.Kind.UNKNOWN,
+        UNKNOWN,
+        "The last heartbeat came from "
+            + worker.identity().host()
+            + " at "
+            + worker.heartbeatAt().truncatedTo(ChronoUnit.SECONDS)
+            + ". The workers have crashed, or cannot reach the database.");
+  }
+
+  private Optional<Condition> parkedGroups() {
+    String summary = CountText.of(parked, "group") + (parked == 1 ? " is parked" : " are parked");
+    return parked == 0
+        ? Optional.empty()
+        : Optional.of(new Condition(Condition.Kind.PARKED, summary, ""));
+  }
+
+  private static Condition paused(ConsumerPause pause) {
+    return new Condition(
+        Condition.Kind.PAUSED, "Processing is paused", "Messages wait in the broker.");
+  }
+}

@@ -1,0 +1,143 @@
+package dev.lanekeeper.engine.internal.operate;
+
+import dev.lanekeeper.api.DedupKey;
+import dev.lanekeeper.engine.internal.message.RawMessage;
+import dev.lanekeeper.engine.internal.store.Columns;
+import dev.lanekeeper.engine.internal.store.GroupKey;
+import dev.lanekeeper.engine.internal.store.HeldMessage;
+import dev.lanekeeper.engine.internal.store.HeldRow;
+import dev.lanekeeper.engine.internal.store.Reason;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jdbi.v3.core.Jdbi;
+
+/** Reads and discards the dead letters of a consumer group. Thread-safe. */
+public final class DeadLetters {
+  private static final String OPEN =
+      """
+      select *
+        from held_message
+       where consumer_group = :consumer_group and status = 'dead' and why <> 'replaced'
+       order by held_at
+       fetch first 10000 rows only
+      """;
+
+  private static final String AT_POSITION =
+      """
+       where consumer_group = :consumer_group
+         and topic = :topic
+         and message_group = :message_group
+         and position = :position
+      """;
+
+  private static final String ONE =
+      "select * from held_message\n" + AT_POSITION + "   and status in ('dead', 'discarded')\n";
+
+  /** Marks a dead letter as discarded. Its row stays until the retention period ends. */
+  private static final String DISCARD =
+      """
+      update held_message
+         set status = 'discarded',
+             discarded_by = :discarded_by
+      """
+          + AT_POSITION
+          + "   and status = 'dead' and why <> 'replaced'\n";
+
+  private static final Pattern NAME = Pattern.compile("(.*)/([0-9]{1,18})", Pattern.DOTALL);
+
+  private final Jdbi jdbi;
+  private final OperatorActions actions = new OperatorActions();
+
+  public DeadLetters(Jdbi jdbi) {
+    this.jdbi = jdbi;
+  }
+
+  /**
+   * A dead letter and its group. Immutable.
+   *
+   * @param discarded the action that discarded it, if any
+   */
+  public record DeadLetter(GroupKey key, HeldRow row, Optional<OperatorActions.Entry> discarded) {
+    /** Returns the name by which commands refer to the dead letter. */
+    public String name() {
+      return key.name() + "/" + row.position();
+    }
+
+    /**
+     * Returns whether this row is the original of a message whose payload an operator has
+     * corrected. Such an original must not be applied.
+     */
+    public boolean isReplaced() {
+      return message().reason() == Reason.REPLACED;
+    }
+
+    public HeldMessage message() {
+      return row.message();
+    }
+
+    public DedupKey dedupKey() {
+      return row.message().dedupKey();
+    }
+  }
+
+  /** Returns all dead letters, the oldest first, 10,000 at most. */
+  public List<DeadLetter> list(String consumerGroup) {
+    return jdbi.withHandle(
+        handle ->
+            handle
+                .createQuery(OPEN)
+                .bind("consumer_group", consumerGroup)
+                .map((row, context) -> HeldRow.readWithoutAttempt(row))
+                .map(row -> new DeadLetter(key(consumerGroup, row), row, Optional.empty()))
+                .list());
+  }
+
+  private static GroupKey key(String consumerGroup, HeldRow row) {
+    RawMessage raw = row.message().raw();
+    return new GroupKey(consumerGroup, raw.topic(), raw.messageGroup());
+  }
+
+  /**
+   * Finds a dead letter by name, including discarded ones and the originals of corrected messages.
+   */
+  public Optional<DeadLetter> find(String consumerGroup, String topic, String name) {
+    Matcher parts = NAME.matcher(name);
+    if (!parts.matches()) {
+      return Optional.empty();
+    }
+    GroupKey key = new GroupKey(consumerGroup, topic, parts.group(1));
+    long position = Long.parseLong(parts.group(2));
+    return jdbi.withHandle(
+        handle ->
+            Columns.bindGroup(handle.createQuery(ONE), key)
+                .bind("position", position)
+                .map((row, context) -> HeldRow.readWithoutAttempt(row))
+                .findOne()
+                .map(
+                    row ->
+                        new DeadLetter(
+                            key, row, actions.findDiscardAction(handle, key, position))));
+  }
+
+  /**
+   * Discards a dead letter. It can no longer be replayed, and expires like an inbox row.
+   *
+   * @throws NotPossibleException if it is not a dead letter any more
+   */
+  public void discard(DeadLetter letter, Operator operator) {
+    jdbi.useTransaction(
+        handle -> {
+          ParkedGroup.lockKnown(handle, letter.key());
+          long action = actions.record(handle, letter.key(), Action.DISCARD, operator, 1);
+          int discarded =
+              Columns.bindGroup(handle.createUpdate(DISCARD), letter.key())
+                  .bind("position", letter.row().position())
+                  .bind("discarded_by", action)
+                  .execute();
+          NotPossibleException.unless(
+              discarded == 1, letter.name() + " is not a dead letter, or not any more");
+        });
+  }
+}

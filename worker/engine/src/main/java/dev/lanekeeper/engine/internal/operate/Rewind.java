@@ -1,0 +1,224 @@
+package dev.lanekeeper.engine.internal.operate;
+
+import dev.lanekeeper.common.broker.NameServers;
+import dev.lanekeeper.engine.internal.backlog.OffsetReset;
+import dev.lanekeeper.engine.internal.restore.Checkpoints;
+import dev.lanekeeper.engine.internal.store.Dialect;
+import dev.lanekeeper.engine.internal.store.GroupKey;
+import dev.lanekeeper.engine.internal.store.consumer.CommitLosses;
+import dev.lanekeeper.engine.internal.store.consumer.KnownBroker;
+import dev.lanekeeper.engine.internal.store.consumer.KnownBrokers;
+import dev.lanekeeper.engine.internal.store.retention.Retention;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.Jdbi;
+
+/**
+ * Resets broker offsets, so that a database that has lost commits receives their messages again.
+ * The inbox skips duplicates. A queue's checkpoint is the offset up to which the database has
+ * recorded its messages. Not thread-safe.
+ */
+public final class Rewind {
+
+  private final Jdbi jdbi;
+  private final OffsetReset broker;
+  private final String topic;
+  private final String consumerGroup;
+  private final Checkpoints checkpoints;
+
+  public Rewind(Jdbi jdbi, NameServers nameServers, String topic, String consumerGroup) {
+    this.jdbi = jdbi;
+    this.broker = new OffsetReset(nameServers, topic, consumerGroup);
+    this.topic = topic;
+    this.consumerGroup = consumerGroup;
+    this.checkpoints = new Checkpoints(consumerGroup, topic);
+  }
+
+  /**
+   * The planned reset of one queue. Immutable.
+   *
+   * @param next the current offset
+   * @param target the offset after the reset
+   * @param deleted the number of messages after the checkpoint that the broker no longer has
+   */
+  public record Step(String queue, long next, long target, long deleted) {
+
+    /** Returns the number of messages that will be redelivered. */
+    public long redeliveries() {
+      return Math.max(0, next - target);
+    }
+  }
+
+  /**
+   * The planned reset of all queues. Immutable.
+   *
+   * @param retentionWarning present if retention may have deleted the inbox rows of messages that
+   *     will be redelivered
+   */
+  public record Plan(List<Step> steps, Optional<String> retentionWarning) {
+
+    public long redeliveries() {
+      return steps.stream().mapToLong(Step::redeliveries).sum();
+    }
+
+    public long deleted() {
+      return steps.stream().mapToLong(Step::deleted).sum();
+    }
+  }
+
+  /**
+   * Plans the redelivery of all messages that the broker has stored since the given time.
+   *
+   * @throws IOException if a broker no longer serves the topic, is unavailable or refuses a request
+   */
+  public Plan planToTime(Instant time) throws IOException {
+    List<Step> steps =
+        positions(time).stream().map(position -> step(position, position.atTime())).toList();
+    return new Plan(steps, retentionStart().filter(time::isBefore).map(Rewind::retentionWarning));
+  }
+
+  /**
+   * Plans a reset to the checkpoints. A queue without a checkpoint is reset to its first message.
+   *
+   * @throws NotPossibleException if the database has no checkpoint
+   * @throws IOException if a broker no longer serves the topic, is unavailable or refuses a request
+   */
+  public Plan planToCheckpoints() throws IOException {
+    Map<String, Long> known = jdbi.inTransaction(checkpoints::recoveryPoint);
+    NotPossibleException.unless(
+        !known.isEmpty(),
+        "the database has no checkpoint of consumer group "
+            + consumerGroup
+            + " in topic "
+            + topic
+            + ". Check --group and --topic, or use --to with the time at which the oldest message"
+            + " that is missing was sent");
+    Optional<Instant> retentionStart = retentionStart();
+    List<OffsetReset.Position> positions = positions(retentionStart.orElse(Instant.EPOCH));
+    boolean exceedsRetention =
+        positions.stream()
+            .filter(position -> !known.containsKey(position.name()))
+            .anyMatch(position -> position.first() < Math.min(position.atTime(), position.next()));
+    return new Plan(
+        positions.stream()
+            .map(position -> step(position, known.getOrDefault(position.name(), position.first())))
+            .toList(),
+        retentionStart.filter(start -> exceedsRetention).map(Rewind::retentionWarning));
+  }
+
+  private static Step step(OffsetReset.Position position, long offset) {
+    long wanted = Math.min(offset, position.next());
+    // The broker does not move a consumer group's offset when it deletes the messages after it.
+    long target = Math.max(wanted, position.first());
+    return new Step(position.name(), position.next(), target, target - wanted);
+  }
+
+  private List<OffsetReset.Position> positions(Instant time) throws IOException {
+    List<OffsetReset.Position> positions = broker.positions(time);
+    Set<String> missing = new TreeSet<>(jdbi.inTransaction(this::knownBrokers));
+    missing.removeAll(broker.brokers());
+    if (!missing.isEmpty()) {
+      throw new IOException(
+          "broker "
+              + String.join(" and broker ", missing)
+              + " is missing; start it, or run 'worker.jar brokers retire' if it is gone for good");
+    }
+    return positions;
+  }
+
+  /**
+   * Returns the names of the brokers that have served the topic. A backup from an earlier
+   * Lanekeeper version has no list of brokers. The names are then taken from the checkpoints' queue
+   * names, {@code BROKER/QUEUE}.
+   */
+  private List<String> knownBrokers(Handle handle) {
+    List<KnownBroker> known = new KnownBrokers().list(handle, consumerGroup, topic);
+    return known.isEmpty()
+        ? checkpoints.recoveryPoint(handle).keySet().stream()
+            .map(queue -> queue.substring(0, queue.lastIndexOf('/')))
+            .toList()
+        : known.stream().map(KnownBroker::name).toList();
+  }
+
+  /** Returns the time before which workers delete inbox rows; empty if they delete none. */
+  private Optional<Instant> retentionStart() {
+    return jdbi.inTransaction(
+        handle ->
+            checkpoints
+                .state(handle)
+                .map(Checkpoints.TopicState::inboxRetention)
+                .orElse(Optional.of(Retention.DEFAULT_INBOX))
+                .map(Dialect.of(handle).now(handle)::minus));
+  }
+
+  private static String retentionWarning(Instant start) {
+    return "the inbox keeps only messages since "
+        + start.truncatedTo(ChronoUnit.SECONDS)
+        + " (--inbox-retention), so earlier ones without a sequence number are applied twice";
+  }
+
+  /**
+   * Resets the offsets as planned. If every queue is reset to its checkpoint or earlier, a recorded
+   * loss of commits is marked as resolved.
+   *
+   * @param force whether the plan may go back further than the inbox retention
+   * @throws NotPossibleException if a worker is still processing messages, or the plan exceeds the
+   *     inbox retention and {@code force} is false
+   * @throws IOException if a broker is unavailable or refuses the call; the reset can safely be
+   *     repeated
+   */
+  public void run(Plan plan, Operator operator, boolean force) throws IOException {
+    run(plan, operator, force, handle -> {});
+  }
+
+  /** Resets the offsets, and runs further statements in the transaction that records the reset. */
+  void run(Plan plan, Operator operator, boolean force, Consumer<Handle> finish)
+      throws IOException {
+    NotPossibleException.unless(
+        new ConsumerOperations(jdbi).status(consumerGroup).unpausedWorkers().isEmpty(),
+        "workers of consumer group "
+            + consumerGroup
+            + " are running; pause them first with 'worker.jar pause'");
+    plan.retentionWarning()
+        .ifPresent(
+            warning ->
+                NotPossibleException.unless(
+                    force, warning + "; use --to with a later time, or add --force"));
+    broker.reset(plan.steps().stream().collect(Collectors.toMap(Step::queue, Step::target)));
+    jdbi.useTransaction(
+        handle -> {
+          Map<String, Long> known = checkpoints.recoveryPoint(handle);
+          if (plan.steps().stream()
+              .allMatch(
+                  step -> step.target() <= known.getOrDefault(step.queue(), Long.MAX_VALUE))) {
+            checkpoints.resolveLoss(handle);
+          }
+          new OperatorActions()
+              .record(
+                  handle,
+                  new GroupKey(consumerGroup, topic, ""),
+                  Action.REWIND,
+                  operator,
+                  (int) Math.min(plan.redeliveries(), Integer.MAX_VALUE));
+          finish.accept(handle);
+        });
+  }
+
+  /**
+   * Returns whether the database has lost commits and the loss has been neither resolved by a reset
+   * nor accepted by an operator.
+   */
+  public boolean hasOpenLoss() {
+    return jdbi.inTransaction(handle -> new CommitLosses(consumerGroup).find(handle, topic))
+        .isPresent();
+  }
+}

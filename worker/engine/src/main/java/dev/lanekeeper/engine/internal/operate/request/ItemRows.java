@@ -1,0 +1,189 @@
+package dev.lanekeeper.engine.internal.operate.request;
+
+import dev.lanekeeper.engine.internal.message.ErrorText;
+import dev.lanekeeper.engine.internal.store.Columns;
+import dev.lanekeeper.engine.internal.store.GroupKey;
+import dev.lanekeeper.engine.internal.store.GroupState;
+import dev.lanekeeper.engine.internal.store.MessageGroup;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.statement.PreparedBatch;
+import org.jdbi.v3.core.statement.Query;
+import org.jdbi.v3.core.statement.Update;
+
+/**
+ * Reads and writes the items of one operator request: the groups, dead letters or external calls
+ * that it acts on. Items are numbered by position, starting at 0. Thread-safe.
+ */
+final class ItemRows {
+  private static final int BATCH_SIZE = 1000;
+  private static final String INSERT =
+      """
+      insert into request_item
+             (request_id, position, topic, message_group, target, parked_for, is_started, processed)
+      values (:request_id, :position, :topic, :message_group, :target, :parked_for, false, 0)
+      """;
+  private static final String AT_POSITION =
+      " where request_id = :request_id and position = :position";
+  private static final String READ = "select * from request_item" + AT_POSITION;
+  private static final String START =
+      "update request_item set is_started = true, action_number = :action_number" + AT_POSITION;
+  private static final String COUNT =
+      "update request_item set processed = processed + 1" + AT_POSITION;
+  private static final String FINISH =
+      """
+      update request_item
+         set status = :status, detail = :detail, held_count = :held_count, group_state = :group_state
+      """
+          + AT_POSITION;
+  private static final String RESULTS =
+      """
+      select *
+        from request_item
+       where request_id = :request_id and position >= :position and position <= :last
+         and status is not null
+       order by position
+      """;
+  private static final String FAILURES =
+      """
+      select *
+        from request_item
+       where request_id = :request_id and status in ('failed', 'unavailable')
+       order by position
+       fetch first :max_rows rows only
+      """;
+  private static final String UNFINISHED =
+      """
+      select *
+        from request_item
+       where request_id = :request_id and (status is null or status = 'stopped')
+       order by position
+      """;
+
+  private final String consumerGroup;
+  private final String requestId;
+
+  ItemRows(String consumerGroup, String requestId) {
+    this.consumerGroup = consumerGroup;
+    this.requestId = requestId;
+  }
+
+  /**
+   * An item with the progress recorded so far. Immutable.
+   *
+   * @param actionNumber the key of the audit log row ({@code operator_action}) that records how
+   *     many messages were processed for this item
+   */
+  record Row(
+      int position,
+      RequestItem item,
+      boolean isStarted,
+      OptionalLong actionNumber,
+      int processed) {}
+
+  void insert(Handle handle, List<RequestItem> items) {
+    for (int first = 0; first < items.size(); first += BATCH_SIZE) {
+      try (PreparedBatch batch = handle.prepareBatch(INSERT)) {
+        for (int position = first;
+            position < Math.min(first + BATCH_SIZE, items.size());
+            position++) {
+          RequestItem item = items.get(position);
+          batch
+              .bind("request_id", requestId)
+              .bind("position", position)
+              .bind("topic", item.group().topic())
+              .bind("message_group", item.group().name())
+              .bind("target", item.target())
+              .bind("parked_for", item.parkedFor().orElse(null))
+              .add();
+        }
+        batch.execute();
+      }
+    }
+  }
+
+  Row read(Handle handle, int position) {
+    return query(handle, READ)
+        .bind("position", position)
+        .map(
+            (row, context) ->
+                new Row(
+                    position,
+                    item(row),
+                    row.getBoolean("is_started"),
+                    Columns.optionalLong(row, "action_number"),
+                    row.getInt("processed")))
+        .one();
+  }
+
+  void start(Handle handle, int position, OptionalLong actionNumber) {
+    update(handle, START, position).bind("action_number", actionNumber).execute();
+  }
+
+  void countMessage(Handle handle, int position) {
+    update(handle, COUNT, position).execute();
+  }
+
+  /**
+   * Stores an item's outcome. The {@code group} argument is empty if the item's group has ended and
+   * was purged.
+   */
+  void finish(Handle handle, int position, ItemOutcome outcome, Optional<MessageGroup> group) {
+    update(handle, FINISH, position)
+        .bind("status", Labels.of(outcome.status()))
+        .bind("detail", ErrorText.storable(outcome.detail()))
+        .bind("held_count", group.map(MessageGroup::heldCount).orElse(0))
+        .bind("group_state", group.map(MessageGroup::state).orElse(GroupState.ENDED).label())
+        .execute();
+  }
+
+  /** Returns the results between two positions, both inclusive. */
+  List<ItemResult> results(Handle handle, int first, int last) {
+    return query(handle, RESULTS)
+        .bind("position", first)
+        .bind("last", last)
+        .map((row, context) -> result(row))
+        .list();
+  }
+
+  List<ItemResult> failures(Handle handle, int limit) {
+    return query(handle, FAILURES)
+        .bind("max_rows", limit)
+        .map((row, context) -> result(row))
+        .list();
+  }
+
+  List<RequestItem> unfinished(Handle handle) {
+    return query(handle, UNFINISHED).map((row, context) -> item(row)).list();
+  }
+
+  private Query query(Handle handle, String sql) {
+    return handle.createQuery(sql).bind("request_id", requestId);
+  }
+
+  private Update update(Handle handle, String sql, int position) {
+    return handle.createUpdate(sql).bind("request_id", requestId).bind("position", position);
+  }
+
+  private RequestItem item(ResultSet row) throws SQLException {
+    return new RequestItem(
+        new GroupKey(consumerGroup, row.getString("topic"), row.getString("message_group")),
+        row.getString("target"),
+        Optional.ofNullable(row.getString("parked_for")));
+  }
+
+  private ItemResult result(ResultSet row) throws SQLException {
+    return new ItemResult(
+        item(row),
+        new ItemOutcome(
+            Labels.parse(ItemOutcome.Status.class, row.getString("status")),
+            row.getString("detail")),
+        row.getInt("processed"),
+        row.getInt("held_count"),
+        GroupState.ofLabel(row.getString("group_state")));
+  }
+}

@@ -1,0 +1,16 @@
+package dev.lanekeeper.engine.internal.operate.request;
+
+import java.util.Locale;
+
+/** Converts between enum constants and their names in the database. */
+final class Labels {
+  private Labels() {}
+
+  static String of(Enum<?> constant) {
+    return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  static <E extends Enum<E>> E parse(Class<E> type, String label) {
+    return Enum.valueOf(type, label.toUpperCase(Locale.ROOT).replace('-', '_'));
+  }
+}

@@ -1,0 +1,78 @@
+package dev.lanekeeper.engine.internal.operate.request;
+
+import dev.lanekeeper.api.EffectHandler;
+import dev.lanekeeper.api.Message;
+import dev.lanekeeper.api.MessageHandler;
+import dev.lanekeeper.api.Reconciliation;
+import dev.lanekeeper.engine.internal.message.Decoder;
+import dev.lanekeeper.engine.internal.message.ErrorText;
+import dev.lanekeeper.engine.internal.operate.EffectOperations;
+import dev.lanekeeper.engine.internal.operate.EffectReport;
+import dev.lanekeeper.engine.internal.operate.Operator;
+import dev.lanekeeper.engine.internal.process.effect.HandlerResults;
+import dev.lanekeeper.engine.internal.store.EffectState;
+import dev.lanekeeper.engine.internal.store.HeldMessage;
+import java.util.OptionalLong;
+import org.jdbi.v3.core.Jdbi;
+import org.jdbi.v3.core.JdbiException;
+
+/**
+ * Asks the handler whether an external call with an unknown outcome took effect, and records the
+ * answer. Thread-safe.
+ */
+final class ReconcileAction implements ItemAction {
+  private static final ItemOutcome RECORDED = ItemOutcome.done("written down");
+
+  private final Jdbi jdbi;
+  private final EffectOperations operations;
+  private final Decoder decoder;
+  private final MessageHandler handler;
+
+  ReconcileAction(Jdbi jdbi, Decoder decoder, MessageHandler handler) {
+    this.jdbi = jdbi;
+    this.operations = new EffectOperations(jdbi);
+    this.decoder = decoder;
+    this.handler = handler;
+  }
+
+  @Override
+  public StepResult step(ItemContext context) {
+    RequestItem item = context.row().item();
+    EffectReport.Effect effect =
+        new EffectReport(jdbi).find(item.group().consumerGroup(), item.target());
+    if (context.isResumed()
+        && (effect.state() == EffectState.DONE || effect.state() == EffectState.FAILED)) {
+      return new Finished(RECORDED);
+    }
+    jdbi.useTransaction(handle -> context.start(handle, OptionalLong.empty()));
+    return new Finished(
+        operations
+            .messageOf(effect)
+            .map(held -> reconcile(effect, held, context.request().operator()))
+            .orElse(
+                ItemOutcome.failed(
+                    "its message is not held here; it is resolved when the message is delivered again")));
+  }
+
+  private ItemOutcome reconcile(EffectReport.Effect effect, HeldMessage held, Operator operator) {
+    try {
+      Message message = decoder.decode(held.raw(), held.keys()).orThrow().message();
+      if (!(handler instanceof EffectHandler effects && effects.hasEffect(message))) {
+        return ItemOutcome.failed("no handler of --handler makes this call");
+      }
+      Reconciliation answer = effects.reconcile(message, effect.key().idempotencyKey());
+      if (answer.finding() == Reconciliation.Finding.UNKNOWN) {
+        return ItemOutcome.failed("its handler does not know either");
+      }
+      operations.resolve(
+          effect,
+          new Reconciliation(answer.finding(), answer.result().map(HandlerResults::storable)),
+          operator);
+      return RECORDED;
+    } catch (JdbiException unavailable) {
+      throw unavailable;
+    } catch (Exception | LinkageError | StackOverflowError | AssertionError failure) {
+      return ItemOutcome.failed("failed: " + ErrorText.brief(failure));
+    }
+  }
+}

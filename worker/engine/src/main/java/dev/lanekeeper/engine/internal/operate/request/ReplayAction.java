@@ -1,0 +1,79 @@
+package dev.lanekeeper.engine.internal.operate.request;
+
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.engine.internal.message.ErrorText;
+import dev.lanekeeper.engine.internal.operate.Action;
+import dev.lanekeeper.engine.internal.operate.DeadLetters;
+import dev.lanekeeper.engine.internal.operate.OperatorActions;
+import dev.lanekeeper.engine.internal.process.DeadLetterReplay;
+import dev.lanekeeper.engine.internal.process.effect.ClaimedEffectException;
+import java.time.Duration;
+import java.util.OptionalLong;
+import org.jdbi.v3.core.Jdbi;
+import org.jdbi.v3.core.JdbiException;
+
+/**
+ * Runs the handler once for a dead letter. If the attempt fails, the message remains a dead letter.
+ * Thread-safe.
+ */
+final class ReplayAction implements ItemAction {
+  private static final Finished APPLIED = new Finished(ItemOutcome.done("applied"));
+  private static final Duration CLAIM_POLL_INTERVAL = Duration.ofSeconds(1);
+
+  private final Jdbi jdbi;
+  private final DeadLetterReplay replay;
+  private final OperatorActions actions = new OperatorActions();
+
+  ReplayAction(Jdbi jdbi, DeadLetterReplay replay) {
+    this.jdbi = jdbi;
+    this.replay = replay;
+  }
+
+  @Override
+  public StepResult step(ItemContext context) {
+    if (context.row().processed() > 0) {
+      // Another execution of the operator's replay request has applied the message, but crashed
+      // before it recorded the result.
+      return APPLIED;
+    }
+    RequestItem item = context.row().item();
+    return new DeadLetters(jdbi)
+        .find(item.group().consumerGroup(), item.group().topic(), item.target())
+        .map(letter -> replay(context, letter))
+        .orElseGet(() -> failed("not applied: it is not a dead letter any more"));
+  }
+
+  private StepResult replay(ItemContext context, DeadLetters.DeadLetter letter) {
+    if (letter.isReplaced()) {
+      return failed("not applied: a corrected message took its place");
+    }
+    if (letter.discarded().isPresent()) {
+      return failed("not applied: " + letter.discarded().get().author() + " discarded it");
+    }
+    jdbi.useTransaction(handle -> context.start(handle, OptionalLong.empty()));
+    try {
+      boolean isApplied =
+          replay.apply(
+              letter.key(),
+              letter.row(),
+              handle -> {
+                actions.record(
+                    handle, letter.key(), Action.REPLAY, context.request().operator(), 1);
+                context.countMessage(handle);
+              });
+      return isApplied
+          ? APPLIED
+          : failed("not applied: another message with the same dedup key was already applied");
+    } catch (JdbiException | ProgramException unavailable) {
+      throw unavailable;
+    } catch (Exception failure) {
+      return context.isResumed() && failure instanceof ClaimedEffectException
+          ? new Continue(CLAIM_POLL_INTERVAL)
+          : failed("failed: " + ErrorText.brief(failure));
+    }
+  }
+
+  private static Finished failed(String detail) {
+    return new Finished(ItemOutcome.failed(detail));
+  }
+}

@@ -1,0 +1,47 @@
+package dev.lanekeeper.engine.internal.operate.request;
+
+import dev.lanekeeper.engine.internal.operate.Operator;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * A request for an operation that needs the handler, such as a redrive. Its items (the groups, dead
+ * letters or external calls that it acts on) are stored separately. Immutable.
+ */
+public record Request(String id, Kind kind, Operator operator, Limits limits) {
+  /** Creates a request with a new id. */
+  public static Request of(Kind kind, Operator operator, Limits limits) {
+    return new Request(UUID.randomUUID().toString(), kind, operator, limits);
+  }
+
+  /** The action that is applied to each item. */
+  public enum Kind {
+    REDRIVE,
+    AUTOMATIC_REDRIVE,
+    REPLAY,
+    RECONCILE;
+
+    /** Returns the name in the database and in the output of commands. */
+    public String label() {
+      return Labels.of(this);
+    }
+  }
+
+  /**
+   * The limits of a redrive. Immutable.
+   *
+   * @param canaries the number of groups that are redriven first as a trial; the others follow only
+   *     if all of these succeed
+   */
+  public record Limits(Optional<Integer> canaries, Optional<Double> messagesPerSecond) {
+    public static final Limits NONE = new Limits(Optional.empty(), Optional.empty());
+
+    /** Returns how long to wait after each message to stay within {@code messagesPerSecond}. */
+    Duration messageInterval() {
+      return messagesPerSecond
+          .map(rate -> Duration.ofNanos((long) (1e9 / rate)))
+          .orElse(Duration.ZERO);
+    }
+  }
+}

@@ -1,0 +1,33 @@
+package dev.lanekeeper.engine.internal.operate.request;
+
+import dev.lanekeeper.api.MessageHandler;
+import dev.lanekeeper.engine.internal.message.Decoder;
+import dev.lanekeeper.engine.internal.process.Processing;
+import org.jdbi.v3.core.Jdbi;
+
+/**
+ * Provides the action that executes each kind of operator request, such as a redrive. Thread-safe.
+ */
+public final class RequestActions {
+  private final ItemAction redrive;
+  private final ItemAction replay;
+  private final ItemAction reconcile;
+
+  /**
+   * Creates the actions. {@code decoder} and {@code handler} must be the ones that {@code
+   * processing} uses.
+   */
+  public RequestActions(Jdbi jdbi, Processing processing, Decoder decoder, MessageHandler handler) {
+    this.redrive = new RedriveAction(jdbi, processing.heldMessages());
+    this.replay = new ReplayAction(jdbi, processing.deadLetters());
+    this.reconcile = new ReconcileAction(jdbi, decoder, handler);
+  }
+
+  ItemAction of(Request.Kind kind) {
+    return switch (kind) {
+      case REDRIVE, AUTOMATIC_REDRIVE -> redrive;
+      case REPLAY -> replay;
+      case RECONCILE -> reconcile;
+    };
+  }
+}

@@ -1,0 +1,62 @@
+package dev.lanekeeper.engine.internal.operate.request;
+
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * A snapshot of a stored operator request, such as a redrive. Immutable.
+ *
+ * @param owner the process that executes the request under a valid lease
+ * @param finished the number of items (groups, dead letters or external calls) that have succeeded
+ *     or failed
+ * @param processed the number of redriven messages
+ * @param crashes how often an owner's lease has expired, for example in a crash, since the request
+ *     last made progress
+ */
+public record RequestProgress(
+    Request request,
+    State state,
+    Optional<String> owner,
+    boolean isStopRequested,
+    int items,
+    int finished,
+    int failed,
+    int processed,
+    int crashes,
+    Instant createdAt) {
+
+  /** Whether a request is open, or why it ended. */
+  public enum State {
+    /** No process has claimed the request yet. */
+    NEW,
+    STARTED,
+    /** Every item was tried. */
+    DONE,
+    CANARY_FAILED,
+    /** The database or a service was unavailable. */
+    UNAVAILABLE,
+    STOPPED,
+    /**
+     * The submitting process was executing the request itself, and its lease has expired. This
+     * state is derived, not stored.
+     */
+    ABANDONED,
+    /**
+     * No worker claimed the request, and the process that submitted it does not have the workers'
+     * handler, so it could not execute the request itself.
+     */
+    WITHDRAWN
+  }
+
+  /**
+   * Returns whether the state is final. {@code ABANDONED} is not final, because a slow process can
+   * still renew the expired lease.
+   */
+  boolean hasEnded() {
+    return !isOpen() && state != State.ABANDONED;
+  }
+
+  public boolean isOpen() {
+    return state == State.NEW || state == State.STARTED;
+  }
+}

@@ -1,0 +1,109 @@
+package dev.lanekeeper.engine.internal.operate.request;
+
+import dev.lanekeeper.common.jdbc.SqlDatabase;
+import dev.lanekeeper.engine.internal.operate.NotPossibleException;
+import dev.lanekeeper.engine.internal.operate.blocked.BlockedGroup;
+import dev.lanekeeper.engine.internal.store.GroupKey;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Shows and stops the operator requests of a consumer group, such as redrives. A request acts on a
+ * list of items: groups, dead letters or external calls. Thread-safe.
+ */
+public final class Requests {
+  private static final String UNFINISHED_REDRIVES =
+      """
+      select known.name
+        from message_group known
+       where known.consumer_group = :consumer_group and known.topic = :topic
+         and known.state = 'parked' and known.reason = :reason
+         and exists (select 1
+                       from request_item item
+                       join operator_request request on request.id = item.request_id
+                      where request.consumer_group = known.consumer_group
+                        and request.created_at >= known.changed_at
+                        and item.topic = known.topic and item.message_group = known.name
+                        and item.parked_for = :parked_for)
+       order by known.changed_at
+      """;
+
+  private final SqlDatabase database;
+  private final String consumerGroup;
+  private final RequestRows rows;
+
+  public Requests(SqlDatabase database, String consumerGroup) {
+    this.database = database;
+    this.consumerGroup = consumerGroup;
+    this.rows = new RequestRows(consumerGroup);
+  }
+
+  /** Returns the open requests, oldest first. */
+  public List<RequestProgress> open() {
+    return database.reading().withHandle(rows::open);
+  }
+
+  public Optional<RequestProgress> find(String id) {
+    return database.reading().withHandle(handle -> rows.find(handle, id));
+  }
+
+  /** Returns the results of a request in the order of its items, starting at the given position. */
+  public List<ItemResult> results(RequestProgress progress, int first) {
+    ItemRows items = new ItemRows(consumerGroup, progress.request().id());
+    return database
+        .reading()
+        .withHandle(handle -> items.results(handle, first, progress.finished()));
+  }
+
+  /** Returns the first items of a request that have failed. */
+  public List<ItemResult> failures(String id, int limit) {
+    return database
+        .reading()
+        .withHandle(handle -> new ItemRows(consumerGroup, id).failures(handle, limit));
+  }
+
+  /**
+   * Returns the items that were not started, and the item that was in progress when the request was
+   * stopped.
+   */
+  public List<RequestItem> unfinished(String id) {
+    return database.reading().withHandle(new ItemRows(consumerGroup, id)::unfinished);
+  }
+
+  /**
+   * Returns the groups whose redrive is unfinished, and whose parking reason before that redrive
+   * was {@code parkedFor}.
+   */
+  public List<GroupKey> unfinishedRedrives(String topic, String parkedFor) {
+    return database
+        .reading()
+        .withHandle(
+            handle ->
+                handle
+                    .createQuery(UNFINISHED_REDRIVES)
+                    .bind("consumer_group", consumerGroup)
+                    .bind("topic", topic)
+                    .bind("reason", BlockedGroup.UNFINISHED_REDRIVE)
+                    .bind("parked_for", parkedFor)
+                    .mapTo(String.class)
+                    .map(name -> new GroupKey(consumerGroup, topic, name))
+                    .list());
+  }
+
+  /**
+   * Stops a request after its current message. Does nothing if the request has ended.
+   *
+   * @throws NotPossibleException if the consumer group has no such request
+   */
+  public void stop(String id) {
+    if (find(id).isEmpty()) {
+      throw new NotPossibleException(
+          "consumer group "
+              + consumerGroup
+              + " has no request \""
+              + id
+              + "\"; 'status' lists the open requests");
+    }
+    database.jdbi().useTransaction(handle -> rows.stop(handle, id));
+  }
+}

@@ -1,0 +1,70 @@
+package dev.lanekeeper.engine.internal.process;
+
+import dev.lanekeeper.engine.internal.message.RawMessage;
+import dev.lanekeeper.engine.internal.process.failure.FailureClassifier;
+import dev.lanekeeper.engine.internal.process.failure.LostConnectionException;
+import dev.lanekeeper.engine.internal.process.transaction.MessageTransaction;
+import dev.lanekeeper.engine.internal.store.Dialect;
+import java.util.Locale;
+import org.jdbi.v3.core.Jdbi;
+import org.jdbi.v3.core.JdbiException;
+
+/**
+ * Distinguishes an unavailable database from a message whose processing causes its connection to be
+ * closed. With MariaDB and MySQL, a closed connection is the only sign of an idle timeout, an
+ * update that ran too long, or an oversized packet. Thread-safe.
+ */
+final class ConnectionLosses {
+  /** An upper bound for the size of an SQL statement without the message body. */
+  private static final int STATEMENT_OVERHEAD_BYTES = 32 * 1024;
+
+  private final FailureClassifier classifier = new FailureClassifier();
+  private final Jdbi jdbi;
+  private final Dialect dialect;
+
+  ConnectionLosses(Jdbi jdbi, Dialect dialect) {
+    this.jdbi = jdbi;
+    this.dialect = dialect;
+  }
+
+  /**
+   * Returns a {@link LostConnectionException} if the failure is a lost connection and the database
+   * is still reachable, otherwise the failure itself. If the message is too large for the database,
+   * marks it as too large in its {@link ProcessingState}.
+   */
+  Throwable explain(RawMessage message, ProcessingState state, Throwable failure) {
+    boolean isLost =
+        MessageTransaction.lostConnection(failure) && classifier.isConnectionFailure(failure);
+    if (!isLost && !classifier.isPacketTooLarge(failure)) {
+      return failure;
+    }
+    long maxPacket;
+    try {
+      maxPacket =
+          jdbi.withHandle(
+              handle -> {
+                handle.execute("select 1");
+                return dialect.maxPacketBytes(handle).orElse(Long.MAX_VALUE);
+              });
+    } catch (JdbiException unavailable) {
+      return failure;
+    }
+    String name = "message " + message.messageId() + " of group " + message.messageGroup();
+    if (message.body().length + STATEMENT_OVERHEAD_BYTES > maxPacket) {
+      state.markTooLarge();
+      return new LostConnectionException(
+          String.format(
+              Locale.ROOT,
+              "%s has %d bytes, too many for max_allowed_packet = %d; raise it on the server",
+              name,
+              message.body().length,
+              maxPacket),
+          failure);
+    }
+    return new LostConnectionException(
+        name
+            + " lost its connection although the database is reachable; its handler may exceed"
+            + " --idle-in-transaction-timeout, --statement-timeout or the server's packet size",
+        failure);
+  }
+}

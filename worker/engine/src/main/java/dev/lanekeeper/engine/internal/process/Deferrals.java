@@ -1,0 +1,279 @@
+package dev.lanekeeper.engine.internal.process;
+
+import dev.lanekeeper.common.Listeners;
+import dev.lanekeeper.engine.internal.fault.FaultPoints;
+import dev.lanekeeper.engine.internal.fault.Step;
+import dev.lanekeeper.engine.internal.message.Decoder;
+import dev.lanekeeper.engine.internal.message.ErrorText;
+import dev.lanekeeper.engine.internal.message.RawMessage;
+import dev.lanekeeper.engine.internal.process.failure.FailureClassifier;
+import dev.lanekeeper.engine.internal.process.transaction.MessageTransaction;
+import dev.lanekeeper.engine.internal.store.DeferredClaims;
+import dev.lanekeeper.engine.internal.store.DeferredCopy;
+import dev.lanekeeper.engine.internal.store.DeferredMessage;
+import dev.lanekeeper.engine.internal.store.DeferredMessages;
+import dev.lanekeeper.engine.internal.store.GroupKey;
+import dev.lanekeeper.engine.internal.store.HeldMessages;
+import dev.lanekeeper.engine.internal.store.Inbox;
+import dev.lanekeeper.engine.internal.store.IncomingMessage;
+import dev.lanekeeper.engine.internal.store.KnownMessage;
+import dev.lanekeeper.engine.internal.store.consumer.OlderWorkers;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.Jdbi;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Defers messages that block their queue: stores them in the database, and reads them back for the
+ * worker that has claimed their group (ops/adr/0013). A claim is an expiring, exclusive right to
+ * process a group's deferred messages. {@link MessageProcessor} processes deferred messages like
+ * those from the broker. Thread-safe.
+ */
+public final class Deferrals {
+
+  private static final Logger log = LoggerFactory.getLogger(Deferrals.class);
+
+  /**
+   * The limit on the deferred messages of the whole consumer group, as a multiple of the limit for
+   * one message group.
+   */
+  private static final int MAX_FULL_GROUPS = 20;
+
+  private static final long MAX_TOTAL_BYTES = 1L << 30;
+  private static final int PAGE_MESSAGES = 32;
+  private static final long PAGE_BYTES = 256 * 1024;
+
+  /**
+   * A delivered message to store.
+   *
+   * @param retryIn the time until its next attempt; zero unless it waits for a retry
+   */
+  public record Request(GroupKey key, RawMessage raw, ProcessingState state, Duration retryIn) {}
+
+  private final DeferredMessages messages = new DeferredMessages();
+  private final FailureClassifier classifier = new FailureClassifier();
+  private final AtomicLong totalMessages = new AtomicLong();
+  private final AtomicLong totalBytes = new AtomicLong();
+  private final Jdbi jdbi;
+  private final DeferredClaims claims;
+  private final Decoder decoder;
+  private final Listeners<ProcessListener> listeners;
+  private final FaultPoints faults;
+  private volatile DeferredBacklog backlog = DeferredBacklog.UNKNOWN;
+
+  Deferrals(
+      Jdbi jdbi,
+      DeferredClaims claims,
+      Decoder decoder,
+      Listeners<ProcessListener> listeners,
+      FaultPoints faults) {
+    this.jdbi = jdbi;
+    this.claims = claims;
+    this.decoder = decoder;
+    this.listeners = listeners;
+    this.faults = faults;
+  }
+
+  /**
+   * Stores all messages or none. Their handlers may be running.
+   *
+   * @return whether the messages are committed, and may be acknowledged
+   */
+  public boolean store(List<Request> requests, int maxPerGroup) {
+    GroupKey first = requests.get(0).key();
+    if (backlog.hasOlderWorker()) {
+      return refuse(
+          first,
+          "a worker of an older version ran within the last hour and has not stopped cleanly");
+    }
+    if (totalMessages.get() >= (long) MAX_FULL_GROUPS * maxPerGroup
+        || totalBytes.get() >= MAX_TOTAL_BYTES) {
+      return refuse(first, "the consumer group has reached the total limit; see --max-deferred");
+    }
+    try {
+      if (!MessageTransaction.call(
+          jdbi, transaction -> insert(transaction.handle(), requests, maxPerGroup))) {
+        return false;
+      }
+    } catch (RuntimeException failure) {
+      // Storing failed, so treat the messages as not deferred. This is safe even if the commit did
+      // succeed: the stored copies are then processed first, and the delivered messages are
+      // recognized as duplicates.
+      requests.forEach(request -> request.state().setDeferredCopy(null));
+      return !classifier.isOutage(failure) && refuse(first, ErrorText.brief(failure));
+    }
+    faults.passed(Step.DEFERRED);
+    totalMessages.addAndGet(requests.size());
+    totalBytes.addAndGet(requests.stream().mapToLong(request -> request.raw().body().length).sum());
+    listeners.notifyListeners(listener -> listener.deferred(requests.size()));
+    return true;
+  }
+
+  private boolean insert(Handle handle, List<Request> requests, int maxPerGroup) {
+    List<GroupKey> keys = requests.stream().map(Request::key).distinct().toList();
+    List<GroupKey> full = messages.withAtLeast(handle, keys, maxPerGroup);
+    if (!full.isEmpty()) {
+      return refuse(full.get(0), "the group has reached --max-deferred");
+    }
+    claims.add(handle, keys);
+    List<DeferredCopy> copies =
+        messages.add(
+            handle, claims.consumerGroup(), requests.stream().map(this::toMessage).toList());
+    // Give each message the id of its row before the commit makes the row visible. An attempt that
+    // is already running on the message would otherwise mistake that row for an earlier deferred
+    // message.
+    for (int i = 0; i < copies.size(); i++) {
+      requests.get(i).state().setDeferredCopy(copies.get(i));
+    }
+    faults.passed(Step.DEFERRING);
+    return true;
+  }
+
+  private DeferredMessage toMessage(Request request) {
+    return new DeferredMessage(
+        request.raw(),
+        decoder.decode(request.raw()).message().dedupKey(),
+        request.state().sinceDelivery(),
+        request.retryIn());
+  }
+
+  private boolean refuse(GroupKey key, String reason) {
+    listeners.notifyListeners(listener -> listener.deferralRefused(key, reason));
+    return false;
+  }
+
+  /**
+   * Claims a group and returns its next messages. Releases the claim if the group has no messages.
+   *
+   * @param settled the rows of messages that are already processed, which are deleted instead of
+   *     returned. Such a row is left over if its message finished while the row was being inserted
+   * @return empty if another worker has claimed the group
+   */
+  public Optional<List<DeferredMessages.Row>> load(GroupKey key, Set<DeferredCopy> settled) {
+    do {
+      Optional<List<DeferredMessages.Row>> page =
+          MessageTransaction.call(
+              jdbi, transaction -> readPage(transaction.handle(), key, settled));
+      if (page.isEmpty()) {
+        return page;
+      }
+      if (!page.get().isEmpty()) {
+        faults.passed(Step.DEFERRED_LOADED);
+        return page;
+      }
+    } while (releaseEmpty(List.of(key)).isEmpty());
+    return Optional.of(List.of());
+  }
+
+  /**
+   * Releases the claims on those of the given groups that have no deferred messages, and returns
+   * these groups. All groups must belong to one topic.
+   */
+  public List<GroupKey> releaseEmpty(List<GroupKey> keys) {
+    return jdbi.withHandle(
+        handle -> {
+          List<GroupKey> empty = withoutMessages(handle, keys);
+          if (empty.isEmpty()) {
+            return empty;
+          }
+          claims.release(handle, empty);
+          // Check again: another worker may have deferred messages just before the release, and
+          // relied on this worker's claim to process them.
+          return withoutMessages(handle, empty);
+        });
+  }
+
+  private List<GroupKey> withoutMessages(Handle handle, List<GroupKey> keys) {
+    List<GroupKey> withMessages = messages.withAtLeast(handle, keys, 1);
+    return keys.stream().filter(key -> !withMessages.contains(key)).toList();
+  }
+
+  private Optional<List<DeferredMessages.Row>> readPage(
+      Handle handle, GroupKey key, Set<DeferredCopy> settled) {
+    if (!claims.acquire(handle, key)) {
+      return Optional.empty();
+    }
+    List<DeferredMessages.Row> page = new ArrayList<>();
+    for (DeferredMessages.Row row : messages.first(handle, key, PAGE_MESSAGES, PAGE_BYTES)) {
+      if (settled.contains(row.copy()) && hasResult(handle, key, row.message())) {
+        messages.remove(handle, key, row.copy());
+      } else {
+        page.add(row);
+      }
+    }
+    return Optional.of(page);
+  }
+
+  /**
+   * Returns whether a deferred message is already in the inbox or among the held messages. Queries
+   * the database, because a failover may have lost a commit that this process remembers.
+   */
+  private boolean hasResult(Handle handle, GroupKey key, DeferredMessage message) {
+    IncomingMessage incoming = IncomingMessage.of(decoder.decode(message.raw()), message::age);
+    return Stream.concat(
+            new Inbox().find(handle, key.consumerGroup(), message.dedupKey()).stream(),
+            new HeldMessages()
+                .find(handle, key, message.dedupKey()).stream().map(KnownMessage::held))
+        .anyMatch(known -> known.isSame(incoming));
+  }
+
+  /** Stores when the next attempt is due, in case another worker takes the group over. */
+  public void postpone(GroupKey key, DeferredCopy copy, Outcome.TryAgain retry) {
+    if (classifier.isOutage(retry.cause())) {
+      return;
+    }
+    try {
+      MessageTransaction.run(jdbi, handle -> messages.postpone(handle, key, copy, retry.delay()));
+    } catch (RuntimeException failure) {
+      log.debug("the time of the next attempt in {} is not recorded", key, failure);
+    }
+  }
+
+  /** Extends the claims of this process on these groups. */
+  public void renew(Collection<GroupKey> keys) {
+    if (!keys.isEmpty()) {
+      MessageTransaction.run(jdbi, handle -> claims.renew(handle, keys));
+    }
+  }
+
+  /** Releases all claims of this process, so that other workers need not wait for their expiry. */
+  public void releaseAll() {
+    MessageTransaction.run(jdbi, handle -> claims.release(handle, claims.list(handle).keySet()));
+  }
+
+  /**
+   * Reads the current backlog of deferred messages from the database, and updates the totals that
+   * are checked against the consumer group's limits.
+   */
+  public DeferredBacklog refresh() {
+    String consumerGroup = claims.consumerGroup();
+    backlog =
+        jdbi.withHandle(
+            handle ->
+                new DeferredBacklog(
+                    messages.groups(handle, consumerGroup),
+                    claims.list(handle),
+                    new OlderWorkers().mayBeRunning(handle, consumerGroup)));
+    totalMessages.set(backlog.messages());
+    totalBytes.set(backlog.bytes());
+    return backlog;
+  }
+
+  /** Returns the result of the last {@link #refresh}. */
+  public DeferredBacklog backlog() {
+    return backlog;
+  }
+
+  /** Returns whether the last refresh found no message, and this process has stored none since. */
+  public boolean isEmpty() {
+    return totalMessages.get() == 0;
+  }
+}

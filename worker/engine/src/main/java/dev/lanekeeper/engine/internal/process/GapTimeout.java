@@ -1,0 +1,145 @@
+package dev.lanekeeper.engine.internal.process;
+
+import dev.lanekeeper.engine.internal.process.failure.FailureClassifier;
+import dev.lanekeeper.engine.internal.store.ClosedGaps;
+import dev.lanekeeper.engine.internal.store.DeferredMessages;
+import dev.lanekeeper.engine.internal.store.GroupHistory;
+import dev.lanekeeper.engine.internal.store.GroupKey;
+import dev.lanekeeper.engine.internal.store.GroupState;
+import dev.lanekeeper.engine.internal.store.HeldKeys;
+import dev.lanekeeper.engine.internal.store.HeldMessages;
+import dev.lanekeeper.engine.internal.store.MessageGroups;
+import dev.lanekeeper.engine.internal.store.Reason;
+import dev.lanekeeper.engine.internal.store.consumer.ReceivingPeriods;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.Jdbi;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Parks groups that have waited too long for a missing sequence number. The timeout runs only while
+ * a worker is receiving from the broker, because the missing message cannot arrive otherwise. If
+ * {@code --sequence-rule} was changed to allow gaps, waiting groups continue instead. Thread-safe.
+ */
+public final class GapTimeout {
+  private static final Logger log = LoggerFactory.getLogger(GapTimeout.class);
+
+  private final FailureClassifier classifier = new FailureClassifier();
+  private final Jdbi jdbi;
+  private final Processing.Rules rules;
+  private final LockedGroups groups;
+  private final HeldMessages heldMessages = new HeldMessages();
+  private final MessageGroups messageGroups = new MessageGroups();
+  private final DeferredMessages deferred = new DeferredMessages();
+  private final HeldKeys heldKeys = new HeldKeys();
+  private final ClosedGaps closedGaps = new ClosedGaps();
+  private final GroupHistory history = new GroupHistory();
+  private final ReceivingPeriods periods = new ReceivingPeriods();
+
+  GapTimeout(Jdbi jdbi, Processing.Rules rules, LockedGroups groups) {
+    this.jdbi = jdbi;
+    this.rules = rules;
+    this.groups = groups;
+  }
+
+  /**
+   * Records that this worker is receiving from the broker. Must be called every two seconds while
+   * any group waits for a missing message.
+   */
+  public void confirmReceiving() {
+    jdbi.useHandle(handle -> periods.confirm(handle, rules.consumerGroup()));
+  }
+
+  /**
+   * Unparks the groups whose missing message has arrived, so that the workers process their held
+   * messages.
+   */
+  public void resumeClosedGaps() {
+    changeEach(
+        jdbi.withHandle(handle -> closedGaps.find(handle, rules.consumerGroup())), this::resume);
+  }
+
+  private void resume(GroupKey key) {
+    groups.inTransaction(
+        key,
+        (handle, group) -> {
+          boolean isClosed = closedGaps.contains(handle, key);
+          if (isClosed) {
+            groups.change(
+                handle, key, group, GroupState.WAITING, group.heldCount(), Optional.empty());
+          }
+          return isClosed;
+        });
+  }
+
+  /** Parks every group that has waited longer than the timeout. */
+  public void parkOverdue() {
+    changeEach(jdbi.withHandle(this::overdue), this::park);
+  }
+
+  private List<GroupKey> overdue(Handle handle) {
+    if (!rules.sequences().isConsecutive()) {
+      return messageGroups.waitingLongerThan(handle, rules.consumerGroup(), Duration.ZERO);
+    }
+    return periods
+        .elapsedTimeCovering(handle, rules.consumerGroup(), rules.gapTimeout())
+        .map(time -> messageGroups.waitingLongerThan(handle, rules.consumerGroup(), time))
+        .orElse(List.of());
+  }
+
+  /**
+   * Runs {@code change} for each group. A group whose row is locked is skipped until the next
+   * check. Any other failure of one group is thrown after the remaining groups, unless it is an
+   * outage.
+   */
+  private void changeEach(List<GroupKey> keys, Consumer<GroupKey> change) {
+    List<RuntimeException> failures = new ArrayList<>();
+    for (GroupKey key : keys) {
+      try {
+        change.accept(key);
+      } catch (RuntimeException failure) {
+        if (classifier.isOutage(failure)) {
+          throw failure;
+        }
+        if (classifier.classify(failure) == FailureClassifier.Kind.ENVIRONMENT) {
+          log.debug("{} is locked; its gap is checked later", key, failure);
+        } else {
+          failures.add(failure);
+        }
+      }
+    }
+    if (!failures.isEmpty()) {
+      throw failures.get(0);
+    }
+  }
+
+  private void park(GroupKey key) {
+    groups.inTransaction(
+        key,
+        (handle, group) -> {
+          if (!rules.sequences().isConsecutive()) {
+            heldKeys.stopWaitingForGaps(handle, key);
+            return false;
+          }
+          boolean isGapOpen =
+              heldMessages.next(handle, key, group.lastSequence()).isEmpty()
+                  && deferred.count(handle, key) == 0;
+          if (group.state() == GroupState.WAITING && isGapOpen) {
+            groups.change(
+                handle,
+                key,
+                group,
+                GroupState.PARKED,
+                group.heldCount(),
+                Optional.of(Reason.GAP.label()));
+            history.recordGap(handle, key, group.lastSequence() + 1);
+          }
+          return isGapOpen;
+        });
+  }
+}

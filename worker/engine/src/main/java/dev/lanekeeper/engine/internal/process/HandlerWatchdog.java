@@ -1,0 +1,164 @@
+package dev.lanekeeper.engine.internal.process;
+
+import dev.lanekeeper.common.Listeners;
+import dev.lanekeeper.common.output.DurationText;
+import dev.lanekeeper.engine.internal.message.RawMessage;
+import dev.lanekeeper.engine.internal.process.transaction.MessageTransaction;
+import dev.lanekeeper.engine.internal.store.GroupKey;
+import dev.lanekeeper.engine.internal.store.MessageGroups;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.jdbi.v3.core.Jdbi;
+import org.jdbi.v3.core.statement.SqlStatements;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reports handlers that hang, and fails their attempts. Thread-safe; one thread calls {@link
+ * #check} every second.
+ */
+public final class HandlerWatchdog {
+
+  private static final Logger log = LoggerFactory.getLogger(HandlerWatchdog.class);
+
+  /** The number of unresponsive handler threads at which the process must be restarted. */
+  private static final int MAX_STUCK_THREADS = 16;
+
+  private static final int PROBE_TIMEOUT_SECONDS = 1;
+
+  /**
+   * The time limits of a handler.
+   *
+   * @param reportAfter the time after which the handler counts as hanging. From then on, the
+   *     attempt also fails if the database has ended its transaction
+   * @param timeout the time after which the attempt fails
+   */
+  public record Limits(Duration reportAfter, Duration timeout) {
+
+    private static final Duration REPORT_AFTER = Duration.ofMinutes(1);
+
+    public static Limits of(Duration timeout) {
+      return new Limits(REPORT_AFTER, timeout);
+    }
+  }
+
+  private final Set<RunningHandler> running = ConcurrentHashMap.newKeySet();
+  private final MessageGroups groups = new MessageGroups();
+  private final Jdbi jdbi;
+  private final Listeners<ProcessListener> listeners;
+  private final LongSupplier nanoTime;
+
+  HandlerWatchdog(Jdbi jdbi, Listeners<ProcessListener> listeners, LongSupplier nanoTime) {
+    this.jdbi = jdbi;
+    this.listeners = listeners;
+    this.nanoTime = nanoTime;
+  }
+
+  /**
+   * Runs a handler's code and monitors its duration. See {@link RunningHandler} for the parameters.
+   */
+  <T> T watch(
+      Attempt attempt,
+      Optional<Duration> externalCallTime,
+      Consumer<Throwable> abort,
+      Callable<T> code)
+      throws Exception {
+    RunningHandler handler =
+        new RunningHandler(attempt, nanoTime.getAsLong(), externalCallTime, abort);
+    running.add(handler);
+    try {
+      return code.call();
+    } finally {
+      running.remove(handler);
+      handler.finish();
+    }
+  }
+
+  /** Checks all running handlers. May wait for the database. */
+  public void check(Limits limits) {
+    running.stream()
+        .filter(handler -> !handler.hasTimedOut())
+        .forEach(handler -> check(handler, limits));
+  }
+
+  private void check(RunningHandler handler, Limits limits) {
+    long now = nanoTime.getAsLong();
+    if (handler.exceeds(limits.reportAfter(), now)) {
+      report(handler);
+    }
+    if (handler.exceeds(limits.timeout(), now)) {
+      timeOut(
+          handler,
+          "the handler did not return within --handler-timeout ("
+              + DurationText.of(limits.timeout())
+              + ")");
+    } else if (handler.isInTransaction()
+        && handler.isHanging()
+        && isUnlocked(handler.message().key())) {
+      timeOut(
+          handler,
+          "the database ended the transaction while the handler was running; see --idle-in-transaction-timeout");
+    }
+  }
+
+  private void timeOut(RunningHandler handler, String reason) {
+    report(handler);
+    handler.timeOut(reason);
+  }
+
+  private void report(RunningHandler handler) {
+    if (running.contains(handler) && handler.markHanging()) {
+      Throwable stack =
+          handler.snapshot(
+              "the handler has been running for "
+                  + handler.age(nanoTime.getAsLong()).toSeconds()
+                  + " s");
+      listeners.notifyListeners(listener -> listener.handlerHangs(handler.message().raw(), stack));
+    }
+  }
+
+  /**
+   * Returns whether a message group's row can be locked. A handler's transaction holds that lock,
+   * so success proves that the transaction has ended. Uses a separate connection, because a query
+   * on the handler's connection would restart that connection's idle timeout.
+   */
+  private boolean isUnlocked(GroupKey key) {
+    try {
+      return MessageTransaction.call(
+          jdbi,
+          transaction -> {
+            transaction.setRollbackOnly();
+            transaction
+                .handle()
+                .getConfig(SqlStatements.class)
+                .setQueryTimeout(PROBE_TIMEOUT_SECONDS);
+            groups.lock(transaction.handle(), key);
+            return true;
+          });
+    } catch (RuntimeException locked) {
+      log.debug("{} is still locked", key, locked);
+      return false;
+    }
+  }
+
+  /** Returns the messages whose handlers hang, including those whose attempts have failed. */
+  public List<RawMessage> hanging() {
+    return running.stream()
+        .filter(RunningHandler::isHanging)
+        .map(handler -> handler.message().raw())
+        .toList();
+  }
+
+  /**
+   * Returns whether the number of threads that are stuck in timed-out handlers requires a restart.
+   */
+  public boolean hasLostTooManyThreads() {
+    return running.stream().filter(RunningHandler::hasTimedOut).count() >= MAX_STUCK_THREADS;
+  }
+}

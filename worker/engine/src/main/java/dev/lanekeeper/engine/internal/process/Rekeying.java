@@ -1,0 +1,134 @@
+package dev.lanekeeper.engine.internal.process;
+
+import dev.lanekeeper.engine.internal.message.DecodedMessage;
+import dev.lanekeeper.engine.internal.message.Decoder;
+import dev.lanekeeper.engine.internal.process.failure.GroupFullException;
+import dev.lanekeeper.engine.internal.store.GroupKey;
+import dev.lanekeeper.engine.internal.store.GroupState;
+import dev.lanekeeper.engine.internal.store.HeldKeys;
+import dev.lanekeeper.engine.internal.store.HeldMessage;
+import dev.lanekeeper.engine.internal.store.HeldMessages;
+import dev.lanekeeper.engine.internal.store.HeldRow;
+import dev.lanekeeper.engine.internal.store.IncomingMessage;
+import dev.lanekeeper.engine.internal.store.MessageGroup;
+import dev.lanekeeper.engine.internal.store.MessageGroups;
+import dev.lanekeeper.engine.internal.store.Reason;
+import java.time.Duration;
+import java.util.Optional;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.Jdbi;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Assigns keys (message group, dedup key and sequence number) to held messages whose keys could not
+ * be extracted until the settings were changed. Thread-safe.
+ *
+ * <p>A message without a group is held in a placeholder group that is named after its queue.
+ * Rekeying moves it to its real group, where the workers process it. Messages are rekeyed in order
+ * of arrival, each in its own transaction, so another process can continue after a crash.
+ */
+final class Rekeying {
+  private static final Logger log = LoggerFactory.getLogger(Rekeying.class);
+
+  private final HeldKeys heldKeys = new HeldKeys();
+  private final HeldMessages heldMessages = new HeldMessages();
+  private final MessageGroups groupRows = new MessageGroups();
+  private final Jdbi jdbi;
+  private final Decoder decoder;
+  private final LockedGroups groups;
+  private final InboxTransaction transaction;
+
+  Rekeying(Jdbi jdbi, Decoder decoder, LockedGroups groups, InboxTransaction transaction) {
+    this.jdbi = jdbi;
+    this.decoder = decoder;
+    this.groups = groups;
+    this.transaction = transaction;
+  }
+
+  /**
+   * Rekeys each parked placeholder group whose first message belongs to another group under the
+   * current settings.
+   */
+  void regroupParkedQueues(String consumerGroup) {
+    for (GroupKey key : jdbi.withHandle(handle -> heldKeys.parkedQueues(handle, consumerGroup))) {
+      try {
+        jdbi.withHandle(handle -> heldMessages.next(handle, key, 0))
+            .filter(head -> changesGroup(head.message()))
+            .ifPresent(head -> rekey(key, head));
+      } catch (GroupFullException full) {
+        log.warn("{} stays parked; redrive it later: {}", key, full.getMessage());
+      }
+    }
+  }
+
+  /**
+   * Rekeys the held messages of a group if the current settings give its next message new keys.
+   *
+   * @return whether the group's held messages may have changed
+   */
+  boolean rekey(GroupKey key, HeldRow head) {
+    // A handler that derives the group from the body rejects every message in a placeholder group
+    // as being in the wrong group. Such messages need new keys too, although extracting their keys
+    // did not fail.
+    boolean lacksGroupKeys =
+        head.message().raw().isGroupedByQueue()
+            && jdbi.withHandle(handle -> groupRows.read(handle, key))
+                .flatMap(MessageGroup::reason)
+                .equals(Optional.of(Reason.MISROUTED.label()));
+    if (withNewKeys(head.message(), lacksGroupKeys).isEmpty()) {
+      return false;
+    }
+    for (long position : jdbi.withHandle(handle -> heldKeys.positions(handle, key))) {
+      jdbi.useTransaction(
+          handle -> {
+            MessageGroup group = groupRows.lock(handle, key);
+            heldKeys
+                .find(handle, key, position)
+                .ifPresent(
+                    row ->
+                        withNewKeys(row.message(), lacksGroupKeys)
+                            .ifPresent(decoded -> store(handle, key, group, row, decoded)));
+          });
+    }
+    if (changesGroup(head.message())) {
+      log.info("moved held messages of {} to their own groups, where workers process them", key);
+    }
+    return true;
+  }
+
+  private boolean changesGroup(HeldMessage message) {
+    return !decoder.grouped(message.raw()).messageGroup().equals(message.raw().messageGroup());
+  }
+
+  private Optional<DecodedMessage> withNewKeys(HeldMessage message, boolean lacksGroupKey) {
+    if (message.hasKeys() && !(lacksGroupKey && changesGroup(message))) {
+      return Optional.empty();
+    }
+    DecodedMessage decoded = decoder.decode(decoder.grouped(message.raw()), message.keys());
+    return decoded.problem().isEmpty() || changesGroup(message)
+        ? Optional.of(decoded)
+        : Optional.empty();
+  }
+
+  private void store(
+      Handle handle, GroupKey key, MessageGroup group, HeldRow row, DecodedMessage decoded) {
+    if (decoded.raw().messageGroup().equals(key.name())) {
+      IncomingMessage held = IncomingMessage.held(decoded, row);
+      transaction.startSequence(handle, held, group);
+      heldKeys.setKeys(handle, held);
+      return;
+    }
+    heldMessages.remove(handle, key, row.position());
+    int left = group.heldCount() - 1;
+    boolean opens = left == 0 && group.state() != GroupState.PAUSED;
+    groups.change(
+        handle, key, group, opens ? GroupState.OPEN : group.state(), left, Optional.empty());
+
+    IncomingMessage moved = IncomingMessage.of(decoded, () -> Duration.ZERO);
+    MessageGroup target = groupRows.lock(handle, moved.key());
+    if (transaction.settleUnlessNext(handle, moved, target).isEmpty()) {
+      transaction.hold(handle, moved, target, Reason.BEHIND);
+    }
+  }
+}

@@ -1,0 +1,8 @@
+/**
+ * Makes a handler's calls to external services, called effects, and records their outcomes
+ * (worker/docs/effects.md).
+ */
+@NullMarked
+package dev.lanekeeper.engine.internal.process.effect;
+
+import org.jspecify.annotations.NullMarked;

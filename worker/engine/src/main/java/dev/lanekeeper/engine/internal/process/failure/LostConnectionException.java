@@ -1,0 +1,13 @@
+package dev.lanekeeper.engine.internal.process.failure;
+
+/**
+ * Thrown if a message's transaction lost its connection while other connections still work. Like a
+ * timeout, this is not an outage, and it counts as a failed attempt only if it keeps happening.
+ */
+public final class LostConnectionException extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+
+  public LostConnectionException(String message, Throwable cause) {
+    super(message, cause);
+  }
+}

@@ -1,0 +1,41 @@
+package dev.lanekeeper.engine.internal.receive;
+
+import java.time.Duration;
+import java.util.OptionalInt;
+
+/**
+ * The number of messages that a receive loop requests. Unless it is fixed, it starts at one,
+ * doubles after a full batch that was processed within a second, and halves after a slower batch. A
+ * worker with slow handlers thus leaves messages to other workers (ops/adr/0011). Not thread-safe.
+ */
+final class BatchSize {
+  private static final int MAX_SIZE = 32;
+  private static final Duration SLOW_BATCH_TIME = Duration.ofSeconds(1);
+
+  private final int minSize;
+  private final int maxSize;
+  private int size;
+
+  /**
+   * @param fixed the configured size, from 1 to 32; empty for an adaptive size
+   */
+  BatchSize(OptionalInt fixed) {
+    this.minSize = fixed.orElse(1);
+    this.maxSize = fixed.orElse(MAX_SIZE);
+    this.size = minSize;
+  }
+
+  /** Returns the size of the next request, given this loop's share of the idle handlers. */
+  int next(int idleHandlers) {
+    return Math.min(maxSize, Math.max(size, idleHandlers));
+  }
+
+  /** Adapts the batch size to the size and duration of the last batch. */
+  void settled(int messages, Duration duration) {
+    if (duration.compareTo(SLOW_BATCH_TIME) > 0) {
+      size = Math.max(minSize, size / 2);
+    } else if (messages >= size) {
+      size = Math.min(maxSize, size * 2);
+    }
+  }
+}

@@ -1,0 +1,37 @@
+package dev.lanekeeper.engine.internal.receive;
+
+import dev.lanekeeper.common.broker.DeliveryCalls;
+import dev.lanekeeper.engine.internal.restore.LossGuard;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.apache.rocketmq.client.apis.message.MessageView;
+
+/**
+ * Wraps a delivery filter, and reports the first offset of each queue among the messages that pass
+ * the filter to the {@link LossGuard}, which detects acknowledged messages that the database has
+ * lost. The broker delivers an ordered batch only after all earlier messages of its queue are
+ * acknowledged, so the database must have a record of the messages before this offset. Thread-safe.
+ */
+public record PositionReporter(DeliveryFilter filter, LossGuard guard) implements DeliveryFilter {
+
+  @Override
+  public List<MessageView> admit(List<MessageView> batch, DeliveryCalls calls)
+      throws InterruptedException {
+    List<MessageView> admitted = filter.admit(batch, calls);
+    Set<String> queues = new HashSet<>();
+    for (MessageView message : admitted) {
+      MessageViews.queueOffset(message)
+          .filter(offset -> queues.add(offset.queue()))
+          .ifPresent(
+              first -> guard.delivered(first, Instant.ofEpochMilli(message.getBornTimestamp())));
+    }
+    return admitted;
+  }
+
+  @Override
+  public void settled(MessageView message) {
+    filter.settled(message);
+  }
+}

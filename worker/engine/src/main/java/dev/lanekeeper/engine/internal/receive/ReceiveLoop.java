@@ -1,0 +1,106 @@
+package dev.lanekeeper.engine.internal.receive;
+
+import dev.lanekeeper.common.broker.ClientCalls;
+import io.github.resilience4j.core.IntervalFunction;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.IntSupplier;
+import org.apache.rocketmq.client.apis.ClientException;
+import org.apache.rocketmq.client.apis.consumer.SimpleConsumer;
+import org.apache.rocketmq.client.apis.message.MessageView;
+
+/**
+ * Receives batches of messages one after the other, and passes them to the {@link Dispatcher},
+ * which submits the messages to their lanes. Not thread-safe.
+ */
+final class ReceiveLoop implements Runnable {
+
+  private static final IntervalFunction BACKOFF =
+      IntervalFunction.ofExponentialRandomBackoff(
+          Duration.ofMillis(200), 2, 0.5, Duration.ofSeconds(10));
+
+  /** How often an inactive loop checks whether queues were added to the topic. */
+  private static final Duration INACTIVE_INTERVAL = Duration.ofSeconds(1);
+
+  private final int index;
+  private final IntSupplier activeLoops;
+  private final SimpleConsumer consumer;
+  private final Duration receiveTimeout;
+  private final Dispatcher dispatcher;
+  private final ReceiveSwitch receiving;
+  private final ClientWatchdog watchdog;
+  private final Receiver.Parts parts;
+  private final BatchSize batchSize;
+  private int consecutiveFailures;
+
+  /** Creates a loop that receives only while its zero-based index is below {@code activeLoops}. */
+  ReceiveLoop(
+      int index,
+      IntSupplier activeLoops,
+      SimpleConsumer consumer,
+      Duration receiveTimeout,
+      Dispatcher dispatcher,
+      ReceiveSwitch receiving,
+      ClientWatchdog watchdog,
+      Receiver.Parts parts) {
+    this.index = index;
+    this.activeLoops = activeLoops;
+    this.consumer = consumer;
+    this.receiveTimeout = receiveTimeout;
+    this.dispatcher = dispatcher;
+    this.receiving = receiving;
+    this.watchdog = watchdog;
+    this.parts = parts;
+    this.batchSize = new BatchSize(parts.settings().batch());
+  }
+
+  @Override
+  public void run() {
+    try {
+      while (receiving.awaitRunning()) {
+        if (index < activeLoops.getAsInt()) {
+          receiveAndDispatch();
+        } else {
+          receiving.sleep(INACTIVE_INTERVAL);
+        }
+      }
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
+    } catch (Throwable failure) {
+      parts.onFatal().accept(failure);
+    }
+  }
+
+  private void receiveAndDispatch() throws InterruptedException {
+    Instant requestedAt = parts.traces().now();
+    List<MessageView> batch = receive();
+    long start = parts.nanoTime().getAsLong();
+    boolean completed = dispatcher.dispatch(batch, requestedAt);
+    batchSize.settled(
+        completed ? batch.size() : 0, Duration.ofNanos(parts.nanoTime().getAsLong() - start));
+  }
+
+  private List<MessageView> receive() throws InterruptedException {
+    watchdog.receiveStarted();
+    parts.listeners().notifyListeners(ReceiveListener::receiveStarted);
+    int size = batchSize.next(parts.lanes().idleHandlers() / activeLoops.getAsInt());
+    List<MessageView> batch;
+    try {
+      batch =
+          ClientCalls.await(
+              consumer.receiveAsync(size, parts.settings().invisibleTime()),
+              receiveTimeout,
+              dispatcher::handBackLate);
+    } catch (ClientException | RuntimeException failure) {
+      consecutiveFailures++;
+      parts.listeners().notifyListeners(listener -> listener.receiveFailed(failure));
+      receiving.sleep(Duration.ofMillis(BACKOFF.apply(consecutiveFailures)));
+      return List.of();
+    }
+    consecutiveFailures = 0;
+    watchdog.receiveEnded();
+    parts.listeners().notifyListeners(listener -> listener.received(batch.size()));
+    return batch;
+  }
+}

@@ -1,0 +1,71 @@
+package dev.lanekeeper.engine.internal.receive;
+
+import dev.lanekeeper.common.Listeners;
+import dev.lanekeeper.common.broker.ClientStart;
+import dev.lanekeeper.engine.internal.lane.LaneScheduler;
+import dev.lanekeeper.engine.internal.trace.MessageTraces;
+import java.time.Duration;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.apache.rocketmq.client.apis.ClientConfiguration;
+
+/**
+ * Receives messages from RocketMQ, passes them through the lanes, and acknowledges each once the
+ * database has the message or its result (guarantee G3 in worker/design.md). A receiver can be
+ * started and stopped only once.
+ */
+public interface Receiver {
+
+  /**
+   * The dependencies and settings of a receiver.
+   *
+   * @param maxBytes the limit on the bodies of received messages that are in memory
+   * @param nanoTime a monotonic clock, in nanoseconds
+   */
+  record Parts(
+      ClientConfiguration client,
+      ClientStart start,
+      ReceiveSettings settings,
+      long maxBytes,
+      DeliveryFilter filter,
+      LaneScheduler lanes,
+      LongSupplier nanoTime,
+      Listeners<ReceiveListener> listeners,
+      MessageTraces traces,
+      Consumer<Throwable> onFatal) {}
+
+  /**
+   * Connects and begins to receive.
+   *
+   * @throws dev.lanekeeper.common.ProgramException if the consumer cannot start
+   */
+  void start();
+
+  /**
+   * Returns whether the broker responds to receive calls, and every received message has been
+   * acknowledged or returned.
+   */
+  boolean isReceiving();
+
+  /** Stops receiving until {@link #resume} is called. Does not block. */
+  void pause();
+
+  /**
+   * Starts receiving again after a pause. Connects first if the receiver was never started.
+   *
+   * @throws dev.lanekeeper.common.ProgramException when the broker cannot be reached
+   */
+  void resume();
+
+  /** Stops receiving permanently. Does not block. */
+  void stopReceiving();
+
+  /**
+   * Waits until all received messages are acknowledged or returned, then disconnects.
+   *
+   * @param work how long to wait for messages to finish before their processing is interrupted
+   * @param disconnectTimeout the further time for returning interrupted messages and disconnecting
+   * @return false if a message was interrupted
+   */
+  boolean close(Duration work, Duration disconnectTimeout);
+}

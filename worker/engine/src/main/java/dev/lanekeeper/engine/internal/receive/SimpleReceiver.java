@@ -1,0 +1,167 @@
+package dev.lanekeeper.engine.internal.receive;
+
+import dev.lanekeeper.common.broker.BoundedClose;
+import dev.lanekeeper.common.broker.Lease;
+import dev.lanekeeper.common.broker.ReceiveBudget;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntSupplier;
+import org.apache.rocketmq.client.apis.consumer.SimpleConsumer;
+import org.apache.rocketmq.client.apis.message.MessageView;
+import org.apache.rocketmq.client.java.impl.consumer.OrderedSimpleConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Receives messages if {@code --mode} is {@code simple}. Several threads share one SimpleConsumer,
+ * and each receives, processes and acknowledges messages in a loop. Thread-safe.
+ */
+public final class SimpleReceiver implements Receiver {
+
+  /**
+   * How long the RocketMQ proxy keeps a receive call open while there are no messages. This is the
+   * shortest time that a proxy allows (ops/rocketmq.md, "Long polls").
+   */
+  public static final Duration LONG_POLL = Duration.ofSeconds(5);
+
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
+
+  private final Parts parts;
+  private final ScheduledExecutorService timer;
+
+  private final ExecutorService threads;
+  private final ReceiveBudget budget;
+  private final ClientWatchdog watchdog;
+  private final ReceiveSwitch receiving;
+  private volatile @Nullable Dispatcher dispatcher;
+  private volatile @Nullable SimpleConsumer consumer;
+
+  public SimpleReceiver(Parts parts, ScheduledExecutorService timer) {
+    this.parts = parts;
+    this.timer = timer;
+
+    this.budget = new ReceiveBudget(parts.maxBytes());
+    this.watchdog = new ClientWatchdog(parts.nanoTime());
+    this.receiving = new ReceiveSwitch(watchdog);
+    AtomicInteger number = new AtomicInteger();
+    this.threads =
+        Executors.newCachedThreadPool(
+            task -> new Thread(task, "receive-" + number.incrementAndGet()));
+  }
+
+  @Override
+  public void start() {
+    OrderedSimpleConsumer built = build();
+    if (receiving.isStopped()) {
+      BoundedClose.close(built, CLOSE_TIMEOUT);
+      return;
+    }
+    start(
+        built,
+        Math.max(parts.settings().loops(), built.brokerCount()),
+        built::queueCount,
+        LONG_POLL);
+  }
+
+  /**
+   * Starts the loops on a connected consumer. At most one loop per queue is active, because further
+   * receive calls would only wait at the broker. The broker serves waiting calls oldest first, so
+   * they would take batches from idle workers even while this worker is busy.
+   */
+  void start(SimpleConsumer connected, int loops, IntSupplier queues, Duration longPoll) {
+    IntSupplier activeLoops = () -> Math.max(1, Math.min(loops, queues.getAsInt()));
+    BrokerCalls calls =
+        BrokerCalls.of(connected, parts.filter(), parts.client().getRequestTimeout());
+    consumer = connected;
+    dispatcher = new Dispatcher(calls, budget, view -> Optional.of(lease(calls, view)), parts);
+    for (int i = 0; i < loops; i++) {
+      threads.execute(
+          new ReceiveLoop(
+              i,
+              activeLoops,
+              connected,
+              longPoll.plus(calls.limit()),
+              dispatcher,
+              receiving,
+              watchdog,
+              parts));
+    }
+    threads.shutdown();
+  }
+
+  private Lease lease(BrokerCalls calls, MessageView view) {
+    return new Lease(
+        calls::changeInvisibleTime,
+        view,
+        parts.settings().invisibleTime(),
+        parts.nanoTime(),
+        timer,
+        accepted -> parts.listeners().notifyListeners(listener -> listener.extended(accepted)));
+  }
+
+  private OrderedSimpleConsumer build() {
+    return parts
+        .start()
+        .start(
+            () ->
+                OrderedSimpleConsumer.start(
+                    parts.client(),
+                    parts.settings().consumerGroup(),
+                    parts.settings().topic(),
+                    parts.settings().filter(),
+                    LONG_POLL,
+                    budget));
+  }
+
+  @Override
+  public boolean isReceiving() {
+    return (dispatcher == null || dispatcher.isIdle())
+        && watchdog.silentFor().compareTo(LONG_POLL.multipliedBy(3)) < 0;
+  }
+
+  @Override
+  public void pause() {
+    receiving.pause();
+  }
+
+  @Override
+  public void resume() {
+    if (consumer == null && !receiving.isStopped()) {
+      start();
+    }
+    receiving.resume();
+  }
+
+  @Override
+  public void stopReceiving() {
+    receiving.stop();
+  }
+
+  @Override
+  public boolean close(Duration work, Duration disconnectTimeout) {
+    SimpleConsumer connected = consumer;
+    if (connected == null || dispatcher == null) {
+      return true;
+    }
+    long start = parts.nanoTime().getAsLong();
+    awaitLoops(work);
+    dispatcher.awaitIdle(work.minusNanos(parts.nanoTime().getAsLong() - start));
+    threads.shutdownNow();
+    boolean finished = dispatcher.close(disconnectTimeout.dividedBy(2));
+    Duration left = work.plus(disconnectTimeout).minusNanos(parts.nanoTime().getAsLong() - start);
+    BoundedClose.close(connected, left.compareTo(CLOSE_TIMEOUT) < 0 ? left : CLOSE_TIMEOUT);
+    return finished;
+  }
+
+  private void awaitLoops(Duration limit) {
+    try {
+      threads.awaitTermination(limit.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

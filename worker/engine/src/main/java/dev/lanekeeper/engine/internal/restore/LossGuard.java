@@ -1,0 +1,218 @@
+package dev.lanekeeper.engine.internal.restore;
+
+import dev.lanekeeper.api.EnvironmentException;
+import dev.lanekeeper.common.jdbc.Wrappers;
+import dev.lanekeeper.engine.internal.message.QueueOffset;
+import dev.lanekeeper.engine.internal.store.CommitGuard;
+import dev.lanekeeper.engine.internal.store.IncomingMessage;
+import dev.lanekeeper.engine.internal.store.consumer.CommitLoss;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
+import org.jdbi.v3.core.ConnectionException;
+import org.jdbi.v3.core.Handle;
+
+/**
+ * Prevents a worker from processing messages after the database has lost commits, because they
+ * could overtake their lost predecessors. Thread-safe.
+ *
+ * <p>A restored database or a promoted replica is always reached through a new connection. The
+ * first transaction on each connection therefore runs an {@link Audit}, which checks that the
+ * commits known to this worker (its {@link ExpectedCommits}) still exist. This protects the
+ * messages that the worker has already received. After a new connection, the first batch from each
+ * queue triggers another audit, because the batch's offset shows which messages other workers have
+ * acknowledged. All other transactions execute no additional SQL. Once an audit has found a loss,
+ * this guard fails every transaction that it checks, until {@link LossWatch} releases it.
+ */
+public final class LossGuard implements CommitGuard {
+
+  private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+
+  /**
+   * How long a transaction waits for another transaction's audit before it runs its own. The wait
+   * is short, because an audit can hang on a dead connection.
+   */
+  private static final Duration AUDIT_WAIT = Duration.ofMillis(500);
+
+  private final LossSettings settings;
+  private final ExpectedCommits expectations;
+  private final Set<Connection> auditedConnections =
+      Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+  private final ReentrantLock auditLock = new ReentrantLock();
+
+  /**
+   * The queues that have delivered a batch since the last new connection. Guarded by {@code this}.
+   */
+  private final Set<String> deliveredQueues = new HashSet<>();
+
+  private final AtomicLong newConnections = new AtomicLong();
+  private final AtomicLong requestedAudits = new AtomicLong();
+  private final AtomicLong passedAudits = new AtomicLong();
+  private volatile Optional<CommitLoss> loss = Optional.empty();
+  private volatile boolean blocked;
+
+  /**
+   * Creates a guard, which {@link LossWatch#start} installs.
+   *
+   * @param nanoTime a monotonic clock, in nanoseconds
+   */
+  public LossGuard(LossSettings settings, LongSupplier nanoTime) {
+    this.settings = settings;
+    this.expectations = new ExpectedCommits(settings.inboxRetention(), nanoTime);
+  }
+
+  /**
+   * Records the offset at which a delivered batch starts in a queue, which implies that all lower
+   * offsets are acknowledged. Must be called before the batch is processed.
+   */
+  public synchronized void delivered(QueueOffset first, Instant bornAt) {
+    acknowledgedBelow(first, bornAt);
+    if (deliveredQueues.add(first.queue())) {
+      requestedAudits.incrementAndGet();
+    }
+  }
+
+  /**
+   * Records the consumer group's offset at the broker.
+   *
+   * @param sentAt a time before the broker stored the message at this offset
+   */
+  public void acknowledgedBelow(QueueOffset next, Instant sentAt) {
+    expectations.position(
+        next.queue(), new BrokerPosition(next.offset(), sentAt.truncatedTo(ChronoUnit.MILLIS)));
+  }
+
+  /**
+   * Returns whether a loss blocks the worker, which must then pause and drop the received messages
+   * from its memory.
+   */
+  public boolean isBlocked() {
+    return blocked;
+  }
+
+  @Override
+  public void requireNoLoss(Handle handle) {
+    Connection connection = physicalConnection(handle);
+    if (!blocked && !auditedConnections.contains(connection)) {
+      reconnected();
+      audit(handle);
+      auditedConnections.add(connection);
+    } else if (isAuditDue()) {
+      auditOnce(handle);
+    }
+    if (blocked) {
+      throw new EnvironmentException("the database has lost commits", RETRY_DELAY, null);
+    }
+  }
+
+  private static Connection physicalConnection(Handle handle) {
+    try {
+      return Wrappers.physical(handle.getConnection());
+    } catch (SQLException failure) {
+      throw new ConnectionException(failure);
+    }
+  }
+
+  private synchronized void reconnected() {
+    newConnections.incrementAndGet();
+    deliveredQueues.clear();
+  }
+
+  private boolean isAuditDue() {
+    return passedAudits.get() < requestedAudits.get() && !blocked;
+  }
+
+  /** Runs a pending audit, unless a concurrent transaction completes it first. */
+  private void auditOnce(Handle handle) {
+    boolean locked = false;
+    try {
+      locked = auditLock.tryLock(AUDIT_WAIT.toMillis(), TimeUnit.MILLISECONDS);
+      if (isAuditDue()) {
+        audit(handle);
+      }
+    } catch (InterruptedException interruption) {
+      Thread.currentThread().interrupt();
+      throw new EnvironmentException("the worker is stopping", RETRY_DELAY, interruption);
+    } finally {
+      if (locked) {
+        auditLock.unlock();
+      }
+    }
+  }
+
+  /**
+   * Compares the database with the {@link ExpectedCommits}, and blocks the worker unless they
+   * agree.
+   */
+  Audit audit(Handle handle) {
+    long requested = requestedAudits.get();
+    Audit audit = new Audit(handle, settings, expectations.snapshot());
+    Optional<CommitLoss> found = audit.findLoss();
+    if (found.isPresent() || audit.isOutdated()) {
+      loss = found;
+      blocked = true;
+    } else {
+      passedAudits.accumulateAndGet(requested, Math::max);
+    }
+    return audit;
+  }
+
+  @Override
+  public void expectApplied(Handle handle, IncomingMessage message) {
+    long earlierCommits = expectations.commitCount();
+    afterCommit(handle, () -> expectations.applied(message, earlierCommits));
+  }
+
+  @Override
+  public void expectSettled(Handle handle, QueueOffset offset) {
+    afterCommit(handle, () -> expectations.settled(offset));
+  }
+
+  private void afterCommit(Handle handle, Runnable expectation) {
+    long before = newConnections.get();
+    handle.afterCommit(
+        () -> {
+          expectation.run();
+          if (newConnections.get() != before) {
+            // Another connection ran its first audit during this transaction, before this commit
+            // was added to the ExpectedCommits. Request another audit to check the commit.
+            requestedAudits.incrementAndGet();
+          }
+        });
+  }
+
+  /** Returns the loss that blocks the worker; empty once it is resolved. */
+  Optional<CommitLoss> loss() {
+    return loss;
+  }
+
+  /**
+   * Discards the {@link ExpectedCommits} and allows transactions again. The worker must have no
+   * received messages left in memory, because they could overtake the redelivered ones.
+   */
+  synchronized void release(Instant resolvedAt) {
+    expectations.clear(resolvedAt);
+    deliveredQueues.clear();
+    loss = Optional.empty();
+    blocked = false;
+  }
+
+  ExpectedCommits expectations() {
+    return expectations;
+  }
+
+  LossSettings settings() {
+    return settings;
+  }
+}

@@ -1,0 +1,29 @@
+package dev.lanekeeper.engine.internal.restore;
+
+import dev.lanekeeper.engine.internal.store.SettledOffsets;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * The settings of a worker that matter for detecting lost commits. Immutable.
+ *
+ * @param workerId the ID of this worker's row
+ * @param filtersTags whether the worker subscribes to only some tags, which leaves gaps in the
+ *     delivered offsets
+ * @param inboxRetention how long inbox rows are kept; empty if they are never deleted
+ */
+public record LossSettings(
+    String consumerGroup,
+    String topic,
+    String workerId,
+    boolean filtersTags,
+    Optional<Duration> inboxRetention) {
+
+  Checkpoints checkpoints() {
+    return new Checkpoints(consumerGroup, topic);
+  }
+
+  SettledOffsets settledOffsets() {
+    return new SettledOffsets(consumerGroup, topic);
+  }
+}

@@ -1,0 +1,63 @@
+package dev.lanekeeper.engine.internal.runtime;
+
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.jdbc.SqlFailures;
+import dev.lanekeeper.engine.LanekeeperException;
+import dev.lanekeeper.engine.LanekeeperException.Category;
+import dev.lanekeeper.engine.internal.message.ErrorText;
+import dev.lanekeeper.engine.internal.operate.NotPossibleException;
+import dev.lanekeeper.engine.internal.process.failure.FailureClassifier;
+import java.util.function.UnaryOperator;
+import org.jdbi.v3.core.JdbiException;
+
+/** Converts internal exceptions into those of the public API. Stateless. */
+final class ApiFailures {
+  private ApiFailures() {}
+
+  interface Call<T, X extends Exception> {
+    T run() throws X;
+  }
+
+  /**
+   * Runs a call, and throws its expected failures as {@link LanekeeperException}.
+   *
+   * @param spelling replaces the command-line options in an error message with the setting names
+   *     that the application uses
+   */
+  static <T, X extends Exception> T call(UnaryOperator<String> spelling, Call<T, X> call) throws X {
+    try {
+      return call.run();
+    } catch (ProgramException failure) {
+      throw new LanekeeperException(
+          category(failure), spelling.apply(failure.getMessage()), failure);
+    } catch (NotPossibleException refusal) {
+      throw new LanekeeperException(Category.NOT_POSSIBLE, refusal.getMessage(), refusal);
+    } catch (JdbiException failure) {
+      boolean isTemporary =
+          new FailureClassifier().classify(failure) == FailureClassifier.Kind.ENVIRONMENT;
+      throw new LanekeeperException(
+          isTemporary ? Category.UNAVAILABLE : Category.CONFIGURATION,
+          "the database failed: "
+              + SqlFailures.reason(failure).orElseGet(() -> ErrorText.brief(failure)),
+          failure);
+    }
+  }
+
+  static void run(UnaryOperator<String> spelling, Runnable action) {
+    call(
+        spelling,
+        () -> {
+          action.run();
+          return true;
+        });
+  }
+
+  private static Category category(ProgramException failure) {
+    return switch (failure.exitCode()) {
+      case USAGE, CONFIGURATION -> Category.CONFIGURATION;
+      case UNAVAILABLE, TEMPORARY, IO -> Category.UNAVAILABLE;
+      case DATA -> Category.NOT_POSSIBLE;
+      case OK, SOFTWARE -> throw failure;
+    };
+  }
+}

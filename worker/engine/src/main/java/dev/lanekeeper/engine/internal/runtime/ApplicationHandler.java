@@ -1,0 +1,145 @@
+package dev.lanekeeper.engine.internal.runtime;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.lanekeeper.api.EffectHandler;
+import dev.lanekeeper.api.HandlerProvider;
+import dev.lanekeeper.api.IdempotencyKey;
+import dev.lanekeeper.api.Message;
+import dev.lanekeeper.api.MessageHandler;
+import dev.lanekeeper.api.Reconciliation;
+import dev.lanekeeper.common.jdbc.ApplicationSql;
+import dev.lanekeeper.engine.MessageInterceptor;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jdbi.v3.core.Handle;
+
+/**
+ * Wraps an application's handler. Runs the interceptors, exempts the handler's SQL from the dialect
+ * translation that Lanekeeper applies to its own statements, and sets the context class loader, so
+ * that libraries find the application's classes. Thread-safe.
+ */
+// close() propagates any exception from closing the wrapped handler, even InterruptedException.
+@SuppressWarnings("try")
+public final class ApplicationHandler implements EffectHandler, AutoCloseable {
+  private final MessageHandler handler;
+  private final ClassLoader classLoader;
+  private final List<MessageInterceptor> interceptors;
+
+  ApplicationHandler(
+      MessageHandler handler, ClassLoader classLoader, List<MessageInterceptor> interceptors) {
+    this.interceptors = interceptors;
+    this.handler = handler;
+    this.classLoader = classLoader;
+  }
+
+  /** Creates and wraps the handler of a provider that was loaded from a handler jar. */
+  public static ApplicationHandler create(HandlerProvider provider, ClassLoader classLoader)
+      throws Exception {
+    MessageHandler handler = withClassLoader(classLoader, provider::create);
+    return new ApplicationHandler(
+        requireNonNull(handler, "create() returned null"), classLoader, List.of());
+  }
+
+  @Override
+  public Optional<String> handle(Message message, Handle handle) throws Exception {
+    return intercepted(
+        message, () -> ApplicationSql.run(handle, () -> handler.handle(message, handle)));
+  }
+
+  @Override
+  public boolean hasEffect(Message message) {
+    return handler instanceof EffectHandler effects
+        && withClassLoader(classLoader, () -> effects.hasEffect(message));
+  }
+
+  @Override
+  public Optional<String> call(Message message, IdempotencyKey key) throws Exception {
+    return intercepted(message, () -> effects().call(message, key));
+  }
+
+  @Override
+  public Reconciliation reconcile(Message message, IdempotencyKey key) throws Exception {
+    return intercepted(message, () -> effects().reconcile(message, key));
+  }
+
+  @Override
+  public Optional<String> settle(Message message, Optional<String> result, Handle handle)
+      throws Exception {
+    return intercepted(
+        message, () -> ApplicationSql.run(handle, () -> effects().settle(message, result, handle)));
+  }
+
+  @Override
+  public Duration longestCall(Message message) {
+    return withClassLoader(classLoader, () -> effects().longestCall(message));
+  }
+
+  @Override
+  public boolean mayCallAgain(Message message) {
+    return withClassLoader(classLoader, () -> effects().mayCallAgain(message));
+  }
+
+  private EffectHandler effects() {
+    return (EffectHandler) handler;
+  }
+
+  @Override
+  public Optional<String> messageGroupOf(Message message) {
+    return withClassLoader(classLoader, () -> handler.messageGroupOf(message));
+  }
+
+  @Override
+  public boolean canShareTransactions() {
+    return withClassLoader(classLoader, handler::canShareTransactions);
+  }
+
+  @Override
+  public boolean isIdempotent() {
+    return withClassLoader(classLoader, handler::isIdempotent);
+  }
+
+  @Override
+  public void repeated(Message message, String result) throws Exception {
+    intercepted(
+        message,
+        () -> {
+          handler.repeated(message, result);
+          return true;
+        });
+  }
+
+  @Override
+  public void close() throws Exception {
+    if (handler instanceof AutoCloseable closeable) {
+      withClassLoader(
+          classLoader,
+          () -> {
+            closeable.close();
+            return true;
+          });
+    }
+  }
+
+  private <T> T intercepted(Message message, Callable<T> code) throws Exception {
+    return withClassLoader(classLoader, () -> Interception.call(interceptors, message, code));
+  }
+
+  private interface Call<T, X extends Exception> {
+    T run() throws X;
+  }
+
+  private static <T, X extends Exception> T withClassLoader(
+      ClassLoader classLoader, Call<T, X> call) throws X {
+    Thread thread = Thread.currentThread();
+    ClassLoader before = thread.getContextClassLoader();
+    thread.setContextClassLoader(classLoader);
+    try {
+      return call.run();
+    } finally {
+      thread.setContextClassLoader(before);
+    }
+  }
+}

@@ -1,0 +1,52 @@
+package dev.lanekeeper.engine.internal.runtime;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.jdbc.SqlDatabase;
+import dev.lanekeeper.common.jdbc.SqlFailures;
+import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
+import java.sql.SQLException;
+import javax.sql.DataSource;
+
+/**
+ * The host of an engine that is embedded in an application and borrows connections from the
+ * application's pool. Thread-safe.
+ */
+public record ApplicationHost(DataSource dataSource) implements Host {
+  public ApplicationHost {
+    requireNonNull(dataSource, "dataSource");
+  }
+
+  @Override
+  public SqlDatabase database(ConsumerSettings settings) {
+    try {
+      return SqlDatabase.borrowing(dataSource, settings.session());
+    } catch (IllegalArgumentException unsupported) {
+      throw new ProgramException(
+          ExitCode.CONFIGURATION, String.valueOf(unsupported.getMessage()), unsupported);
+    } catch (SQLException failure) {
+      throw new ProgramException(
+          ExitCode.UNAVAILABLE,
+          "the data source provides no connection: "
+              + SqlFailures.reason(failure).orElse("no reason given"),
+          failure);
+    }
+  }
+
+  @Override
+  public String databaseFlags() {
+    return "--db URL";
+  }
+
+  @Override
+  public boolean isDedicated() {
+    return false;
+  }
+
+  @Override
+  public boolean stopsWhenIdle() {
+    return false;
+  }
+}

@@ -1,0 +1,322 @@
+package dev.lanekeeper.engine.internal.runtime;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.lanekeeper.api.MessageHandler;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.broker.BrokerConnection;
+import dev.lanekeeper.common.settings.Problems;
+import dev.lanekeeper.common.settings.Suggestion;
+import dev.lanekeeper.common.tracing.MessageSpans;
+import dev.lanekeeper.engine.Lanekeeper;
+import dev.lanekeeper.engine.LanekeeperException;
+import dev.lanekeeper.engine.TransactionProvider;
+import dev.lanekeeper.engine.internal.operate.request.KnownTypes;
+import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
+import dev.lanekeeper.engine.internal.settings.EngineSetting;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.opentelemetry.api.OpenTelemetry;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.apache.rocketmq.client.apis.ClientConfiguration;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Validates a configuration, and creates its {@link EngineRuntime}. Not thread-safe. */
+public final class EngineBuilder extends ConfigurationScope<Lanekeeper.Builder>
+    implements Lanekeeper.Builder {
+  private static final Logger log = LoggerFactory.getLogger(EngineBuilder.class);
+
+  private final Host host;
+  private final List<ConsumerScope> consumers = new ArrayList<>();
+  private Optional<ClientConfiguration> client = Optional.empty();
+  private Optional<Set<String>> relayTopics = Optional.empty();
+  private boolean connectsInBackground;
+  private MeterRegistry registry = new SimpleMeterRegistry();
+  private MessageSpans spans = MessageSpans.OFF;
+  private Optional<TransactionProvider> transactions = Optional.empty();
+  private UnaryOperator<String> settingNames = UnaryOperator.identity();
+  private Consumer<Throwable> onFatal =
+      error -> log.error("a fatal error stops the consumer; restart the application", error);
+
+  public EngineBuilder(Host host) {
+    this.host = host;
+  }
+
+  @Override
+  EngineBuilder self() {
+    return this;
+  }
+
+  @Override
+  public EngineBuilder broker(ClientConfiguration configuration) {
+    client = Optional.of(configuration);
+    return this;
+  }
+
+  @Override
+  public EngineBuilder consumer(
+      String topic, String consumerGroup, Consumer<Lanekeeper.ConsumerBuilder> configuration) {
+    ConsumerScope consumer = new ConsumerScope(topic, consumerGroup);
+    configuration.accept(consumer);
+    consumers.add(consumer);
+    return this;
+  }
+
+  @Override
+  public EngineBuilder relay(String... topics) {
+    relayTopics = Optional.of(Set.copyOf(List.of(topics)));
+    return this;
+  }
+
+  @Override
+  public EngineBuilder connectInBackground(boolean enabled) {
+    connectsInBackground = enabled;
+    return this;
+  }
+
+  @Override
+  public EngineBuilder meterRegistry(MeterRegistry registry) {
+    this.registry = requireNonNull(registry, "registry");
+    return this;
+  }
+
+  @Override
+  public EngineBuilder openTelemetry(OpenTelemetry telemetry) {
+    return spans(MessageSpans.of(telemetry));
+  }
+
+  public EngineBuilder spans(MessageSpans spans) {
+    this.spans = spans;
+    return this;
+  }
+
+  @Override
+  public EngineBuilder transactions(TransactionProvider provider) {
+    transactions = Optional.of(provider);
+    return this;
+  }
+
+  @Override
+  public EngineBuilder settingNames(UnaryOperator<String> spelling) {
+    settingNames = requireNonNull(spelling, "spelling");
+    return this;
+  }
+
+  @Override
+  public EngineBuilder onFatalError(Consumer<Throwable> listener) {
+    onFatal = requireNonNull(listener, "listener");
+    return this;
+  }
+
+  @Override
+  public EngineRuntime build() {
+    UnaryOperator<String> spelling = spelling(entries);
+    Optional<BrokerConnection> broker =
+        ApiFailures.call(spelling, () -> client.map(BrokerConnection::of));
+    validate(broker.map(BrokerConnection::requestTimeout).orElse(Duration.ZERO));
+    Map<Host, SharedPool> pools = new HashMap<>();
+    BiFunction<Host, Optional<TransactionProvider>, EngineContext> context =
+        (place, provider) ->
+            new EngineContext(
+                place,
+                broker,
+                registry,
+                spans,
+                provider,
+                onFatal,
+                pools.computeIfAbsent(place, this::pool),
+                consumers.size());
+    return new EngineRuntime(
+        host,
+        settings(entries),
+        spelling,
+        new OutboxRuntime(context.apply(host, transactions), settings(entries), relayTopics),
+        consumers.stream()
+            .map(
+                consumer ->
+                    new EngineConsumer(
+                        context.apply(hostOf(consumer), transactionsOf(consumer)),
+                        define(consumer)))
+            .toList(),
+        connectsInBackground);
+  }
+
+  private Host hostOf(ConsumerScope consumer) {
+    return consumer.host.orElse(host);
+  }
+
+  private Optional<TransactionProvider> transactionsOf(ConsumerScope consumer) {
+    return consumer.transactions.or(
+        () -> hostOf(consumer).equals(host) ? transactions : Optional.empty());
+  }
+
+  private SharedPool pool(Host place) {
+    return new SharedPool(
+        consumers.stream()
+            .filter(consumer -> hostOf(consumer).equals(place))
+            .map(consumer -> settings(concat(entries, consumer.entries)))
+            .toList());
+  }
+
+  private void validate(Duration requestTimeout) {
+    Set<String> problems = new LinkedHashSet<>(problems(entries, ConsumerSettings::checkTypes));
+    relayTopics.ifPresent(
+        topics -> problems.addAll(problems(entries, settings -> settings.checkRelay(topics))));
+    Set<String> groups = new HashSet<>();
+    for (ConsumerScope consumer : consumers) {
+      problems.addAll(
+          problems(
+              concat(entries, consumer.entries),
+              settings -> settings.check(consumer.topic, consumer.group, requestTimeout)));
+      if (consumer.handler == null) {
+        problems.add("consumer group " + consumer.group + " has no handler; call handler(...)");
+      }
+      if (!groups.add(consumer.group)) {
+        problems.add(
+            "consumer group " + consumer.group + " has two consumers; give each its own group");
+      }
+    }
+    if (!problems.isEmpty()) {
+      throw new LanekeeperException(
+          LanekeeperException.Category.CONFIGURATION, String.join("\n", problems), null);
+    }
+  }
+
+  private List<String> problems(List<Entry> given, Consumer<ConsumerSettings> check) {
+    List<String> problems = new ArrayList<>();
+    for (Entry entry : given) {
+      if (EngineSetting.named(entry.name()).isEmpty()) {
+        problems.add(
+            "unknown setting "
+                + origin(entry)
+                + Suggestion.didYouMean(entry.name(), EngineSetting.defaults().keySet()));
+      }
+    }
+    ConsumerSettings settings = settings(given);
+    try {
+      new Problems().collect(() -> check.accept(settings)).collect(settings::session).throwIfAny();
+    } catch (ProgramException invalid) {
+      spelling(given).apply(invalid.getMessage()).lines().forEach(problems::add);
+    }
+    return problems;
+  }
+
+  private ConsumerDefinition define(ConsumerScope consumer) {
+    List<Entry> given = concat(entries, consumer.entries);
+    MessageHandler handler = requireNonNull(consumer.handler);
+    if (!host.isDedicated()) {
+      handler =
+          new ApplicationHandler(
+              handler,
+              Thread.currentThread().getContextClassLoader(),
+              concat(interceptors, consumer.interceptors));
+    }
+    return new ConsumerDefinition(
+        consumer.topic,
+        consumer.group,
+        handler,
+        List.of(consumer.handlerName.split(",", -1)),
+        consumer.knownTypes.map(
+            known -> known.and(settings(given).keyRules().keys().ignoredTypes())),
+        settings(given),
+        spelling(given));
+  }
+
+  private static ConsumerSettings settings(List<Entry> given) {
+    Map<EngineSetting, String> values = new EnumMap<>(EngineSetting.class);
+    for (Entry entry : given) {
+      EngineSetting.named(entry.name()).ifPresent(setting -> values.put(setting, entry.value()));
+    }
+    return new ConsumerSettings(values);
+  }
+
+  private UnaryOperator<String> spelling(List<Entry> given) {
+    if (host.isDedicated()) {
+      return UnaryOperator.identity();
+    }
+    Map<String, String> origins = new HashMap<>();
+    for (Entry entry : given) {
+      EngineSetting.named(entry.name())
+          .ifPresent(setting -> origins.put(setting.key(), origin(entry)));
+    }
+    return new SettingSpelling(origins, settingNames)::rewrite;
+  }
+
+  private String origin(Entry entry) {
+    return entry.origin().orElseGet(() -> settingNames.apply(entry.name()));
+  }
+
+  private static <T> List<T> concat(List<T> first, List<T> second) {
+    return Stream.concat(first.stream(), second.stream()).toList();
+  }
+
+  private static final class ConsumerScope extends ConfigurationScope<Lanekeeper.ConsumerBuilder>
+      implements Lanekeeper.ConsumerBuilder {
+    private static final String DEFAULT_HANDLER_NAME = "application";
+
+    private final String topic;
+    private final String group;
+    private String handlerName = DEFAULT_HANDLER_NAME;
+    private @Nullable MessageHandler handler;
+    private Optional<Host> host = Optional.empty();
+    private Optional<TransactionProvider> transactions = Optional.empty();
+    private Optional<KnownTypes> knownTypes = Optional.empty();
+
+    ConsumerScope(String topic, String group) {
+      this.topic = requireNonNull(topic, "topic");
+      this.group = requireNonNull(group, "consumerGroup");
+    }
+
+    @Override
+    ConsumerScope self() {
+      return this;
+    }
+
+    @Override
+    public ConsumerScope handler(MessageHandler handler) {
+      return handler(DEFAULT_HANDLER_NAME, handler);
+    }
+
+    @Override
+    public ConsumerScope handler(String name, MessageHandler handler) {
+      this.handlerName = requireNonNull(name, "name");
+      this.handler = requireNonNull(handler, "handler");
+      return this;
+    }
+
+    @Override
+    public ConsumerScope dataSource(DataSource dataSource) {
+      host = Optional.of(new ApplicationHost(dataSource));
+      return this;
+    }
+
+    @Override
+    public ConsumerScope transactions(TransactionProvider provider) {
+      transactions = Optional.of(provider);
+      return this;
+    }
+
+    @Override
+    public ConsumerScope redriveKnownTypes(String rejection, Predicate<String> isKnown) {
+      knownTypes = Optional.of(new KnownTypes(rejection, isKnown));
+      return this;
+    }
+  }
+}

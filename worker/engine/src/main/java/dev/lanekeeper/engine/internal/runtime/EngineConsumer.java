@@ -1,0 +1,250 @@
+package dev.lanekeeper.engine.internal.runtime;
+
+import dev.lanekeeper.api.MessageHandler;
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.Listeners;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.broker.BrokerConnection;
+import dev.lanekeeper.common.broker.BrokerProbe;
+import dev.lanekeeper.common.broker.ClientFailure;
+import dev.lanekeeper.common.broker.NameServers;
+import dev.lanekeeper.common.broker.ProbeResult;
+import dev.lanekeeper.common.jdbc.SqlDatabase;
+import dev.lanekeeper.engine.ConsumerHealth;
+import dev.lanekeeper.engine.LaneConsumer;
+import dev.lanekeeper.engine.LanekeeperException;
+import dev.lanekeeper.engine.Operations;
+import dev.lanekeeper.engine.internal.backlog.StartOffsets;
+import dev.lanekeeper.engine.internal.doctor.CheckContext;
+import dev.lanekeeper.engine.internal.doctor.Doctor;
+import dev.lanekeeper.engine.internal.doctor.ReceiveHistory;
+import dev.lanekeeper.engine.internal.fault.FaultPoints;
+import dev.lanekeeper.engine.internal.operate.BlockedGroups;
+import dev.lanekeeper.engine.internal.operate.Operator;
+import dev.lanekeeper.engine.internal.process.ProcessListener;
+import dev.lanekeeper.engine.internal.process.transaction.TrialTransaction;
+import dev.lanekeeper.engine.internal.schema.Schema;
+import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
+import dev.lanekeeper.engine.internal.settings.EngineSetting;
+import dev.lanekeeper.engine.internal.settings.PoolSizes;
+import dev.lanekeeper.engine.internal.store.consumer.KnownBrokers;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.jdbi.v3.core.JdbiException;
+
+/**
+ * One consumer of an engine. Each start checks the database and the broker, and creates a new
+ * worker. Thread-safe.
+ */
+public final class EngineConsumer implements LaneConsumer {
+  private final EngineContext context;
+  private final ConsumerDefinition definition;
+  private volatile Optional<WorkerRuntime> worker = Optional.empty();
+  private volatile Optional<BackgroundStart> backgroundStart = Optional.empty();
+
+  EngineConsumer(EngineContext context, ConsumerDefinition definition) {
+    this.context = context;
+    this.definition = definition;
+  }
+
+  @Override
+  public String topic() {
+    return definition.topic();
+  }
+
+  @Override
+  public String consumerGroup() {
+    return definition.consumerGroup();
+  }
+
+  @Override
+  public ConsumerHealth health() {
+    return backgroundStart
+        .flatMap(BackgroundStart::health)
+        .or(() -> worker.map(WorkerRuntime::snapshot))
+        .orElse(HealthSnapshot.NOT_STARTED);
+  }
+
+  @Override
+  public List<String> parkedGroups() {
+    return ApiFailures.call(
+        definition.spelling(),
+        () ->
+            new BlockedGroups(database().reading())
+                .parked(consumerGroup(), topic(), Optional.empty(), Optional.empty()).stream()
+                    .map(group -> group.key().name())
+                    .toList());
+  }
+
+  @Override
+  public Operations operations(String author, String reason) {
+    return new EngineOperations(this, Operator.of(author, reason), definition.spelling());
+  }
+
+  /**
+   * Returns this consumer's worker without starting it. If there is none or it is stopping, checks
+   * the database and the broker, and creates a new one.
+   */
+  public synchronized WorkerRuntime prepare() {
+    if (worker.map(WorkerRuntime::isStopping).orElse(true)) {
+      worker.ifPresent(WorkerRuntime::stop);
+      worker = Optional.of(ApiFailures.call(definition.spelling(), this::createWorker));
+    }
+    return worker.orElseThrow();
+  }
+
+  private WorkerRuntime createWorker() {
+    BrokerConnection broker = context.requireBroker();
+    SqlDatabase database = database();
+    ConsumerSettings settings = settingsFor(database);
+    CheckContext checkContext =
+        settings.checkContext(
+            topic(),
+            consumerGroup(),
+            broker,
+            database.isEmbedded(),
+            context.host().databaseFlags());
+    Schema schema = new Schema(database);
+    if (checkContext.migrates()) {
+      schema.migrate();
+    }
+    schema.requireCurrent();
+    if (!context.host().isDedicated()) {
+      TrialTransaction.run(database, context.transactions(), consumerGroup(), topic());
+    }
+    new PreflightCheck(settings.preflight(), definition.spelling())
+        .run(() -> Doctor.examineForStart(broker, database, checkContext));
+    checkContext
+        .nameServers()
+        .ifPresent(nameServers -> storeStartOffsets(nameServers, database, checkContext));
+    SecondTopicWarning.log(database, consumerGroup(), topic());
+    if (!context.host().isDedicated()) {
+      context.pool().logConcurrency(definition, settings, database);
+    }
+    return new WorkerRuntime(context, definition, settings, database);
+  }
+
+  /** Adds the defaults that depend on the application's pool and transactions. */
+  private ConsumerSettings settingsFor(SqlDatabase database) {
+    ConsumerSettings settings =
+        definition.settings().withDefault(EngineSetting.DB_POOL_SIZE, database.poolSize());
+    if (context.transactions().isPresent()) {
+      // If a framework such as Spring provides the transactions, default to one message per
+      // transaction. Messages that share a transaction would also share its JPA persistence
+      // context.
+      settings = settings.withDefault(EngineSetting.MESSAGES_PER_TRANSACTION, 1);
+    }
+    return context.host().isDedicated()
+        ? settings
+        : settings.withDefault(
+            EngineSetting.CONCURRENCY, SharedPool.defaultConcurrency(PoolSizes.of(settings)));
+  }
+
+  private void storeStartOffsets(
+      NameServers nameServers, SqlDatabase database, CheckContext checkContext) {
+    try {
+      new StartOffsets(nameServers, topic(), consumerGroup())
+          .ensureStored(new ReceiveHistory(database, checkContext));
+    } catch (IOException failure) {
+      throw new ProgramException(
+          ExitCode.UNAVAILABLE, "--admin-endpoint: " + failure.getMessage(), failure);
+    }
+  }
+
+  void start() {
+    ApiFailures.run(definition.spelling(), worker.orElseThrow()::start);
+  }
+
+  /**
+   * Returns whether a start has failed only because the broker is unavailable. A proxy does not
+   * know the topics of a broker that is down, so an unknown topic counts if it has existed before.
+   */
+  boolean isBrokerOutage(LanekeeperException failure) {
+    if (failure.category() != LanekeeperException.Category.UNAVAILABLE
+        || String.valueOf(failure.getMessage()).contains(Doctor.CHECK_FAILED)) {
+      return false;
+    }
+    try {
+      return hasKnownBrokers() || !isTopicUnknown();
+    } catch (ProgramException | JdbiException databaseFailure) {
+      return false;
+    }
+  }
+
+  private boolean hasKnownBrokers() {
+    return !database()
+        .reading()
+        .withHandle(handle -> new KnownBrokers().list(handle, consumerGroup(), topic()))
+        .isEmpty();
+  }
+
+  private boolean isTopicUnknown() {
+    BrokerConnection broker = context.requireBroker();
+    return isProxyListening()
+        && new BrokerProbe(broker.clientConfiguration(), broker.requestTimeout())
+                .route(broker.endpoints().toString(), topic())
+            instanceof ProbeResult.Failed<?> failed
+        && failed.kind() == ClientFailure.TOPIC_NOT_FOUND;
+  }
+
+  boolean isProxyListening() {
+    return context.requireBroker().endpoints().isListening();
+  }
+
+  /** Discards a worker that could not connect, and returns a retry that has not begun yet. */
+  BackgroundStart postponeStart(LanekeeperException outage) {
+    worker.ifPresent(WorkerRuntime::stop);
+    BackgroundStart retry = new BackgroundStart(this, outage);
+    backgroundStart = Optional.of(retry);
+    return retry;
+  }
+
+  boolean isConnecting() {
+    return backgroundStart.flatMap(BackgroundStart::health).isPresent();
+  }
+
+  void stopConnecting() {
+    backgroundStart.ifPresent(BackgroundStart::cancel);
+  }
+
+  boolean runsOn(Host host) {
+    return context.host().equals(host);
+  }
+
+  Optional<WorkerRuntime> worker() {
+    return worker;
+  }
+
+  /** Applies the pending migrations to this consumer's schema, and returns their number. */
+  public int migrate() {
+    return ApiFailures.call(definition.spelling(), () -> new Schema(database()).migrate());
+  }
+
+  /** Returns the database that contains this consumer's tables. */
+  public SqlDatabase database() {
+    return context.host().database(definition.settings());
+  }
+
+  /**
+   * Creates components that process messages in the caller's thread, without a worker.
+   *
+   * @param decorator wraps the handler
+   */
+  public Pipeline pipeline(
+      UnaryOperator<MessageHandler> decorator, Listeners<ProcessListener> listeners) {
+    Pipeline pipeline =
+        Pipeline.create(
+            context,
+            definition,
+            decorator.apply(definition.handler()),
+            definition.settings(),
+            database(),
+            listeners,
+            FaultPoints.NONE);
+    WorkerRules.record(
+        database().jdbi(), consumerGroup(), pipeline.keyRules(), definition.spelling());
+    return pipeline;
+  }
+}

@@ -1,0 +1,125 @@
+package dev.lanekeeper.engine.internal.runtime;
+
+import dev.lanekeeper.api.Outbox;
+import dev.lanekeeper.engine.LaneConsumer;
+import dev.lanekeeper.engine.Lanekeeper;
+import dev.lanekeeper.engine.LanekeeperException;
+import dev.lanekeeper.engine.internal.schema.Schema;
+import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/** Starts and stops the consumers and the outbox relay of one engine together. Thread-safe. */
+public final class EngineRuntime implements Lanekeeper {
+  private final Host host;
+  private final ConsumerSettings sharedSettings;
+  private final UnaryOperator<String> spelling;
+  private final OutboxRuntime outboxRuntime;
+  private final List<EngineConsumer> consumers;
+  private final boolean connectsInBackground;
+
+  EngineRuntime(
+      Host host,
+      ConsumerSettings sharedSettings,
+      UnaryOperator<String> spelling,
+      OutboxRuntime outboxRuntime,
+      List<EngineConsumer> consumers,
+      boolean connectsInBackground) {
+    this.connectsInBackground = connectsInBackground;
+    this.host = host;
+    this.sharedSettings = sharedSettings;
+    this.spelling = spelling;
+    this.outboxRuntime = outboxRuntime;
+    this.consumers = consumers;
+  }
+
+  @Override
+  public int migrate() {
+    int applied = consumers.stream().mapToInt(EngineConsumer::migrate).sum();
+    // If all consumers have other data sources, the outbox still needs its tables.
+    return consumers.stream().anyMatch(consumer -> consumer.runsOn(host))
+        ? applied
+        : applied
+            + ApiFailures.call(spelling, () -> new Schema(host.database(sharedSettings)).migrate());
+  }
+
+  @Override
+  public synchronized void start() {
+    try {
+      // Run the startup checks of all consumers first, so that none receives if a check fails.
+      List<BackgroundStart> postponed = new ArrayList<>();
+      List<EngineConsumer> prepared = new ArrayList<>();
+      for (EngineConsumer consumer : consumers) {
+        if (!consumer.isConnecting()) {
+          attempt(consumer, consumer::prepare)
+              .ifPresentOrElse(postponed::add, () -> prepared.add(consumer));
+        }
+      }
+      ApiFailures.run(spelling, outboxRuntime::start);
+      prepared.forEach(consumer -> attempt(consumer, consumer::start).ifPresent(postponed::add));
+      postponed.forEach(BackgroundStart::begin);
+    } catch (RuntimeException | Error failure) {
+      stop();
+      throw failure;
+    }
+  }
+
+  /** Runs a step of a consumer's start, and returns a retry if it may wait for the broker. */
+  private Optional<BackgroundStart> attempt(EngineConsumer consumer, Runnable step) {
+    try {
+      step.run();
+      return Optional.empty();
+    } catch (LanekeeperException failure) {
+      if (!connectsInBackground || !consumer.isBrokerOutage(failure)) {
+        throw failure;
+      }
+      return Optional.of(consumer.postponeStart(failure));
+    }
+  }
+
+  @Override
+  public synchronized boolean stop() {
+    consumers.forEach(EngineConsumer::stopConnecting);
+    List<WorkerRuntime> workers =
+        consumers.stream().flatMap(consumer -> consumer.worker().stream()).toList();
+    // Signal all workers before waiting for any, so that they stop in parallel.
+    workers.forEach(WorkerRuntime::beginStop);
+    boolean drained = true;
+    for (WorkerRuntime worker : workers) {
+      drained &= worker.stop();
+    }
+    outboxRuntime.stop();
+    return drained;
+  }
+
+  @Override
+  public Outbox outbox() {
+    return ApiFailures.call(spelling, outboxRuntime::outbox);
+  }
+
+  @Override
+  public void close() {
+    stop();
+  }
+
+  @Override
+  public List<LaneConsumer> consumers() {
+    return List.copyOf(consumers);
+  }
+
+  @Override
+  public EngineConsumer consumer(String consumerGroup) {
+    return consumers.stream()
+        .filter(consumer -> consumer.consumerGroup().equals(consumerGroup))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "no consumer has the group "
+                        + consumerGroup
+                        + "; the groups are "
+                        + consumers.stream().map(EngineConsumer::consumerGroup).toList()));
+  }
+}

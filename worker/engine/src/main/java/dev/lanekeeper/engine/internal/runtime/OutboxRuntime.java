@@ -1,0 +1,83 @@
+package dev.lanekeeper.engine.internal.runtime;
+
+import dev.lanekeeper.api.Outbox;
+import dev.lanekeeper.common.broker.BrokerConnection;
+import dev.lanekeeper.common.broker.ClientStart;
+import dev.lanekeeper.common.jdbc.SqlDatabase;
+import dev.lanekeeper.common.relay.EmbeddedRelay;
+import dev.lanekeeper.common.relay.JdbcOutbox;
+import dev.lanekeeper.common.send.RocketMqSender;
+import dev.lanekeeper.engine.internal.schema.Schema;
+import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds an engine's outbox, and starts and stops the relay that sends its messages to RocketMQ.
+ * Thread-safe.
+ */
+final class OutboxRuntime {
+  private final EngineContext context;
+  private final ConsumerSettings settings;
+  private final Optional<Set<String>> relayTopics;
+  private volatile Optional<EmbeddedRelay> relay = Optional.empty();
+  private volatile @Nullable Outbox outbox;
+
+  /**
+   * Creates an instance without opening a connection.
+   *
+   * @param relayTopics absent for no relay; an empty set for all topics
+   */
+  OutboxRuntime(
+      EngineContext context, ConsumerSettings settings, Optional<Set<String>> relayTopics) {
+    this.context = context;
+    this.settings = settings;
+    this.relayTopics = relayTopics;
+  }
+
+  /** Returns the outbox. Concurrent first calls may create several, which are interchangeable. */
+  Outbox outbox() {
+    Outbox current = outbox;
+    if (current == null) {
+      current =
+          new JdbcOutbox(
+              context.host().database(settings),
+              topic -> relay.ifPresent(running -> running.wake(topic)));
+      outbox = current;
+    }
+    return current;
+  }
+
+  synchronized void start() {
+    if (relayTopics.isEmpty() || relay.isPresent()) {
+      return;
+    }
+    BrokerConnection broker = context.requireBroker();
+    SqlDatabase database = context.host().database(settings);
+    Schema schema = new Schema(database);
+    if (settings.migrates(database.isEmbedded())) {
+      schema.migrate();
+    }
+    schema.requireCurrent();
+    relay =
+        Optional.of(
+            new EmbeddedRelay(
+                database, relayTopics.get(), topic -> connect(broker, topic), System::nanoTime));
+    relay.ifPresent(EmbeddedRelay::start);
+  }
+
+  private EmbeddedRelay.Destination connect(BrokerConnection broker, String topic) {
+    ClientStart start = ClientStart.ofProducer(broker, topic);
+    return new EmbeddedRelay.Destination(
+        RocketMqSender.start(broker.clientConfiguration(), start, context.spans()),
+        start,
+        settings.sendPolicy(),
+        settings.relay(topic));
+  }
+
+  synchronized void stop() {
+    relay.ifPresent(EmbeddedRelay::close);
+    relay = Optional.empty();
+  }
+}

@@ -1,0 +1,272 @@
+package dev.lanekeeper.engine.internal.runtime;
+
+import dev.lanekeeper.common.StallDetector;
+import dev.lanekeeper.common.jdbc.SqlDatabase;
+import dev.lanekeeper.common.output.DurationText;
+import dev.lanekeeper.engine.ConsumerHealth;
+import dev.lanekeeper.engine.ConsumerHealth.State;
+import dev.lanekeeper.engine.internal.operate.GroupCounts;
+import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
+import dev.lanekeeper.engine.internal.settings.DrainTime;
+import dev.lanekeeper.engine.internal.store.GroupState;
+import dev.lanekeeper.engine.internal.telemetry.HeadOfLine;
+import dev.lanekeeper.engine.internal.telemetry.Health;
+import dev.lanekeeper.engine.internal.telemetry.LogEvent;
+import dev.lanekeeper.engine.internal.telemetry.Summary;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Starts and stops one worker, which cannot be restarted. A stopping worker reports that it is not
+ * ready, stops receiving, finishes its running messages, disconnects from the broker, completes its
+ * maintenance, and ends its threads. Thread-safe.
+ */
+public final class WorkerRuntime {
+  private static final Logger log = LoggerFactory.getLogger(WorkerRuntime.class);
+  private static final Duration LIVENESS_INTERVAL = Duration.ofMillis(100);
+
+  private final EngineContext context;
+  private final UnaryOperator<String> spelling;
+  private final Threads threads;
+  private final MeterRegistry registry;
+  private final WorkerParts parts;
+  private final DrainTime drainTime;
+  private final AtomicBoolean failed = new AtomicBoolean();
+  private boolean started;
+  private boolean drained;
+  private volatile boolean stopped;
+  private volatile @Nullable Deadline stopDeadline;
+
+  WorkerRuntime(
+      EngineContext context,
+      ConsumerDefinition consumer,
+      ConsumerSettings settings,
+      SqlDatabase database) {
+    boolean isDedicated = context.host().isDedicated();
+    this.context = context;
+    this.spelling = consumer.spelling();
+    this.drainTime = settings.drainTime(context.requireBroker().requestTimeout());
+    this.threads = new Threads(isDedicated ? "" : "lanekeeper-" + consumer.consumerGroup() + "-");
+    this.registry =
+        isDedicated ? context.registry() : tagged(context.registry(), consumer.consumerGroup());
+    try {
+      this.parts =
+          new WorkerParts(context, consumer, settings, database, registry, threads, this::fail);
+    } catch (RuntimeException failure) {
+      release(Deadline.after(Duration.ZERO, System::nanoTime));
+      throw failure;
+    }
+  }
+
+  private static MeterRegistry tagged(MeterRegistry target, String consumerGroup) {
+    CompositeMeterRegistry view = new CompositeMeterRegistry(target.config().clock());
+    view.config().commonTags("consumer_group", consumerGroup);
+    return view.add(target);
+  }
+
+  // The future of the periodic checkLiveness() is ignored: if it stops, the liveness probe fails.
+  @SuppressWarnings("FutureReturnValueIgnored")
+  synchronized void start() {
+    if (started || isStopping()) {
+      return;
+    }
+    started = true;
+    parts.loss.start(this::fail);
+    parts.pause.run();
+    parts.heartbeat.start();
+    if (parts.isPaused()) {
+      parts.lanes.pause();
+    }
+    parts.processing.deferrals().refresh();
+    if (parts.isAdmitted()) {
+      // Even one receive call with another filter makes the broker skip messages.
+      parts.receiver.start();
+    } else {
+      parts.recovery.run();
+    }
+    parts.health.receiving();
+    parts.metrics.receivingStarted();
+    parts.tasks.start(parts.handlerLimits, parts.recovery, parts.purge, parts.backlog);
+    parts.order.start(parts.processingBreaker, this::fail);
+    threads
+        .scheduler("liveness", 1)
+        .scheduleWithFixedDelay(
+            this::checkLiveness, 0, LIVENESS_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+    if (!context.host().isDedicated()) {
+      // The own pool of worker.jar has a short timeout.
+      parts.connectionWatch.start(threads);
+      LogEvent.RECEIVING.line().log("receiving: {}", description());
+    }
+  }
+
+  private void checkLiveness() {
+    // This call blocks if the lane scheduler is deadlocked, which fails the liveness probe.
+    parts.lanes.lanes();
+    parts.health.beat();
+    parts.health.setNeedsRestart(parts.processing.watchdog().hasLostTooManyThreads());
+  }
+
+  /**
+   * Reports a fatal error and stops the worker. Stopping needs a new thread, because it waits for
+   * the calling thread.
+   */
+  private void fail(Throwable error) {
+    if (failed.compareAndSet(false, true)) {
+      try {
+        context.onFatal().accept(error);
+      } finally {
+        threads.named("stop").newThread(this::stop).start();
+      }
+    }
+  }
+
+  /**
+   * Stops accepting messages, and returns the deadline for the whole shutdown. Does not wait for
+   * running messages.
+   */
+  public synchronized Deadline beginStop() {
+    if (stopDeadline == null) {
+      stopDeadline = Deadline.after(drainTime.total(), System::nanoTime);
+      parts.health.stopping();
+      parts.receiver.stopReceiving();
+      parts.lanes.stop();
+      parts.tasks.stopRequests();
+    }
+    return stopDeadline;
+  }
+
+  /** Stops the worker unless it has stopped, and returns whether all its messages were finished. */
+  synchronized boolean stop() {
+    if (stopped) {
+      return drained;
+    }
+    Deadline deadline = beginStop();
+    // Applications often shut down in response to an interrupt. Clear the flag while stopping, so
+    // that the worker can still wait for its running messages.
+    boolean interrupted = Thread.interrupted();
+    try {
+      drained = !started || drain(deadline);
+    } catch (InterruptedException interruption) {
+      interrupted = true;
+    } finally {
+      parts.timer.shutdownNow();
+      release(deadline);
+      stopped = true;
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+    if (!drained && !failed.get()) {
+      LogEvent.CUT_OFF
+          .line()
+          .log(
+              spelling.apply(
+                  "some messages were not finished within --drain-timeout ({}): they are rolled back,"
+                      + " and delivered again"),
+              DurationText.of(drainTime.total()));
+    }
+    return drained;
+  }
+
+  /** Runs the shutdown steps. Each gets the remaining time, minus a reserve for the later steps. */
+  private boolean drain(Deadline deadline) throws InterruptedException {
+    Duration half = drainTime.disconnectTimeout().dividedBy(2);
+    Duration quarter = half.dividedBy(2);
+    boolean finished =
+        parts.receiver.close(deadline.remainingMinus(drainTime.disconnectTimeout()), half);
+    finished &= parts.lanes.awaitIdle(finished ? deadline.remainingMinus(half) : Duration.ZERO);
+    if (parts.health.isStarted()) {
+      log.info(
+          "disconnected from the broker{}",
+          context.host().isDedicated() ? "; closing the database" : "");
+    }
+    finished &= parts.order.stop(deadline.remainingMinus(quarter).dividedBy(2));
+    parts.loss.stop(deadline.remainingMinus(quarter).dividedBy(2));
+    parts.tasks.stop(deadline.remainingMinus(quarter));
+    return finished;
+  }
+
+  /**
+   * Ends the worker's threads, and removes its gauges from the meter registry, so that a restarted
+   * consumer can register new ones.
+   */
+  private void release(Deadline deadline) {
+    if (!context.host().isDedicated()) {
+      threads.close(deadline);
+      registry.getMeters().stream().filter(Gauge.class::isInstance).forEach(registry::remove);
+    }
+  }
+
+  boolean isStopping() {
+    return stopDeadline != null;
+  }
+
+  ConsumerHealth snapshot() {
+    GroupCounts counts = parts.tasks.counts();
+    return new HealthSnapshot(
+        state(),
+        !failed.get() && parts.health.isAlive(),
+        counts.groups().getOrDefault(GroupState.PARKED, 0L),
+        counts.held(),
+        counts.dead(),
+        Optional.empty());
+  }
+
+  private State state() {
+    if (failed.get()) {
+      return State.FAILED;
+    }
+    if (isStopping()) {
+      return stopped ? State.STOPPED : State.STOPPING;
+    }
+    if (!parts.health.isReady()) {
+      return parts.health.isStarted() ? State.OUTAGE : State.STARTING;
+    }
+    return parts.isPaused() ? State.PAUSED : State.RECEIVING;
+  }
+
+  /**
+   * Returns whether the worker has no work left, and has received nothing for the given time. Call
+   * this every {@link StallDetector#CHECK_INTERVAL}.
+   */
+  public boolean isIdleFor(Duration time) {
+    // Ask the timer first, because it takes a missing call for a stall of the process.
+    return parts.idleTimer.isIdleFor(time)
+        && parts.lanes.lanes() == 0
+        && parts.receiver.isReceiving()
+        && parts.order.isIdle()
+        && parts.processing.deferrals().isEmpty()
+        && parts.health.isTakingMessages()
+        && parts.metrics.sinceDelivery() > time.toNanos();
+  }
+
+  /** Returns the groups whose messages have waited longest, in memory or in the database. */
+  public HeadOfLine slowest() {
+    return HeadOfLine.of(
+        parts.lanes.slowest(HeadOfLine.MAX_GROUPS),
+        parts.tasks.slowestHeld(),
+        parts.processing.deferrals().backlog().groups());
+  }
+
+  public Health health() {
+    return parts.health;
+  }
+
+  public Summary summary() {
+    return parts.metrics.summary();
+  }
+
+  /** Describes the receive mode (simple or push), topic, consumer group and proxy for the log. */
+  public String description() {
+    return parts.description;
+  }
+}

@@ -1,0 +1,442 @@
+package dev.lanekeeper.engine.internal.settings;
+
+import dev.lanekeeper.api.MessageHandler;
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.broker.BrokerConnection;
+import dev.lanekeeper.common.broker.Endpoints;
+import dev.lanekeeper.common.broker.NameServers;
+import dev.lanekeeper.common.broker.Names;
+import dev.lanekeeper.common.jdbc.SessionSettings;
+import dev.lanekeeper.common.output.DurationText;
+import dev.lanekeeper.common.relay.RelaySettings;
+import dev.lanekeeper.common.send.SendPolicy;
+import dev.lanekeeper.common.settings.Durations;
+import dev.lanekeeper.common.settings.Problems;
+import dev.lanekeeper.common.settings.SessionSettingsParser;
+import dev.lanekeeper.engine.internal.doctor.CheckContext;
+import dev.lanekeeper.engine.internal.lane.LaneSettings;
+import dev.lanekeeper.engine.internal.process.OnExhausted;
+import dev.lanekeeper.engine.internal.process.OnReordered;
+import dev.lanekeeper.engine.internal.process.Processing;
+import dev.lanekeeper.engine.internal.process.effect.OnUnknownEffect;
+import dev.lanekeeper.engine.internal.process.failure.RetryPolicy;
+import dev.lanekeeper.engine.internal.receive.PushReceiver;
+import dev.lanekeeper.engine.internal.receive.ReceiveSettings;
+import dev.lanekeeper.engine.internal.receive.SimpleReceiver;
+import dev.lanekeeper.engine.internal.restore.OnLostCommits;
+import dev.lanekeeper.engine.internal.store.InboxBody;
+import dev.lanekeeper.engine.internal.store.SequencePolicy;
+import dev.lanekeeper.engine.internal.store.consumer.ConsumerRules;
+import dev.lanekeeper.engine.internal.store.consumer.Rule;
+import dev.lanekeeper.engine.internal.store.retention.Retention;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.apache.rocketmq.client.apis.consumer.FilterExpression;
+
+/**
+ * The settings of one consumer. Builds the settings object of each of the engine's components.
+ * Methods throw a {@link ProgramException} that names the option if a value is invalid. Immutable.
+ *
+ * @param values the settings that the user has given; the others have their defaults
+ */
+public record ConsumerSettings(Map<EngineSetting, String> values) {
+  private static final int DEFAULT_CONCURRENCY = 16;
+  private static final int MAX_THREADS = 1024;
+  private static final int MAX_BATCH = 32;
+  private static final int MAX_DEFAULT_LOOPS = 32;
+  private static final int DEFAULT_SHARED_MESSAGES = 8;
+  private static final int MAX_SHARED_MESSAGES = 64;
+  private static final Duration MIN_INVISIBLE_TIME = Duration.ofSeconds(10);
+  private static final Duration MAX_INVISIBLE_TIME = Duration.ofHours(12);
+
+  public ConsumerSettings {
+    values = Map.copyOf(values);
+  }
+
+  /** Returns a copy with another default for one setting. */
+  public ConsumerSettings withDefault(EngineSetting setting, Object value) {
+    Map<EngineSetting, String> copy = new HashMap<>(values);
+    copy.putIfAbsent(setting, SettingValues.text(value));
+    return new ConsumerSettings(copy);
+  }
+
+  /** Checks that each value has the type of its setting. */
+  public void checkTypes() {
+    Problems problems = new Problems();
+    new TreeMap<>(values).forEach((setting, text) -> problems.collect(() -> setting.parse(text)));
+    problems.throwIfAny();
+  }
+
+  /**
+   * Checks all settings except those of the database {@link #session}, and reports the problems
+   * together.
+   */
+  public void check(String topic, String consumerGroup, Duration requestTimeout) {
+    checkTypes();
+    new Problems()
+        .collect(() -> receiving(topic, consumerGroup))
+        .collect(() -> lanes(1))
+        .collect(() -> drainTime(requestTimeout))
+        .collect(this::checkProcessing)
+        .collect(this::retention)
+        .collect(this::redriveAfter)
+        .collect(this::poolSize)
+        .throwIfAny();
+  }
+
+  public ReceiveSettings receiving(String topic, String consumerGroup) {
+    Duration invisibleTime = duration(EngineSetting.INVISIBLE_TIME);
+    int minWatchdogSeconds = mode() == Mode.PUSH ? 25 : 10;
+    Problems problems = new Problems();
+    Names.requireTopicAndGroup(problems, "--topic", topic, "--group", consumerGroup);
+    requireCount(problems, EngineSetting.CONCURRENCY, MAX_THREADS);
+    requireCount(problems, EngineSetting.RECEIVE_LOOPS, MAX_THREADS);
+    requireCount(problems, EngineSetting.RECEIVE_BATCH, MAX_BATCH);
+    problems
+        .require(
+            onLostCommits() == OnLostCommits.PAUSE
+                || values.containsKey(EngineSetting.ADMIN_ENDPOINT),
+            "--on-lost-commits has to be pause, unless --admin-endpoint is set")
+        .require(
+            invisibleTime.compareTo(MIN_INVISIBLE_TIME) >= 0
+                && invisibleTime.compareTo(MAX_INVISIBLE_TIME) <= 0,
+            "--invisible-time has to be from 10s to 12h")
+        .require(
+            duration(EngineSetting.WATCHDOG).toSeconds() >= minWatchdogSeconds,
+            "--watchdog has to be at least " + minWatchdogSeconds + "s in this mode")
+        .require(
+            tags().stream().noneMatch(tag -> tag.isEmpty() || tag.equals("*") || tag.contains("|")),
+            "--tags has to be a list such as paid,shipped")
+        .throwIfAny();
+    return new ReceiveSettings(
+        topic,
+        consumerGroup,
+        tags().isEmpty()
+            ? FilterExpression.SUB_ALL
+            : new FilterExpression(String.join("||", tags())),
+        find(EngineSetting.RECEIVE_LOOPS, Integer.class)
+            .orElse(Math.min(concurrency(), MAX_DEFAULT_LOOPS)),
+        find(EngineSetting.RECEIVE_BATCH, Integer.class)
+            .map(OptionalInt::of)
+            .orElse(OptionalInt.empty()),
+        invisibleTime,
+        duration(EngineSetting.WATCHDOG));
+  }
+
+  /**
+   * Returns the tags to receive, or an empty list for all. Tags may be separated by commas or, as
+   * in RocketMQ, by {@code ||}.
+   */
+  public List<String> tags() {
+    String tags = values.getOrDefault(EngineSetting.TAGS, "").strip();
+    return tags.isEmpty() || tags.equals("*")
+        ? List.of()
+        : Stream.of(tags.split(",|\\|\\|", -1)).map(String::strip).sorted().toList();
+  }
+
+  /** Returns the configured NameServers, with the credentials of the given broker connection. */
+  public Optional<NameServers> nameServers(BrokerConnection broker) {
+    return find(EngineSetting.ADMIN_ENDPOINT, Endpoints.class)
+        .map(
+            endpoints ->
+                new NameServers(endpoints, broker.clientConfiguration().getCredentialsProvider()));
+  }
+
+  /** Returns the lane settings, given the number of database connections available to handlers. */
+  public LaneSettings lanes(int connections) {
+    int maxDeferred = get(EngineSetting.MAX_DEFERRED, Integer.class);
+    OptionalDouble maxRate =
+        find(EngineSetting.MAX_RATE, Double.class)
+            .map(OptionalDouble::of)
+            .orElse(OptionalDouble.empty());
+    new Problems()
+        .require(maxDeferred >= 1, "--max-deferred has to be at least 1")
+        .require(maxRate.orElse(1) >= 0.001, "--max-rate has to be at least 0.001")
+        .require(
+            duration(EngineSetting.HANDLER_TIMEOUT).toSeconds() >= 1,
+            "--handler-timeout has to be at least 1s")
+        .collect(this::deferAfter)
+        .throwIfAny();
+    return new LaneSettings(connections, deferAfter(), maxDeferred, maxRate);
+  }
+
+  private Optional<Duration> deferAfter() {
+    String text = get(EngineSetting.DEFER_AFTER, String.class);
+    try {
+      return text.equalsIgnoreCase("off") ? Optional.empty() : Optional.of(Durations.parse(text));
+    } catch (IllegalArgumentException invalid) {
+      throw new ProgramException(
+          ExitCode.USAGE, "--defer-after has to be off, or a duration such as 50ms", invalid);
+    }
+  }
+
+  /**
+   * Returns the time allowed for a shutdown, which must be enough for the last receive call.
+   *
+   * @param requestTimeout the client's request timeout, by which a receive call of RocketMQ's
+   *     {@code PushConsumer} can outlast its long poll
+   */
+  public DrainTime drainTime(Duration requestTimeout) {
+    Duration lastReceive =
+        switch (mode()) {
+          case SIMPLE -> SimpleReceiver.LONG_POLL;
+          case PUSH -> PushReceiver.LONG_POLL.plus(requestTimeout);
+        };
+    Duration minimum = DrainTime.minimumTotal(lastReceive);
+    if (duration(EngineSetting.DRAIN_TIMEOUT).compareTo(minimum) < 0) {
+      throw new ProgramException(
+          ExitCode.USAGE,
+          String.format(
+              Locale.ROOT,
+              "--drain-timeout has to be at least %ds in this mode: a receive can take %ds, and"
+                  + " stopping earlier would delay its message for all workers",
+              minimum.toSeconds(),
+              lastReceive.toSeconds()));
+    }
+    return DrainTime.of(duration(EngineSetting.DRAIN_TIMEOUT));
+  }
+
+  /** Checks the settings of {@link #processing} and {@link #keyRules}. */
+  public void checkProcessing() {
+    Problems problems = new Problems();
+    requireCount(problems, EngineSetting.MESSAGES_PER_TRANSACTION, MAX_SHARED_MESSAGES);
+    problems
+        .collect(() -> checkKeyRules(keyRules()))
+        .require(get(EngineSetting.MAX_HELD, Integer.class) >= 1, "--max-held has to be at least 1")
+        .collect(this::retries)
+        .throwIfAny();
+  }
+
+  public Processing.Rules processing(
+      String consumerGroup, MessageHandler handler, SequencePolicy sequences) {
+    return new Processing.Rules(
+        consumerGroup,
+        sequences,
+        get(EngineSetting.ON_EXHAUSTED, OnExhausted.class),
+        get(EngineSetting.ON_REORDERED, OnReordered.class),
+        get(EngineSetting.ON_UNKNOWN_EFFECT, OnUnknownEffect.class),
+        retries(),
+        get(EngineSetting.MAX_HELD, Integer.class),
+        find(EngineSetting.MESSAGES_PER_TRANSACTION, Integer.class)
+            .orElse(handler.canShareTransactions() ? DEFAULT_SHARED_MESSAGES : 1),
+        duration(EngineSetting.GAP_TIMEOUT),
+        get(EngineSetting.INBOX_BODY, InboxBody.class));
+  }
+
+  private RetryPolicy retries() {
+    try {
+      return new RetryPolicy(
+          maxAttempts(),
+          duration(EngineSetting.BACKOFF_INITIAL),
+          duration(EngineSetting.BACKOFF_MAX),
+          duration(EngineSetting.TRY_AGAIN_MAX));
+    } catch (IllegalArgumentException invalid) {
+      throw new ProgramException(
+          ExitCode.USAGE,
+          "--max-attempts, --backoff-initial, --backoff-max, --try-again-max: "
+              + invalid.getMessage(),
+          invalid);
+    }
+  }
+
+  /**
+   * Returns the rules that the user has configured for extracting keys and sequence numbers from
+   * messages.
+   */
+  public ConsumerRules keyRules() {
+    Map<Rule, String> rules = new EnumMap<>(Rule.class);
+    for (Rule rule : EnumSet.complementOf(EnumSet.of(Rule.TAGS))) {
+      EngineSetting.named(rule.label()).map(values::get).ifPresent(value -> rules.put(rule, value));
+    }
+    return new ConsumerRules(rules);
+  }
+
+  /** Checks each key and sequence rule, and then their combination. */
+  public static void checkKeyRules(ConsumerRules rules) {
+    // Check each rule alone, with defaults for the others. The exception is the setting
+    // sequence-rule, which is "rising" here: that value is compatible with every valid key, and so
+    // causes no errors of its own.
+    ConsumerRules lenient = ConsumerRules.DEFAULT.with(Rule.SEQUENCE_RULE, "rising");
+    Problems problems = new Problems();
+    for (Rule rule : Rule.values()) {
+      problems.collect(() -> requireValid(lenient.with(rule, rules.get(rule))));
+    }
+    problems.throwIfAny();
+    requireValid(rules);
+  }
+
+  private static void requireValid(ConsumerRules rules) {
+    try {
+      rules.keys();
+    } catch (IllegalArgumentException invalid) {
+      throw new ProgramException(ExitCode.USAGE, String.valueOf(invalid.getMessage()), invalid);
+    }
+  }
+
+  /** Returns the retention times, or empty if no rows are deleted. */
+  public Optional<Retention> retention() {
+    if (!get(EngineSetting.PURGE, Boolean.class)) {
+      return Optional.empty();
+    }
+    new Problems()
+        .collect(() -> requireHorizon(EngineSetting.INBOX_RETENTION))
+        .collect(() -> requireHorizon(EngineSetting.GROUP_RETENTION))
+        .throwIfAny();
+    return Optional.of(
+        new Retention(
+            duration(EngineSetting.INBOX_RETENTION), duration(EngineSetting.GROUP_RETENTION)));
+  }
+
+  private void requireHorizon(EngineSetting retention) {
+    if (duration(retention).compareTo(duration(EngineSetting.REDELIVERY_HORIZON)) < 0) {
+      throw new ProgramException(
+          ExitCode.CONFIGURATION,
+          retention.option()
+              + " "
+              + DurationText.of(duration(retention))
+              + " is shorter than --redelivery-horizon "
+              + DurationText.of(duration(EngineSetting.REDELIVERY_HORIZON))
+              + ": a message that is delivered again after its record was deleted could be"
+              + " applied twice. Increase it, lower --redelivery-horizon if the broker's"
+              + " fileReservedTime allows it, or start with --no-purge");
+    }
+  }
+
+  /** Returns the delays of automatic redrives in order; empty if they are disabled. */
+  public List<Duration> redriveAfter() {
+    List<Duration> delays =
+        SettingValues.durations(values.getOrDefault(EngineSetting.REDRIVE_AFTER, ""));
+    if (delays.stream().anyMatch(delay -> delay.toSeconds() < 1)) {
+      throw new ProgramException(
+          ExitCode.USAGE, "--redrive-after: each time has to be at least 1s, such as 5m,30m,2h");
+    }
+    return delays;
+  }
+
+  public RelaySettings relay(String topic) {
+    return RelaySettings.checked(
+        "--relay-",
+        topic,
+        get(EngineSetting.RELAY_BATCH, Integer.class),
+        duration(EngineSetting.RELAY_POLL),
+        duration(EngineSetting.RELAY_LEASE),
+        duration(EngineSetting.OUTBOX_RETENTION),
+        Optional.empty());
+  }
+
+  public SendPolicy sendPolicy() {
+    return SendPolicy.of(get(EngineSetting.RELAY_IN_FLIGHT, Integer.class));
+  }
+
+  /**
+   * Checks the topics and settings of the relay, which sends an outbox table's messages to
+   * RocketMQ. See {@link #relay} and {@link #sendPolicy}.
+   */
+  public void checkRelay(Set<String> topics) {
+    checkTypes();
+    Problems problems = new Problems();
+    topics.forEach(
+        topic -> Names.requireTopic(problems, "the relay's topic '" + topic + "'", topic));
+    requireCount(problems, EngineSetting.RELAY_IN_FLIGHT, MAX_THREADS);
+    problems.collect(() -> relay("any")).throwIfAny();
+  }
+
+  public Optional<Integer> poolSize() {
+    return find(EngineSetting.DB_POOL_SIZE, Integer.class).map(PoolSizes::requireValid);
+  }
+
+  public SessionSettings session() {
+    return SessionSettingsParser.parse(
+        values.get(EngineSetting.SCHEMA),
+        get(EngineSetting.SESSION_TIME_ZONE, String.class),
+        duration(EngineSetting.LOCK_TIMEOUT),
+        duration(EngineSetting.STATEMENT_TIMEOUT),
+        duration(EngineSetting.IDLE_IN_TRANSACTION_TIMEOUT));
+  }
+
+  /**
+   * Returns the configuration that the {@code doctor} command checks against the broker and the
+   * database.
+   *
+   * @param databaseFlags the flags that select the database in suggested commands
+   */
+  public CheckContext checkContext(
+      String topic,
+      String consumerGroup,
+      BrokerConnection broker,
+      boolean isEmbedded,
+      String databaseFlags) {
+    return new CheckContext(
+        topic,
+        consumerGroup,
+        !tags().isEmpty(),
+        mode() == Mode.SIMPLE,
+        concurrency(),
+        PoolSizes.of(this),
+        maxAttempts(),
+        receiving(topic, consumerGroup).invisibleTime(),
+        duration(EngineSetting.LOCK_TIMEOUT),
+        duration(EngineSetting.STATEMENT_TIMEOUT),
+        migrates(isEmbedded),
+        databaseFlags,
+        retention().map(checked -> duration(EngineSetting.REDELIVERY_HORIZON)),
+        nameServers(broker));
+  }
+
+  /** Returns whether pending schema migrations are applied at startup. */
+  public boolean migrates(boolean isEmbedded) {
+    return find(EngineSetting.MIGRATE, Boolean.class).orElse(isEmbedded);
+  }
+
+  public int concurrency() {
+    return find(EngineSetting.CONCURRENCY, Integer.class).orElse(DEFAULT_CONCURRENCY);
+  }
+
+  public int maxAttempts() {
+    return get(EngineSetting.MAX_ATTEMPTS, Integer.class);
+  }
+
+  public Mode mode() {
+    return get(EngineSetting.MODE, Mode.class);
+  }
+
+  public Preflight preflight() {
+    return get(EngineSetting.PREFLIGHT, Preflight.class);
+  }
+
+  public OnLostCommits onLostCommits() {
+    return get(EngineSetting.ON_LOST_COMMITS, OnLostCommits.class);
+  }
+
+  public Duration duration(EngineSetting setting) {
+    return get(setting, Duration.class);
+  }
+
+  private void requireCount(Problems problems, EngineSetting setting, int max) {
+    int count = find(setting, Integer.class).orElse(1);
+    problems.require(count >= 1 && count <= max, setting.option() + " has to be from 1 to " + max);
+  }
+
+  private <T> T get(EngineSetting setting, Class<T> type) {
+    return find(setting, type).orElseThrow();
+  }
+
+  private <T> Optional<T> find(EngineSetting setting, Class<T> type) {
+    return Optional.ofNullable(values.get(setting))
+        .or(setting::defaultValue)
+        .map(setting::parse)
+        .map(type::cast);
+  }
+}

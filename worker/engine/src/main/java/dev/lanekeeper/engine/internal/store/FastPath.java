@@ -1,0 +1,30 @@
+package dev.lanekeeper.engine.internal.store;
+
+import java.util.List;
+import org.jdbi.v3.core.Handle;
+
+/**
+ * The optimization for the common case: records a new message that is next in a group that is not
+ * blocked, in as few round trips as the database allows. It locks and advances the group's row, and
+ * writes the inbox row.
+ */
+public interface FastPath {
+
+  /**
+   * Tries the fast path.
+   *
+   * @param attempt the number of this attempt
+   * @return true if the message is recorded as applied, and its handler may run. Otherwise the
+   *     caller must roll back, and process the message in a new transaction without this
+   *     optimization
+   */
+  boolean tryRecord(Handle handle, IncomingMessage incoming, int attempt);
+
+  /**
+   * Tries the fast path for several messages, in list order.
+   *
+   * @return an empty list if all messages are recorded. Otherwise some or all of the messages that
+   *     could not be recorded, and the caller must roll back
+   */
+  List<IncomingMessage> tryRecordAll(Handle handle, List<IncomingMessage> messages, int attempt);
+}

@@ -1,0 +1,279 @@
+package dev.lanekeeper.engine.internal.store;
+
+import dev.lanekeeper.api.DedupKey;
+import dev.lanekeeper.engine.internal.message.ErrorText;
+import java.sql.Timestamp;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.jdbi.v3.core.Handle;
+
+/**
+ * The table of held messages and dead letters. The rows of each group are numbered; this number is
+ * the row's position. Every writer holds the lock on the group's row, so two writers cannot
+ * allocate the same position. Stateless and thread-safe.
+ */
+public final class HeldMessages {
+
+  /** The condition that selects one row of a group. */
+  static final String AT_POSITION =
+      """
+       where consumer_group = :consumer_group and topic = :topic
+         and message_group = :message_group
+         and position = :position
+      """;
+
+  private static final String OTHERS_HELD =
+      """
+       where consumer_group = :consumer_group and topic = :topic
+         and message_group = :message_group
+         and status = 'held'
+         and position <> :position
+      """;
+
+  private static final String INSERT =
+      """
+      insert into held_message
+        (consumer_group, topic, message_group, position, status, why,
+         source, event_id, type, sequence, rising_sequence, message_format, fingerprint,
+         tag, message_keys, properties, body, message_id, delivery_attempt, born_at,
+         attempts, last_error, queue_name, received_at, held_at)
+      select consumer_group, topic, name, coalesce(:position, last_position), :status, :why,
+             :source, :event_id, :type, :sequence, :rising_sequence, :message_format, :fingerprint,
+             :tag, :message_keys, :properties, :body, :message_id, :delivery_attempt, :born_at,
+             :attempts, :last_error, :queue_name,
+             current_timestamp - cast(:seconds_here as double precision) * interval '1' second,
+             current_timestamp
+        from message_group
+       where consumer_group = :consumer_group and topic = :topic and name = :message_group
+      """;
+
+  /**
+   * Finds rows by dedup key within one group only, so that a copy that was sent to the wrong group
+   * does not block a resend to the correct one.
+   */
+  private static final String FIND =
+      """
+      select *
+        from held_message
+       where consumer_group = :consumer_group and source = :source and event_id = :event_id
+         and topic = :topic
+         and message_group = :message_group
+       order by position
+      """;
+
+  /**
+   * Selects the next held message. Messages without a consecutive sequence number come first,
+   * because they wait for no predecessor, only for the group to be unblocked.
+   */
+  private static final String NEXT =
+      String.format(
+          Locale.ROOT,
+          """
+      select held_message.*, %s
+        from held_message
+       where consumer_group = :consumer_group and topic = :topic
+         and message_group = :message_group
+         and status = 'held'
+         and (sequence is null or sequence <= :next_sequence)
+       order by sequence nulls first, position
+       fetch first 1 row only
+      """,
+          AttemptOwner.recently("started_at"));
+
+  private static final String COUNT_DEAD =
+      "select count(*) from held_message\n" + AT_POSITION + "   and status = 'dead'\n";
+
+  private static final String HELD_POSITIONS = "select position from held_message\n" + OTHERS_HELD;
+
+  private static final String REFUSE =
+      "update held_message set status = 'dead', why = 'ended'\n" + OTHERS_HELD;
+
+  private static final String REFUSE_CONFLICTS =
+      """
+      update held_message set status = 'dead'
+       where consumer_group = :consumer_group and topic = :topic and message_group = :message_group
+         and status = 'held' and why = 'conflict'
+      """;
+
+  private static final String MARK_OVERTAKEN =
+      "update held_message set why = 'reordered'\n"
+          + OTHERS_HELD
+          + "   and why = 'behind' and queue_name != :queue_name and born_at < :born_at";
+
+  private static final String REMOVE = "delete from held_message\n" + AT_POSITION;
+
+  private static final String REPLACE_BODY =
+      """
+      update held_message
+         set body = :body,
+             fingerprint = :fingerprint
+      """
+          + AT_POSITION;
+
+  private static final String CHANGE =
+      """
+      update held_message
+         set status = :status,
+             why = :why,
+             attempts = :attempts,
+             last_error = :last_error,
+             started_by = null
+      """
+          + AT_POSITION;
+
+  private final MessageGroups groups = new MessageGroups();
+
+  /**
+   * Adds a row.
+   *
+   * @param sinceDelivery how long ago the broker delivered the message
+   */
+  public void add(
+      Handle handle, GroupKey key, HeldStatus status, HeldMessage message, Duration sinceDelivery) {
+    groups.takePosition(handle, key);
+    insert(handle, key, OptionalLong.empty(), status, message, sinceDelivery);
+  }
+
+  /** Stores a formerly held message again at its old position, after its row was deleted. */
+  public void restore(Handle handle, IncomingMessage incoming) {
+
+    HeldMessage message = incoming.hold(Reason.BEHIND, 0, Optional.empty());
+    insert(
+        handle, incoming.key(), incoming.heldPosition(), HeldStatus.HELD, message, Duration.ZERO);
+  }
+
+  private void insert(
+      Handle handle,
+      GroupKey key,
+      OptionalLong position,
+      HeldStatus status,
+      HeldMessage message,
+      Duration sinceDelivery) {
+    Columns.bind(Columns.bindGroup(handle.createUpdate(INSERT), key), message)
+        .bind("position", position)
+        .bind("status", status.label())
+        .bind("seconds_here", sinceDelivery.toNanos() / 1e9)
+        .execute();
+  }
+
+  /**
+   * Stores a message that is not applied: adds a row for one that comes from the broker, and
+   * changes the row of one that is held already.
+   */
+  public void store(
+      Handle handle,
+      IncomingMessage incoming,
+      HeldStatus status,
+      Reason reason,
+      int attempts,
+      Optional<String> error) {
+    if (incoming.heldPosition().isPresent()) {
+      long position = incoming.heldPosition().getAsLong();
+      change(handle, incoming.key(), position, status, reason, attempts, error);
+      return;
+    }
+    SettledOffsets.record(handle, incoming.message().consumerGroup(), incoming.raw());
+    HeldMessage message = incoming.hold(reason, attempts, error);
+    add(handle, incoming.key(), status, message, incoming.sinceDelivery().get());
+  }
+
+  /**
+   * Finds the held messages and dead letters with a dedup key. There can be several if messages
+   * with different content share the key.
+   */
+  public List<HeldMessage> find(Handle handle, GroupKey key, DedupKey dedupKey) {
+    return Columns.bindGroup(handle.createQuery(FIND), key)
+        .bind("source", dedupKey.source())
+        .bind("event_id", dedupKey.id())
+        .map((row, context) -> HeldRow.message(row))
+        .list();
+  }
+
+  /** Returns the first held message of a group that does not wait for a predecessor. */
+  public Optional<HeldRow> next(Handle handle, GroupKey key, long lastSequence) {
+    return Columns.bindGroup(handle.createQuery(NEXT), key)
+        .bind("next_sequence", lastSequence + 1)
+        .map((row, context) -> HeldRow.readWithAttempt(row))
+        .findOne();
+  }
+
+  /**
+   * Turns the held messages of a group into dead letters, except the one at this position.
+   *
+   * @return the positions of the new dead letters
+   */
+  public List<Long> deadLetterRemaining(Handle handle, GroupKey key, OptionalLong exceptPosition) {
+    List<Long> positions =
+        Columns.bindGroup(handle.createQuery(HELD_POSITIONS), key)
+            .bind("position", exceptPosition.orElse(0))
+            .mapTo(Long.class)
+            .list();
+    Columns.bindGroup(handle.createUpdate(REFUSE), key)
+        .bind("position", exceptPosition.orElse(0))
+        .execute();
+    return positions;
+  }
+
+  /**
+   * Turns the conflicts among a group's held messages into dead letters, and returns their number.
+   */
+  public int deadLetterConflicts(Handle handle, GroupKey key) {
+    return Columns.bindGroup(handle.createUpdate(REFUSE_CONFLICTS), key).execute();
+  }
+
+  /**
+   * Sets {@link Reason#REORDERED} on a group's overtaken held messages, except the one at {@code
+   * exceptPosition}. A message was overtaken if it was sent before a message that is already
+   * applied, but to a different queue.
+   */
+  public void markOvertaken(Handle handle, GroupKey key, long exceptPosition, Origin applied) {
+    Columns.bindGroup(handle.createUpdate(MARK_OVERTAKEN), key)
+        .bind("position", exceptPosition)
+        .bind("queue_name", applied.queue())
+        .bind("born_at", new Timestamp(applied.millis()))
+        .execute();
+  }
+
+  /** Deletes the row of a held message or dead letter. */
+  public void remove(Handle handle, GroupKey key, long position) {
+    Columns.bindGroup(handle.createUpdate(REMOVE), key).bind("position", position).execute();
+  }
+
+  /** Updates the status, reason, attempt count and error of a stored message. */
+  public void change(
+      Handle handle,
+      GroupKey key,
+      long position,
+      HeldStatus status,
+      Reason reason,
+      int attempts,
+      Optional<String> lastError) {
+    Columns.bindGroup(handle.createUpdate(CHANGE), key)
+        .bind("position", position)
+        .bind("status", status.label())
+        .bind("why", reason.label())
+        .bind("attempts", attempts)
+        .bind("last_error", lastError.map(ErrorText::storable))
+        .execute();
+  }
+
+  public boolean isDead(Handle handle, GroupKey key, long position) {
+    return Columns.bindGroup(handle.createQuery(COUNT_DEAD), key)
+            .bind("position", position)
+            .mapTo(Long.class)
+            .one()
+        > 0;
+  }
+
+  public void replaceBody(
+      Handle handle, GroupKey key, long position, byte[] body, String fingerprint) {
+    Columns.bindGroup(handle.createUpdate(REPLACE_BODY), key)
+        .bind("position", position)
+        .bind("body", body)
+        .bind("fingerprint", fingerprint)
+        .execute();
+  }
+}

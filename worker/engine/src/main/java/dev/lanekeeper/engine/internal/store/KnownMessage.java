@@ -1,0 +1,146 @@
+package dev.lanekeeper.engine.internal.store;
+
+import dev.lanekeeper.api.DedupKey;
+import dev.lanekeeper.engine.internal.message.MessageBody;
+import dev.lanekeeper.engine.internal.message.MessageKeys;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * A recorded message that has the dedup key or the sequence of an arriving one. Immutable.
+ *
+ * @param type its type; empty in rows that were written before types were recorded
+ * @param jsonFingerprint computes the hash of its canonical JSON form, if that is available
+ * @param fate its fate; always {@link Fate#HELD} if it was read from the table of held messages,
+ *     even for a dead letter
+ * @param result what the handler returned when it was applied
+ */
+public record KnownMessage(
+    String topic,
+    DedupKey dedupKey,
+    Optional<String> type,
+    String messageId,
+    String fingerprint,
+    Supplier<Optional<String>> jsonFingerprint,
+    Fate fate,
+    Optional<String> result) {
+
+  /**
+   * The {@code source} value of the inbox rows that mark sequence numbers that an operator has
+   * skipped.
+   */
+  static final String SKIPPED_GAP = "lanekeeper:skipped-gap";
+
+  /** Reads a row of the inbox. */
+  static KnownMessage settled(ResultSet row) throws SQLException {
+    Optional<String> stored = Optional.ofNullable(row.getString("json_fingerprint"));
+    byte[] body = row.getBytes("body");
+    return new KnownMessage(
+        row.getString("topic"),
+        new DedupKey(row.getString("source"), row.getString("event_id")),
+        Optional.ofNullable(row.getString("type")),
+        row.getString("message_id"),
+        row.getString("fingerprint"),
+        () -> body == null ? stored : new MessageBody(body).jsonFingerprint(),
+        Fate.ofLabel(row.getString("fate")),
+        Optional.ofNullable(row.getString("result")));
+  }
+
+  public static KnownMessage held(HeldMessage message) {
+    return new KnownMessage(
+        message.raw().topic(),
+        message.dedupKey(),
+        message.keys().type(),
+        message.raw().messageId(),
+        message.fingerprint(),
+        message.raw().content()::jsonFingerprint,
+        Fate.HELD,
+        Optional.empty());
+  }
+
+  /** Returns whether this row marks a sequence number that an operator has skipped. */
+  public boolean isSkippedGap() {
+    return dedupKey.source().equals(SKIPPED_GAP);
+  }
+
+  /**
+   * Returns whether the incoming message has the same dedup key and, if it is compared, content.
+   */
+  public boolean isSame(IncomingMessage incoming) {
+    return hasKeyOf(incoming) && (!incoming.decoded().comparesContent() || hasContentOf(incoming));
+  }
+
+  /**
+   * Returns whether the arriving message has a different RocketMQ message id. If so, it is not a
+   * redelivery: the producer has resent the event or reused its key.
+   */
+  public boolean isAnotherCopy(IncomingMessage incoming) {
+    return !messageId.equals(incoming.raw().messageId());
+  }
+
+  private boolean hasKeyOf(IncomingMessage incoming) {
+    DedupKey other = incoming.message().dedupKey();
+    return dedupKey.equals(other)
+        || (incoming.decoded().hasUnsortedKeys()
+            && dedupKey.source().equals(other.source())
+            && MessageKeys.sorted(dedupKey.id()).equals(MessageKeys.sorted(other.id())));
+  }
+
+  private boolean hasContentOf(IncomingMessage incoming) {
+    return hasTypeOf(incoming)
+        && (fingerprint.equals(incoming.fingerprint()) || hasJsonOf(incoming));
+  }
+
+  private boolean hasJsonOf(IncomingMessage incoming) {
+    Optional<String> other = incoming.decoded().jsonFingerprint();
+    return other.isPresent() && other.equals(jsonFingerprint.get());
+  }
+
+  private boolean hasTypeOf(IncomingMessage incoming) {
+    // Ignore the type of a redelivered message: it can differ only if --type-key, the option that
+    // extracts the type, was changed.
+    return type.isEmpty()
+        || !isAnotherCopy(incoming)
+        || type.get().equals(incoming.decoded().recordedType());
+  }
+
+  /** Describes how the arriving message conflicts with this one, and the likely cause. */
+  public String difference(IncomingMessage incoming) {
+    String where = fate == Fate.HELD ? "held" : "settled";
+    if (!hasKeyOf(incoming)) {
+      return "another message was "
+          + where
+          + " under the same sequence with another dedup key: "
+          + (hasContentOf(incoming)
+              ? "the content is the same, only the id differs: it was "
+                  + dedupKey
+                  + ", now it is "
+                  + incoming.message().dedupKey()
+                  + ". If --dedup-key was changed, change it back"
+              : fingerprints(incoming));
+    }
+    return "another message was "
+        + where
+        + " under the same dedup key"
+        + (hasTypeOf(incoming)
+            ? ": "
+                + fingerprints(incoming)
+                + ". If each resend has a new timestamp, set --dedup-compare id"
+            : ": its type is \""
+                + type.orElse("")
+                + "\", this one's is \""
+                + incoming.decoded().recordedType()
+                + "\". An id must be unique for each event, not for each order or article")
+        + (topic.equals(incoming.raw().topic())
+            ? ""
+            : ". It came from topic "
+                + topic
+                + ": use one consumer group for each topic, or another source in each");
+  }
+
+  private String fingerprints(IncomingMessage incoming) {
+    return "its fingerprint is " + fingerprint + ", this one's " + incoming.fingerprint();
+  }
+}

@@ -1,0 +1,170 @@
+package dev.lanekeeper.engine.internal.store;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.IntStream;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.statement.PreparedBatch;
+import org.jdbi.v3.core.statement.SqlStatement;
+import org.jdbi.v3.core.statement.Update;
+
+/**
+ * Records a new message that is next in its group, with one statement that advances the group's row
+ * and writes the inbox row. Only a message that may start a group uses an upsert; later messages
+ * use a cheaper update.
+ *
+ * <p>The statement is safe under concurrency although all its parts use one snapshot: {@code
+ * update} and {@code on conflict do update} wait for the row's lock and then evaluate its newest
+ * version, and {@code on conflict do nothing} also detects rows that are not in the snapshot
+ * (https://www.postgresql.org/docs/current/transaction-iso.html#XACT-READ-COMMITTED).
+ */
+final class PostgresFastPath implements FastPath {
+
+  private static final String INSERT_INBOX =
+      """
+      insert into inbox
+        (consumer_group, source, event_id, type, topic, message_group, sequence, fingerprint,
+         fate, attempts, received_at, settled_at, message_id, delivery_attempt, body, attempt_id,
+         json_fingerprint, message_keys, queue_name, queue_offset)
+      select consumer_group, :source, :event_id, :type, topic, name, :sequence, :fingerprint,
+             'applied', :attempts,
+             current_timestamp - cast(:seconds_here as double precision) * interval '1' second,
+             current_timestamp, :message_id, :delivery_attempt, :body, :attempt_id,
+             :json_fingerprint, :message_keys, :queue_name, :queue_offset
+        from advanced
+      on conflict do nothing
+      """;
+
+  /** The statement for a message that may start a group. Creates the group or advances it. */
+  private static final String ENTER_FIRST =
+      """
+      with advanced as (
+        insert into message_group as known
+          (consumer_group, topic, name, state, last_sequence, held_count, changed_by, changed_at,
+           first_sequence, sent_millis)
+        select :consumer_group, :topic, :message_group, :state, :sequence, 0, 'worker',
+               current_timestamp, :sequence, :sent_millis
+         where %2$s
+        on conflict (consumer_group, topic, name) do update
+           set last_sequence = excluded.last_sequence,
+               state = excluded.state,
+               sent_millis = greatest(known.sent_millis, excluded.sent_millis),
+               changed_at = case when excluded.state = known.state then known.changed_at
+                                 else excluded.changed_at end
+         where known.state = 'open'
+           and known.held_count = 0 and %1$s
+        returning consumer_group, topic, name
+      )
+      """
+          + INSERT_INBOX;
+
+  /** The statement for a message whose group must already exist. */
+  private static final String ENTER_NEXT =
+      """
+      with advanced as (
+        update message_group
+           set last_sequence = :sequence,
+               state = :state,
+               sent_millis = greatest(sent_millis, :sent_millis),
+               changed_at = case when state = :state then changed_at else current_timestamp end
+         where consumer_group = :consumer_group
+           and topic = :topic
+           and name = :message_group
+           and state = 'open'
+           and held_count = 0 and %1$s
+           and %2$s
+        returning consumer_group, topic, name
+      )
+      """
+          + INSERT_INBOX;
+
+  private static final String ENTER_UNSEQUENCED =
+      """
+      with advanced as (
+        insert into message_group as known
+          (consumer_group, topic, name, state, last_sequence, held_count, changed_by, changed_at,
+           origin_queue, origin_millis)
+        select :consumer_group, :topic, :message_group, :state, 0, 0, 'worker', current_timestamp,
+               :origin_queue, :origin_millis
+         where %s
+        on conflict (consumer_group, topic, name) do update
+           set state = excluded.state,
+               origin_queue = coalesce(excluded.origin_queue, known.origin_queue),
+               origin_millis = coalesce(excluded.origin_millis, known.origin_millis),
+               changed_at = case when excluded.state = known.state then known.changed_at
+                                 else excluded.changed_at end
+         where known.state = 'open'
+           and known.held_count = 0 and %s
+        returning consumer_group, topic, name
+      )
+      """
+          + INSERT_INBOX;
+
+  private final SequencePolicy sequences;
+  private final String enterFirst;
+  private final String enterNext;
+  private final String enterUnsequenced =
+      String.format(
+          Locale.ROOT,
+          ENTER_UNSEQUENCED,
+          DeferredMessages.NONE_AHEAD,
+          Origin.notOvertakenSql("known."));
+
+  PostgresFastPath(SequencePolicy sequences) {
+    this.sequences = sequences;
+    this.enterFirst =
+        String.format(
+            Locale.ROOT, ENTER_FIRST, sequences.isNextSql("known."), DeferredMessages.NONE_AHEAD);
+    this.enterNext =
+        String.format(
+            Locale.ROOT, ENTER_NEXT, sequences.isNextSql(""), DeferredMessages.NONE_AHEAD);
+  }
+
+  @Override
+  public boolean tryRecord(Handle handle, IncomingMessage incoming, int attempt) {
+    Update statement = handle.createUpdate(sql(incoming));
+    return bind(statement, incoming, attempt).execute() == 1;
+  }
+
+  /** Sends consecutive messages that use the same statement in one round trip. */
+  @Override
+  public List<IncomingMessage> tryRecordAll(
+      Handle handle, List<IncomingMessage> messages, int attempt) {
+    List<IncomingMessage> refused = List.of();
+    for (int from = 0; from < messages.size() && refused.isEmpty(); ) {
+      List<IncomingMessage> sameStatement = sameStatement(messages.subList(from, messages.size()));
+      refused = enterBatch(handle, sameStatement, attempt);
+      from += sameStatement.size();
+    }
+    return refused;
+  }
+
+  private List<IncomingMessage> sameStatement(List<IncomingMessage> messages) {
+    String sql = sql(messages.get(0));
+    return messages.stream().takeWhile(incoming -> sql(incoming).equals(sql)).toList();
+  }
+
+  private List<IncomingMessage> enterBatch(
+      Handle handle, List<IncomingMessage> sameStatement, int attempt) {
+    PreparedBatch batch = handle.prepareBatch(sql(sameStatement.get(0)));
+    sameStatement.forEach(incoming -> bind(batch, incoming, attempt).add());
+    int[] rows = batch.execute();
+    return IntStream.range(0, rows.length)
+        .filter(i -> rows[i] != 1)
+        .mapToObj(sameStatement::get)
+        .toList();
+  }
+
+  private String sql(IncomingMessage incoming) {
+    if (incoming.message().sequence().isEmpty()) {
+      return enterUnsequenced;
+    }
+    return sequences.canStartGroup(incoming.message()) ? enterFirst : enterNext;
+  }
+
+  private static <S extends SqlStatement<S>> S bind(
+      S statement, IncomingMessage incoming, int attempt) {
+    return Columns.bind(Origin.bind(statement, incoming.origin()), incoming, attempt)
+        .bind("state", incoming.stateAfter().label());
+  }
+}

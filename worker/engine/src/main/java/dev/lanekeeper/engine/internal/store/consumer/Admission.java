@@ -1,0 +1,158 @@
+package dev.lanekeeper.engine.internal.store.consumer;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.Jdbi;
+
+/**
+ * Lets a worker receive only while its topic and rules agree with those of the other live workers.
+ * With different tags, each worker would skip the other's messages. With different keys, each would
+ * repeat or overtake them. One thread updates this class; any thread may read it.
+ *
+ * <p>No lock is needed. A worker first writes a heartbeat without a disagreement, and then reads
+ * the rows of the others. Of two workers that do this concurrently, at least one sees the other,
+ * and waits.
+ */
+public final class Admission {
+
+  /** Observes whether the worker may receive. */
+  public interface Listener {
+
+    /** Called when the worker has to wait, and again if the reason changes. */
+    void waits(Condition disagreement);
+
+    /** Called before the worker may receive. If this method throws, the worker keeps waiting. */
+    void admitted(boolean hasWaited);
+  }
+
+  private final String consumerGroup;
+  private final Subscription own;
+  private final String ownName;
+  private final UnaryOperator<String> spelling;
+  private final Listener listener;
+  private volatile Optional<Condition> disagreement = Optional.empty();
+  private volatile boolean admitted;
+  private boolean hasWaited;
+
+  private record Subscription(String topic, ConsumerRules rules) {
+
+    /** Breaks the tie between waiting workers in the same way in every process. */
+    boolean hasPriorityOver(Subscription other) {
+      return (topic + rules.byLabel()).compareTo(other.topic + other.rules.byLabel()) > 0;
+    }
+  }
+
+  /**
+   * Creates the admission of a worker that may not receive yet.
+   *
+   * @param spelling translates the names of options into those that the user has written
+   */
+  public Admission(
+      WorkerRow.Identity worker,
+      ConsumerRules rules,
+      UnaryOperator<String> spelling,
+      Listener listener) {
+    this.consumerGroup = worker.consumerGroup();
+    this.own = new Subscription(worker.topic(), rules);
+    this.ownName = name(worker);
+    this.spelling = spelling;
+    this.listener = listener;
+  }
+
+  public boolean isAdmitted() {
+    return admitted;
+  }
+
+  /** Adds the worker's rules, and the reason why it waits, to the health that it reports. */
+  public WorkerHealth describe(WorkerHealth health) {
+    return new WorkerHealth(
+        Stream.concat(health.conditions().stream(), disagreement.stream()).toList(),
+        health.backlog(),
+        Optional.of(own.rules));
+  }
+
+  /**
+   * Compares the worker with the others. Call this after a heartbeat has stored {@link #describe}.
+   */
+  public void update(Jdbi jdbi) {
+    Optional<Condition> reported = disagreement;
+    disagreement = jdbi.withHandle(this::findDisagreement);
+    if (disagreement.isPresent()) {
+      admitted = false;
+      hasWaited = true;
+      if (!disagreement.equals(reported)) {
+        listener.waits(disagreement.get());
+      }
+    } else if (reported.isEmpty() && !admitted) {
+      listener.admitted(hasWaited);
+      admitted = true;
+    }
+  }
+
+  private Optional<Condition> findDisagreement(Handle handle) {
+    List<WorkerRow> live =
+        new WorkerRows().list(handle, consumerGroup).stream().filter(WorkerRow::isAlive).toList();
+    boolean allWait = live.stream().allMatch(Admission::isWaiting);
+    for (WorkerRow worker : live) {
+      // Older versions never wait, and record their rules when they start.
+      Subscription other =
+          new Subscription(
+              worker.identity().topic(),
+              worker
+                  .health()
+                  .flatMap(WorkerHealth::rules)
+                  .orElseGet(() -> new RecordedRules().read(handle, consumerGroup)));
+      // A worker that receives does not yield to one that is starting, whose state is still paused.
+      boolean takesPrecedence =
+          admitted
+              ? worker.state() == WorkerState.RECEIVING
+              : !isWaiting(worker) || (allWait && other.hasPriorityOver(own));
+      List<String> differences = differences(other);
+      if (takesPrecedence && !differences.isEmpty()) {
+        return Optional.of(condition(worker, differences));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static boolean isWaiting(WorkerRow worker) {
+    return worker.health().flatMap(WorkerHealth::differentRules).isPresent();
+  }
+
+  private List<String> differences(Subscription other) {
+    List<String> differences = new ArrayList<>();
+    if (!own.topic.equals(other.topic)) {
+      differences.add(difference("topic", own.topic, other.topic));
+    }
+    for (Rule rule : own.rules.changedSince(other.rules)) {
+      differences.add(
+          difference(spelling.apply(rule.option()), own.rules.get(rule), other.rules.get(rule)));
+    }
+    return differences;
+  }
+
+  private static String difference(String setting, String value, String otherValue) {
+    return setting + " \"" + value + "\" instead of \"" + otherValue + "\"";
+  }
+
+  private Condition condition(WorkerRow other, List<String> differences) {
+    return new Condition(
+        Condition.Kind.DIFFERENT_RULES,
+        "Workers have different rules",
+        "The worker on "
+            + ownName
+            + " has "
+            + String.join(" and ", differences)
+            + ", unlike the worker on "
+            + name(other.identity())
+            + ". It does not receive until the workers with other rules have stopped. Finish the update, or give all workers the same settings.");
+  }
+
+  private static String name(WorkerRow.Identity worker) {
+    return worker.host() + " (process " + worker.processId() + ")";
+  }
+}

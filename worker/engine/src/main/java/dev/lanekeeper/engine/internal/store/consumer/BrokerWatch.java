@@ -1,0 +1,94 @@
+package dev.lanekeeper.engine.internal.store.consumer;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import org.jdbi.v3.core.Jdbi;
+
+/**
+ * Detects missing brokers by comparing a topic's route, which lists its current brokers, with the
+ * {@link KnownBrokers} in the database. The two steps, {@link #readRoute} and {@link #update}, run
+ * on different threads, so that a slow proxy delays no database task. Each step is called by one
+ * thread.
+ */
+public final class BrokerWatch {
+  /** The interval between two readings of the route. The RocketMQ proxy caches a route for 20 s. */
+  public static final Duration ROUTE_INTERVAL = Duration.ofSeconds(10);
+
+  /** Notified once when a broker goes missing, returns, or is removed from the known brokers. */
+  public interface Listener {
+    void missing(String broker);
+
+    void returned(String broker);
+
+    void retired(String broker);
+  }
+
+  private final KnownBrokers knownBrokers = new KnownBrokers();
+  private final AtomicReference<Optional<Set<String>>> unrecordedRoute =
+      new AtomicReference<>(Optional.empty());
+  private final Jdbi jdbi;
+  private final String consumerGroup;
+  private final String topic;
+  private final Supplier<Optional<Set<String>>> route;
+  private final Listener listener;
+  private volatile List<KnownBroker> known = List.of();
+
+  /**
+   * Creates an instance, which reports no missing brokers before its first update.
+   *
+   * @param route returns the names of the topic's brokers; empty if the route cannot be read
+   */
+  public BrokerWatch(
+      Jdbi jdbi,
+      String consumerGroup,
+      String topic,
+      Supplier<Optional<Set<String>>> route,
+      Listener listener) {
+    this.jdbi = jdbi;
+    this.consumerGroup = consumerGroup;
+    this.topic = topic;
+    this.route = route;
+    this.listener = listener;
+  }
+
+  /** Reads the route from the proxy. */
+  public void readRoute() {
+    unrecordedRoute.set(route.get());
+  }
+
+  /**
+   * Records the latest route, and reports changes, including those recorded by other workers and
+   * operators.
+   */
+  public void update() {
+    List<String> missingBefore = missing();
+    Optional<Set<String>> latest = unrecordedRoute.getAndSet(Optional.empty());
+    known =
+        jdbi.withHandle(
+            handle -> {
+              latest.ifPresent(
+                  brokers -> knownBrokers.record(handle, consumerGroup, topic, brokers));
+              return knownBrokers.list(handle, consumerGroup, topic);
+            });
+    Set<String> unaccounted = new TreeSet<>(missingBefore);
+    for (KnownBroker broker : known) {
+      boolean wasMissing = unaccounted.remove(broker.name());
+      if (broker.isMissing() && !wasMissing) {
+        listener.missing(broker.name());
+      } else if (!broker.isMissing() && wasMissing) {
+        listener.returned(broker.name());
+      }
+    }
+    unaccounted.forEach(listener::retired);
+  }
+
+  /** Returns the names of the brokers that were missing at the last update. Thread-safe. */
+  public List<String> missing() {
+    return known.stream().filter(KnownBroker::isMissing).map(KnownBroker::name).toList();
+  }
+}

@@ -1,0 +1,40 @@
+package dev.lanekeeper.engine.internal.store.consumer;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The state of a worker at its last heartbeat. Immutable.
+ *
+ * @param running how many messages it was processing
+ * @param isAlive whether it has reported recently, by the database's clock
+ * @param health empty if the worker's version does not report it
+ */
+public record WorkerRow(
+    Identity identity,
+    WorkerState state,
+    int running,
+    Instant startedAt,
+    Instant heartbeatAt,
+    boolean isAlive,
+    Optional<WorkerHealth> health) {
+
+  /**
+   * The fixed attributes of a worker. Immutable.
+   *
+   * @param handlers the handler names; empty if unknown, as for workers from before migration V14
+   */
+  public record Identity(
+      String consumerGroup,
+      String topic,
+      String host,
+      long processId,
+      String version,
+      String mode,
+      List<String> handlers) {
+    public Identity {
+      handlers = List.copyOf(handlers);
+    }
+  }
+}

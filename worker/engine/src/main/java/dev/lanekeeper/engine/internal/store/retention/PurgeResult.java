@@ -1,0 +1,17 @@
+package dev.lanekeeper.engine.internal.store.retention;
+
+/**
+ * The numbers of expired rows that were deleted in one batch. Immutable.
+ *
+ * @param inboxRows inbox rows of applied, stale and ignored messages
+ * @param groups ended message groups
+ * @param effects records of completed calls to external services
+ * @param moreMayFollow whether another batch may find more rows
+ */
+public record PurgeResult(int inboxRows, int groups, int effects, boolean moreMayFollow) {
+  static final PurgeResult EMPTY = new PurgeResult(0, 0, false);
+
+  PurgeResult(int inboxRows, int groups, boolean moreMayFollow) {
+    this(inboxRows, groups, 0, moreMayFollow);
+  }
+}

@@ -1,8 +1,0 @@
-/**
- * Checks of the broker, the database and the worker's settings. Each reported problem includes a
- * remedy.
- */
-@NullMarked
-package dev.lanekeeper.worker.doctor;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Makes a handler's calls to external services, called effects, and records their outcomes
- * (worker/docs/effects.md).
- */
-@NullMarked
-package dev.lanekeeper.worker.effect;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,299 @@
+package dev.lanekeeper.engine.internal.doctor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lanekeeper.common.ExitCode;
+import dev.lanekeeper.common.ProgramException;
+import dev.lanekeeper.common.broker.ClientFailure;
+import dev.lanekeeper.common.broker.GroupSettings;
+import dev.lanekeeper.common.broker.NameServers;
+import dev.lanekeeper.common.broker.ProbeResult;
+import dev.lanekeeper.common.broker.TopicRoute;
+import dev.lanekeeper.engine.internal.backlog.TopicReader.BrokerRetention;
+import dev.lanekeeper.engine.internal.store.consumer.KnownBroker;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class DoctorTest {
+  static final CheckContext NEEDS =
+      new CheckContext(
+          "topic",
+          "group",
+          false,
+          true,
+          16,
+          19,
+          5,
+          Duration.ofSeconds(30),
+          Duration.ofSeconds(5),
+          Duration.ofSeconds(30),
+          false,
+          "--db 'url'",
+          Optional.of(Duration.ofDays(4)),
+          Optional.empty());
+
+  @Test
+  void failingCheckDoesNotHideOtherFindings() {
+    Diagnosis diagnosis =
+        new Doctor(
+                List.of(
+                    new FailingCheck(new IllegalStateException("odd")),
+                    new FailingCheck(new ProgramException(ExitCode.UNAVAILABLE, "away")),
+                    new InvisibleTimeCheck(NEEDS)))
+            .examine();
+    assertThat(diagnosis.findings())
+        .extracting(Finding::severity)
+        .containsExactly(Severity.UNREACHABLE, Severity.UNREACHABLE, Severity.OK);
+    assertThat(diagnosis.exitCode()).isEqualTo(ExitCode.UNAVAILABLE);
+  }
+
+  @Test
+  void errorTakesPrecedenceOverUnreachable() {
+    Finding unreachable = Finding.unreachable("a", "away", "", "");
+    Finding unsafe = Finding.error("b", "unsafe", "", "");
+    Diagnosis diagnosis = new Diagnosis(List.of(unreachable, unsafe));
+    assertThat(diagnosis.exitCode()).isEqualTo(ExitCode.CONFIGURATION);
+    assertThat(diagnosis.worstBlockingFinding()).contains(unsafe);
+    assertThat(new Diagnosis(List.of(Finding.warning("c", "so so", "", ""))).exitCode())
+        .isEqualTo(ExitCode.OK);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"REFUSED,UNREACHABLE", "BROKER_ERROR,UNREACHABLE", "UNAUTHORIZED,NOTE"})
+  void topicAndGroupChecksDoNotPassWithoutABrokerResponse(ClientFailure kind, Severity severity) {
+    BrokerResponses responses =
+        new BrokerResponses(
+            List.of(new BrokerResponses.ProxyResponse("h:1", new ProbeResult.Failed<>(kind, "no"))),
+            new ProbeResult.Failed<>(kind, "no"));
+    assertThat(new TopicCheck(responses, NEEDS).examine())
+        .singleElement()
+        .extracting(Finding::severity)
+        .isEqualTo(severity);
+    assertThat(new GroupCheck(responses, NEEDS, () -> false).examine())
+        .singleElement()
+        .extracting(Finding::severity)
+        .isEqualTo(severity);
+  }
+
+  @Test
+  void brokerThatOnlyTheProxyStillListsIsMissing() {
+    TopicRoute cached = new TopicRoute(8, Map.of("a", 1, "b", 1), Set.of("FIFO"), "h:1");
+    BrokerResponses responses =
+        new BrokerResponses(
+                List.of(
+                    new BrokerResponses.ProxyResponse("h:1", new ProbeResult.Success<>(cached))),
+                new ProbeResult.Failed<>(ClientFailure.UNKNOWN, "not asked"))
+            .retain(Map.of("a", 4));
+    List<KnownBroker> known = List.of(new KnownBroker("topic", "b", Optional.empty()));
+
+    assertThat(new TopicCheck(responses, NEEDS).examine().get(0).what()).contains("4 queues");
+    assertThat(new BrokersCheck(responses.route(), NEEDS, () -> known).examine().get(0).what())
+        .isEqualTo("broker b is missing");
+  }
+
+  @Test
+  void refusedCredentialsAreReported() {
+    BrokerResponses responses =
+        new BrokerResponses(
+            List.of(
+                new BrokerResponses.ProxyResponse(
+                    "h:1", new ProbeResult.Failed<>(ClientFailure.UNAUTHORIZED, "no"))),
+            new ProbeResult.Failed<>(ClientFailure.UNAUTHORIZED, "no"));
+    assertThat(new CredentialsCheck(responses, NEEDS, true).examine())
+        .singleElement()
+        .satisfies(
+            found -> {
+              assertThat(found.severity()).isEqualTo(Severity.ERROR);
+              assertThat(found.remedy())
+                  .contains("LANEKEEPER_ACCESS_KEY", "Topic:topic,Group:group");
+            });
+    assertThat(new CredentialsCheck(responses, NEEDS, false).examine())
+        .singleElement()
+        .satisfies(
+            found -> {
+              assertThat(found.severity()).isEqualTo(Severity.ERROR);
+              assertThat(found.what()).contains("requires credentials, and none are set");
+              assertThat(found.remedy())
+                  .contains("LANEKEEPER_ACCESS_KEY")
+                  .doesNotContain("mqadmin");
+            });
+  }
+
+  /** The same errors occur while the only broker is down, so a supervisor must retry. */
+  @Test
+  void unknownTopicAndGroupCountAsUnavailable() {
+    BrokerResponses responses =
+        new BrokerResponses(
+            List.of(
+                new BrokerResponses.ProxyResponse(
+                    "h:1", new ProbeResult.Failed<>(ClientFailure.TOPIC_NOT_FOUND, "no"))),
+            new ProbeResult.Failed<>(ClientFailure.STREAM_COMPLETED, "no"));
+    assertThat(
+            new Doctor(
+                    List.of(
+                        new TopicCheck(responses, NEEDS),
+                        new GroupCheck(responses, NEEDS, () -> false)))
+                .examine()
+                .exitCode())
+        .isEqualTo(ExitCode.UNAVAILABLE);
+  }
+
+  /** A proxy that has lost its broker still knows the topic for a while. */
+  @ParameterizedTest
+  @CsvSource({"false,ERROR", "true,UNREACHABLE"})
+  void missingGroupCountsAsUnreachableIfItHasReceivedBefore(
+      boolean receivedBefore, Severity severity) {
+    TopicRoute route = new TopicRoute(16, Map.of("a", 1), Set.of("FIFO"), "h:1");
+    BrokerResponses responses =
+        new BrokerResponses(
+            List.of(new BrokerResponses.ProxyResponse("h:1", new ProbeResult.Success<>(route))),
+            new ProbeResult.Failed<>(ClientFailure.CONSUMER_GROUP_NOT_FOUND, "no"));
+    assertThat(new GroupCheck(responses, NEEDS, () -> receivedBefore).examine())
+        .singleElement()
+        .satisfies(
+            found -> {
+              assertThat(found.severity()).isEqualTo(severity);
+              assertThat(found.remedy()).contains("mqadmin updateSubGroup");
+            });
+  }
+
+  @Test
+  void fixForAnUnorderedTopicIsANewTopic() {
+    TopicRoute route = new TopicRoute(48, Map.of("a", 1), Set.of("DELAY"), "h:1");
+    BrokerResponses responses =
+        new BrokerResponses(
+            List.of(new BrokerResponses.ProxyResponse("h:1", new ProbeResult.Success<>(route))),
+            new ProbeResult.Success<>(new GroupSettings(true, 10_000)));
+    assertThat(new TopicCheck(responses, NEEDS).examine())
+        .singleElement()
+        .satisfies(
+            found ->
+                assertThat(found.remedy())
+                    .endsWith("-t NEW_TOPIC -r 16 -w 16 -a +message.type=FIFO"));
+  }
+
+  @Test
+  void tlsFindingMentionsTheUncheckedCertificate() {
+    BrokerResponses responses =
+        new BrokerResponses(
+            List.of(
+                new BrokerResponses.ProxyResponse(
+                    "h:1", new ProbeResult.Failed<>(ClientFailure.TOPIC_NOT_FOUND, "no"))),
+            new ProbeResult.Failed<>(ClientFailure.TOPIC_NOT_FOUND, "no"));
+    assertThat(new EndpointsCheck(responses, true).examine())
+        .singleElement()
+        .satisfies(
+            found ->
+                assertThat(found.what())
+                    .isEqualTo("h:1 answers, with TLS, whose certificate is not checked"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"TLS_MISMATCH,true,ERROR,--no-tls", "TLS_MISMATCH,false,ERROR,--tls"})
+  void tlsMismatchIsReported(ClientFailure kind, boolean tls, Severity severity, String fix) {
+    BrokerResponses responses =
+        new BrokerResponses(
+            List.of(new BrokerResponses.ProxyResponse("h:1", new ProbeResult.Failed<>(kind, "no"))),
+            new ProbeResult.Failed<>(kind, "no"));
+    assertThat(new EndpointsCheck(responses, tls).examine())
+        .singleElement()
+        .satisfies(
+            found -> {
+              assertThat(found.severity()).isEqualTo(severity);
+              assertThat(found.remedy()).startsWith(fix);
+            });
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "5.0.6,ERROR",
+    "5.0.7,WARNING",
+    "5.0.8,WARNING",
+    "5.1.0,OK",
+    "5.2.2,OK",
+    "unknown,NOTE"
+  })
+  void clientsWithKnownBugsAreReported(String version, Severity severity) {
+    assertThat(VersionsCheck.client(version).severity()).isEqualTo(severity);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0,OK", "1,OK", "-1,OK", "4,WARNING", "-4,WARNING", "3600,WARNING"})
+  void clockSkewIsReported(long seconds, Severity severity) {
+    Instant now = Instant.parse("2026-11-30T08:00:00Z");
+    assertThat(ClockCheck.evaluate(now, now.plusSeconds(seconds), now.plusMillis(5)).severity())
+        .isEqualTo(severity);
+  }
+
+  @Test
+  void invisibleTimeBelowTheStatementTimeoutIsReported() {
+    CheckContext tight =
+        new CheckContext(
+            "topic",
+            "group",
+            false,
+            true,
+            16,
+            19,
+            5,
+            Duration.ofSeconds(10),
+            Duration.ofSeconds(5),
+            Duration.ofSeconds(30),
+            false,
+            "--db 'url'",
+            Optional.of(Duration.ofDays(4)),
+            Optional.empty());
+    assertThat(new InvisibleTimeCheck(tight).examine())
+        .singleElement()
+        .satisfies(
+            found -> {
+              assertThat(found.severity()).isEqualTo(Severity.WARNING);
+              assertThat(found.remedy()).isEqualTo("--invisible-time 30s");
+            });
+  }
+
+  /**
+   * The four-day horizon covers the broker's default of 72 hours plus up to a day until deletion.
+   */
+  @ParameterizedTest
+  @CsvSource({"72,OK,''", "48,OK,''", "73,WARNING,--redelivery-horizon 97h --inbox-retention 97h"})
+  void brokerRetentionBeyondTheRedeliveryHorizonIsReported(
+      int hours, Severity severity, String fix) {
+    Finding found =
+        new RetentionCheck(NEEDS)
+            .evaluate(new BrokerRetention("broker-a", Duration.ofHours(hours)));
+    assertThat(found.severity()).isEqualTo(severity);
+    assertThat(found.what()).contains("broker-a keeps messages for " + hours + " h");
+    assertThat(found.remedy()).startsWith(fix);
+  }
+
+  @Test
+  void messagesThatAGroupWouldSkipAreReported() {
+    SkippedMessagesCheck check =
+        new SkippedMessagesCheck(NameServers.parse("127.0.0.1:9876"), NEEDS);
+    assertThat(check.evaluate(0).severity()).isEqualTo(Severity.OK);
+    Finding found = check.evaluate(7);
+    assertThat(found.severity()).isEqualTo(Severity.NOTE);
+    assertThat(found.what()).contains("would skip 7 messages");
+    assertThat(found.remedy()).contains("resetOffsetByTime", "-g group -t topic -s 0");
+  }
+
+  private record FailingCheck(RuntimeException failure) implements Check {
+    @Override
+    public String name() {
+      return "failing";
+    }
+
+    @Override
+    public List<Finding> examine() {
+      throw failure;
+    }
+  }
+}

@@ -1,0 +1,222 @@
+package dev.lanekeeper.engine.internal.process;
+
+import static dev.lanekeeper.testing.Messages.sequenced;
+import static dev.lanekeeper.testing.Messages.unsequenced;
+import static dev.lanekeeper.testing.Messages.with;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lanekeeper.api.EffectHandler;
+import dev.lanekeeper.api.IdempotencyKey;
+import dev.lanekeeper.api.Message;
+import dev.lanekeeper.api.MessageHandler;
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.engine.internal.message.RawMessage;
+import dev.lanekeeper.engine.internal.process.effect.OnUnknownEffect;
+import dev.lanekeeper.engine.internal.store.FirstSequence;
+import dev.lanekeeper.testing.EachDatabase;
+import dev.lanekeeper.testing.ProcessingFixture;
+import java.util.List;
+import java.util.Optional;
+import org.jdbi.v3.core.Handle;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+
+/** Messages of several groups in one transaction (ops/adr/0010). */
+@ParameterizedClass
+@EachDatabase
+class SharedTransactionTest {
+  private final ProcessingFixture fixture;
+
+  SharedTransactionTest(DatabaseProduct product) {
+    fixture = new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE);
+    fixture.setMessagesPerTransaction(8);
+  }
+
+  @AfterEach
+  void close() {
+    fixture.close();
+  }
+
+  @Test
+  void messagesAreAppliedInOneTransactionAndEachIsReported() {
+    assertThat(apply(sequenced("C", 1), sequenced("A", 1), sequenced("B", 1))).isTrue();
+
+    assertThat(fixture.query("select event_id from effect_log")).hasSize(3);
+    assertThat(fixture.query("select message_group from inbox where fate = 'applied'"))
+        .containsExactlyInAnyOrder("A", "B", "C");
+    if (fixture.database().product() != DatabaseProduct.MARIADB) { // MariaDB stores statement time.
+      assertThat(fixture.query("select distinct settled_at from inbox"))
+          .as("the time of the transaction")
+          .hasSize(1);
+    }
+    assertThat(fixture.attempts()).containsExactly(1, 1, 1);
+    assertThat(fixture.shared()).containsExactly(true);
+    assertThat(fixture.process(sequenced("B", 2))).isEqualTo(new Outcome.Applied(false));
+  }
+
+  @Test
+  void groupsAreProcessedInSortedOrder() {
+    apply(sequenced("C", 1), sequenced("A", 1), sequenced("B", 1));
+    assertThat(fixture.query("select message_group from effect_log order by number"))
+        .containsExactly("A", "B", "C");
+  }
+
+  @Test
+  void messagesOfOneGroupKeepTheirOrder() {
+    assertThat(
+            apply(
+                sequenced("B", 1),
+                sequenced("A", 1),
+                sequenced("B", 2),
+                sequenced("B", 3),
+                unsequenced("C", "x"),
+                unsequenced("C", "y")))
+        .isTrue();
+    assertThat(fixture.effects("A")).containsExactly("1");
+    assertThat(fixture.effects("B")).containsExactly("1", "2", "3");
+    assertThat(fixture.effects("C")).containsExactly("x", "y");
+    assertThat(fixture.process(sequenced("B", 4))).isEqualTo(new Outcome.Applied(false));
+  }
+
+  @Test
+  void gapWithinAGroupRollsBackAllMessages() {
+    assertThat(apply(sequenced("A", 1), sequenced("B", 1), sequenced("A", 3))).isFalse();
+    assertNothingCommitted();
+  }
+
+  @Test
+  void handlerFailureRollsBackAllMessagesAndCostsNoAttempt() {
+    fixture.handlerDoes(failing("B"));
+    assertThat(apply(sequenced("A", 1), sequenced("B", 1), sequenced("C", 1))).isFalse();
+
+    assertNothingCommitted();
+    assertThat(fixture.failures()).isEmpty();
+    assertThat(fixture.process(sequenced("A", 1))).isEqualTo(new Outcome.Applied(false));
+    assertThat(fixture.processWithRetries(sequenced("B", 1))).isInstanceOf(Outcome.Parked.class);
+    assertThat(fixture.failures()).hasSize(ProcessingFixture.MAX_ATTEMPTS);
+  }
+
+  @Test
+  void earlyDuplicateOrUndecodableMessageRollsBackAllMessages() {
+    assertThat(apply(sequenced("A", 1), sequenced("B", 2))).isFalse();
+    assertThat(apply(sequenced("A", 1), with(sequenced("B", 1), "CE_source", ""))).isFalse();
+    assertNothingCommitted();
+
+    fixture.process(sequenced("B", 1));
+    assertThat(apply(sequenced("A", 1), sequenced("B", 1))).isFalse();
+    assertThat(fixture.effects("A")).isEmpty();
+    assertThat(fixture.effects("B")).containsExactly("1");
+  }
+
+  @Test
+  void failedAfterCommitActionLeavesTheMessagesApplied() {
+    fixture.handlerDoes(
+        (message, handle) -> {
+          handle.afterCommit(
+              () -> {
+                throw new IllegalStateException("the action failed");
+              });
+          return Optional.empty();
+        });
+    assertThat(apply(sequenced("A", 1), sequenced("B", 1))).isTrue();
+
+    fixture.handlerSucceeds();
+
+    assertThat(fixture.process(sequenced("A", 1))).isInstanceOf(Outcome.Duplicate.class);
+    assertThat(fixture.process(sequenced("B", 1))).isInstanceOf(Outcome.Duplicate.class);
+    assertThat(fixture.effects("A")).containsExactly("1");
+    assertThat(fixture.effects("B")).containsExactly("1");
+  }
+
+  @Test
+  void errorInHasEffectFailsOnlyThatMessage() {
+    fixture.useEffectHandler(
+        new EffectHandler() {
+          @Override
+          public boolean hasEffect(Message message) {
+            if (message.messageGroup().equals("B")) {
+              throw new NoClassDefFoundError("what the plugin forgot");
+            }
+            return false;
+          }
+
+          @Override
+          public Optional<String> call(Message message, IdempotencyKey key) {
+            throw new AssertionError("nobody has an effect");
+          }
+
+          @Override
+          public Optional<String> handle(Message message, Handle handle) {
+            return Optional.empty();
+          }
+        },
+        OnUnknownEffect.AUTO);
+    assertThat(apply(sequenced("A", 1), sequenced("B", 1))).isFalse();
+
+    assertNothingCommitted();
+    assertThat(fixture.process(sequenced("A", 1))).isEqualTo(new Outcome.Applied(false));
+    assertThat(fixture.processWithRetries(sequenced("B", 1))).isInstanceOf(Outcome.Parked.class);
+  }
+
+  @Test
+  void rollbackByOneHandlerLosesNoOtherMessage() {
+    fixture.handlerDoes(
+        (message, handle) -> {
+          if (message.messageGroup().equals("B")) {
+            handle.rollback();
+          }
+          return Optional.empty();
+        });
+    assertThat(apply(sequenced("A", 1), sequenced("B", 1), sequenced("C", 1))).isFalse();
+
+    assertThat(fixture.query("select event_id from inbox")).isEmpty();
+    assertThat(fixture.process(sequenced("A", 1))).isEqualTo(new Outcome.Applied(false));
+    assertThat(fixture.process(sequenced("C", 1))).isEqualTo(new Outcome.Applied(false));
+    assertThat(fixture.effects("A")).containsExactly("1");
+    assertThat(fixture.effects("C")).containsExactly("1");
+  }
+
+  @Test
+  void onlyTheOffendingMessageIsExcludedFromSharing() {
+    List<SharedTransaction.Part> parts =
+        parts(sequenced("A", 1), sequenced("B", 2), sequenced("C", 1));
+    assertThat(fixture.processing().shared().apply(parts)).isFalse();
+
+    assertThat(parts.stream().map(part -> part.state().mayShare()))
+        .containsExactly(true, false, true);
+    assertThat(parts.stream().map(part -> part.state().mayTakeFastPath()))
+        .containsExactly(true, false, true);
+    assertThat(fixture.runs()).isZero();
+
+    fixture.handlerDoes(failing("C"));
+    assertThat(fixture.processing().shared().apply(List.of(parts.get(0), parts.get(2)))).isFalse();
+    assertThat(parts.stream().map(part -> part.state().mayShare()))
+        .containsExactly(true, false, false);
+    assertThat(parts.get(2).state().mayTakeFastPath()).isTrue();
+  }
+
+  private static MessageHandler failing(String group) {
+    return (message, handle) -> {
+      if (message.messageGroup().equals(group)) {
+        throw new IllegalStateException("always");
+      }
+      return Optional.empty();
+    };
+  }
+
+  private boolean apply(RawMessage... messages) {
+    return fixture.processing().shared().apply(parts(messages));
+  }
+
+  private static List<SharedTransaction.Part> parts(RawMessage... messages) {
+    return ProcessingFixture.parts(List.of(messages));
+  }
+
+  private void assertNothingCommitted() {
+    assertThat(fixture.query("select event_id from effect_log")).isEmpty();
+    assertThat(fixture.query("select event_id from inbox")).isEmpty();
+    assertThat(fixture.query("select name from message_group")).isEmpty();
+    assertThat(fixture.query("select event_id from attempt")).isEmpty();
+  }
+}

@@ -1,0 +1,41 @@
+package dev.lanekeeper.engine.internal.receive;
+
+import static dev.lanekeeper.testing.Messages.sequenced;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.engine.internal.message.RawMessage;
+import dev.lanekeeper.engine.internal.process.OnExhausted;
+import dev.lanekeeper.engine.internal.process.Outcome;
+import dev.lanekeeper.engine.internal.store.Fate;
+import dev.lanekeeper.engine.internal.store.FirstSequence;
+import dev.lanekeeper.engine.internal.store.Reason;
+import dev.lanekeeper.testing.ProcessingFixture;
+import dev.lanekeeper.testing.TestDelivery;
+import org.apache.rocketmq.client.java.message.MessageViewImpl;
+import org.junit.jupiter.api.Test;
+
+class MessageViewsTest {
+
+  @Test
+  void bodyThatDoesNotMatchItsChecksumIsRejectedWithItsBytes() {
+    RawMessage damaged = MessageViews.raw(view(true));
+    assertThat(damaged.body()).isEqualTo("{}".getBytes(UTF_8));
+    try (ProcessingFixture fixture =
+        new ProcessingFixture(DatabaseProduct.H2, OnExhausted.PARK, FirstSequence.ONE)) {
+      assertThat(fixture.process(damaged, TestDelivery.first()))
+          .isEqualTo(new Outcome.Parked(Fate.REJECTED, Reason.REJECTED));
+      assertThat(fixture.runs()).isZero();
+    }
+  }
+
+  @Test
+  void intactBodyIsNotMarkedAsDamaged() {
+    assertThat(MessageViews.raw(view(false)).properties()).doesNotContainKey(RawMessage.DAMAGED);
+  }
+
+  private static MessageViewImpl view(boolean corrupted) {
+    return TestViews.view(sequenced("A", 1), "{}".getBytes(UTF_8), corrupted);
+  }
+}

@@ -1,0 +1,44 @@
+package dev.lanekeeper.engine.internal.runtime;
+
+import static dev.lanekeeper.testing.Messages.sequenced;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.engine.internal.process.OnExhausted;
+import dev.lanekeeper.engine.internal.store.FirstSequence;
+import dev.lanekeeper.testing.EachDatabase;
+import dev.lanekeeper.testing.ProcessingFixture;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.slf4j.LoggerFactory;
+
+class SecondTopicWarningTest {
+
+  @ParameterizedTest
+  @EachDatabase
+  void anotherTopicOfTheConsumerGroupIsNamedAtTheStart(DatabaseProduct product) {
+    Logger logger = (Logger) LoggerFactory.getLogger("dev.lanekeeper.events");
+    ListAppender<ILoggingEvent> written = new ListAppender<>();
+    written.start();
+    try (ProcessingFixture fixture =
+        new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE)) {
+      fixture.process(sequenced("A", 1));
+      logger.addAppender(written);
+
+      SecondTopicWarning.log(fixture.database(), ProcessingFixture.CONSUMER_GROUP, "test");
+      SecondTopicWarning.log(fixture.database(), "another-group", "orders");
+      assertThat(written.list).isEmpty();
+
+      SecondTopicWarning.log(fixture.database(), ProcessingFixture.CONSUMER_GROUP, "orders");
+      SecondTopicWarning.log(fixture.database(), ProcessingFixture.CONSUMER_GROUP, "zebra");
+      assertThat(written.list)
+          .extracting(ILoggingEvent::getFormattedMessage)
+          .hasSize(2)
+          .allMatch(line -> line.contains("has processed topic test before"));
+    } finally {
+      logger.detachAppender(written);
+    }
+  }
+}

@@ -1,0 +1,55 @@
+package dev.lanekeeper.engine.internal.runtime;
+
+import dev.lanekeeper.engine.internal.store.consumer.Admission;
+import dev.lanekeeper.engine.internal.store.consumer.Condition;
+import dev.lanekeeper.engine.internal.store.consumer.ConsumerRules;
+import dev.lanekeeper.engine.internal.store.consumer.WorkerHealth;
+import dev.lanekeeper.engine.internal.store.consumer.WorkerRow;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.jdbi.v3.core.Jdbi;
+
+/** The heartbeat of a worker without threads. Each {@link #beat} is five seconds after the last. */
+final class TestHeartbeat implements Admission.Listener {
+
+  final Heartbeat heartbeat;
+  final Admission admission;
+  final List<String> events = new ArrayList<>();
+  boolean paused;
+  int running = 3;
+  WorkerHealth health = WorkerHealth.GOOD;
+  private long now;
+
+  TestHeartbeat(Jdbi jdbi, String topic, ConsumerRules rules) {
+    WorkerRow.Identity identity =
+        new WorkerRow.Identity("shop", topic, "host", 17, "1.0", "simple", List.of());
+    admission = new Admission(identity, rules, UnaryOperator.identity(), this);
+    heartbeat =
+        new Heartbeat(
+            jdbi,
+            identity,
+            admission,
+            () -> paused,
+            () -> running,
+            () -> health,
+            () -> now,
+            Duration.ofMinutes(5));
+  }
+
+  void beat() {
+    now += Duration.ofSeconds(5).toNanos();
+    heartbeat.run();
+  }
+
+  @Override
+  public void waits(Condition disagreement) {
+    events.add(disagreement.detail());
+  }
+
+  @Override
+  public void admitted(boolean hasWaited) {
+    events.add("admitted");
+  }
+}

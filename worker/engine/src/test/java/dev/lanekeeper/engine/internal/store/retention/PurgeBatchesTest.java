@@ -1,0 +1,85 @@
+package dev.lanekeeper.engine.internal.store.retention;
+
+import static dev.lanekeeper.testing.Messages.sequenced;
+import static dev.lanekeeper.testing.ProcessingFixture.CONSUMER_GROUP;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.engine.internal.process.OnExhausted;
+import dev.lanekeeper.engine.internal.store.FirstSequence;
+import dev.lanekeeper.testing.ProcessingFixture;
+import dev.lanekeeper.testing.UsualDatabases;
+import java.time.Duration;
+import org.jdbi.v3.core.Handle;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+
+/** Old rows are deleted in small batches, by one process at a time. */
+@ParameterizedClass
+@UsualDatabases
+class PurgeBatchesTest {
+  private static final Retention RETENTION = new Retention(Duration.ofDays(7), Duration.ofDays(90));
+
+  private final ProcessingFixture fixture;
+  private final Purge purge;
+
+  PurgeBatchesTest(DatabaseProduct product) {
+    fixture = new ProcessingFixture(product, OnExhausted.PARK, FirstSequence.ONE);
+    purge = purgeAs("this");
+  }
+
+  @AfterEach
+  void close() {
+    fixture.close();
+  }
+
+  @Test
+  void batchesAreSmallAndEachIsCommitted() {
+    for (int sequence = 1; sequence <= 2 * ExpiredRows.BATCH_SIZE + 1; sequence++) {
+      fixture.process(sequenced("A", sequence));
+    }
+    daysPass(8);
+
+    assertThat(purge.next().inboxRows()).isEqualTo(ExpiredRows.BATCH_SIZE);
+    assertThat(fixture.query("select count(*) from inbox"))
+        .containsExactly(String.valueOf(ExpiredRows.BATCH_SIZE + 1));
+    assertThat(purge.next().inboxRows()).isEqualTo(ExpiredRows.BATCH_SIZE);
+    assertThat(purge.next().inboxRows()).isEqualTo(1);
+  }
+
+  @Test
+  void purgeIsSkippedWhileAnotherProcessHoldsTheLock() {
+    fixture.process(sequenced("A", 1));
+    daysPass(8);
+    PurgeLock lock = new PurgeLock(CONSUMER_GROUP, "other");
+    fixture.database().jdbi().useHandle(lock::prepare);
+    daysPass(1);
+    fixture
+        .database()
+        .jdbi()
+        .useTransaction(
+            (Handle handle) -> {
+              assertThat(lock.tryAcquire(handle)).isPresent();
+              // The purge uses another connection, like a second process, and does not wait.
+              assertThat(purge.next()).isEqualTo(PurgeResult.EMPTY);
+            });
+    // The other process also keeps the lock between its batches.
+    assertThat(purge.next()).isEqualTo(PurgeResult.EMPTY);
+    assertThat(fixture.query("select event_id from inbox")).containsExactly("1");
+
+    // The other process's lock expires.
+    daysPass(1);
+    assertThat(purge.next().inboxRows()).isEqualTo(1);
+    assertThat(purgeAs("other").next()).isEqualTo(PurgeResult.EMPTY);
+    assertThat(fixture.query("select holder from purge_turn")).containsExactly("this");
+  }
+
+  private Purge purgeAs(String holder) {
+    return new Purge(fixture.database().jdbi(), CONSUMER_GROUP, holder, RETENTION);
+  }
+
+  private void daysPass(int days) {
+    fixture.database().jdbi().useHandle(handle -> OldRows.daysPass(handle, days));
+  }
+}

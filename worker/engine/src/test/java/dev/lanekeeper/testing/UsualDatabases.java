@@ -1,0 +1,18 @@
+package dev.lanekeeper.testing;
+
+import static java.lang.annotation.ElementType.METHOD;
+import static java.lang.annotation.ElementType.TYPE;
+import static java.lang.annotation.RetentionPolicy.RUNTIME;
+
+import java.lang.annotation.Retention;
+import java.lang.annotation.Target;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Like {@link EachDatabase}, for slow tests. They run on MariaDB only with {@code -Plong}, since
+ * faster tests cover the same statements.
+ */
+@Target({TYPE, METHOD})
+@Retention(RUNTIME)
+@MethodSource("dev.lanekeeper.testing.TestDatabase#usualEngines")
+public @interface UsualDatabases {}

@@ -1,0 +1,37 @@
+package dev.lanekeeper.ledger;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Parses sequence numbers, which are whole numbers from 1. */
+final class SequenceNumber {
+  private static final int MAX_DIGITS = 18;
+
+  /**
+   * Matches a whole number with a fraction of zeros, such as {@code 1.0}. A fraction of exactly
+   * three zeros does not match, because {@code 1.000} may mean one thousand.
+   */
+  private static final Pattern ZERO_FRACTION = Pattern.compile("(\\d+)[.,](?!000$)0+");
+
+  private SequenceNumber() {}
+
+  /** Returns {@code 1} for {@code 1.0}, and any other text unchanged. */
+  static String removeZeroFraction(String text) {
+    if (Digits.isWhole(text)) {
+      return text;
+    }
+    Matcher number = ZERO_FRACTION.matcher(text);
+    return number.matches() ? number.group(1) : text;
+  }
+
+  static long parse(String field, String text) throws FieldException {
+    if (!Digits.isWhole(text) || text.length() > MAX_DIGITS || text.equals("0")) {
+      throw new FieldException(
+          field
+              + " "
+              + ValueQuoter.quote(text)
+              + ": not a whole number from 1; write 1, 2, 3 and so on");
+    }
+    return Long.parseLong(text);
+  }
+}

@@ -1,8 +1,0 @@
-/**
- * Records of input files and their parsers. The commands that send a ledger and those that correct
- * one share these parsers.
- */
-@NullMarked
-package dev.lanekeeper.program.record;
-
-import org.jspecify.annotations.NullMarked;

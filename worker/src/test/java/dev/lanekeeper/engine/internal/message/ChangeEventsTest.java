@@ -1,0 +1,130 @@
+package dev.lanekeeper.engine.internal.message;
+
+import static dev.lanekeeper.testing.RecordedStream.plain;
+import static dev.lanekeeper.testing.RecordedStream.read;
+import static dev.lanekeeper.testing.RecordedStream.rules;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.lanekeeper.api.Fingerprint;
+import dev.lanekeeper.api.Message;
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.engine.internal.operate.GroupReport;
+import dev.lanekeeper.engine.internal.process.OnExhausted;
+import dev.lanekeeper.engine.internal.process.Outcome;
+import dev.lanekeeper.engine.internal.store.FirstSequence;
+import dev.lanekeeper.engine.internal.store.consumer.RecordedRules;
+import dev.lanekeeper.testing.ProcessingFixture;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The unusual messages of Canal and Debezium, with the settings of the manual. */
+class ChangeEventsTest {
+  private static final String CANAL =
+      "--dedup-key message-id --type-key json:/type --ignore-types null";
+  private static final String DEBEZIUM =
+      "--dedup-key json:/source/lsn,key --group-key key --sequence-key json:/source/lsn --sequence-rule rising";
+  private static final String WITHOUT_POSITION = "{'source':{'connector':'postgresql','lsn':null}}";
+
+  @Test
+  void incrementalSnapshotBetweenLiveChangesGivesTheRightTableOnce() {
+    try (ProcessingFixture fixture = fixture(DEBEZIUM)) {
+      Map<Integer, Integer> table = new TreeMap<>();
+      fixture.handlerDoes(
+          (message, handle) -> {
+            JsonNode row = JsonMapper.shared().readTree(message.body()).path("after");
+            table.put(row.path("id").asInt(), row.path("qty").asInt());
+            return Optional.empty();
+          });
+      List<RawMessage> stream = read("debezium-incremental-snapshot");
+
+      assertThat(deliver(fixture, stream)).hasOnlyElementsOfType(Outcome.Applied.class);
+      assertThat(deliver(fixture, stream)).hasOnlyElementsOfType(Outcome.Duplicate.class);
+      assertThat(table).isEqualTo(Map.of(1, 11, 2, 20, 3, 33, 4, 40, 5, 50, 6, 60));
+    }
+  }
+
+  @Test
+  void nullBodiesAreIgnored() {
+    try (ProcessingFixture fixture = fixture(CANAL)) {
+      deliver(fixture, read("canal-with-null-bodies"));
+
+      assertThat(fixture.runs()).isEqualTo(8);
+      assertThat(fixture.query("select type from inbox where fate = 'ignored'"))
+          .hasSize(24)
+          .containsOnly("null");
+    }
+  }
+
+  @Test
+  void settingsThatAreInUseAreNotAdvised() {
+    RawMessage change = plain("1", WITHOUT_POSITION);
+    assertThatThrownBy(() -> decode(DEBEZIUM, change))
+        .hasMessageContaining("json:/source/lsn")
+        .hasMessageNotContaining("can be read with");
+
+    try (ProcessingFixture fixture = fixture(DEBEZIUM)) {
+      fixture
+          .database()
+          .jdbi()
+          .useTransaction(
+              handle ->
+                  new RecordedRules()
+                      .write(handle, ProcessingFixture.CONSUMER_GROUP, rules(DEBEZIUM)));
+      deliver(fixture, List.of(change));
+
+      assertThat(
+              new GroupReport(fixture.database().jdbi())
+                  .show(ProcessingFixture.key("1"))
+                  .orElseThrow()
+                  .hint())
+          .isEmpty();
+    }
+  }
+
+  @Test
+  void keyWithASchemaIsStoredAsItsPayloadAndADigest() {
+    String key = "{\"schema\":{\"name\":\"" + "x".repeat(250) + "\"},\"payload\":{\"id\":7}}";
+
+    Message message = decode(DEBEZIUM, plain(key, "{'source':{'lsn':5}}"));
+
+    assertThat(message.messageGroup()).isEqualTo("{\"id\":7}...sha256:" + sha256(key));
+    assertThat(message.dedupKey().id()).isEqualTo("5/{\"id\":7}...sha256:" + sha256("5/" + key));
+  }
+
+  @Test
+  void onlyKeysOverTheLimitAreAbbreviatedAndNoCharacterIsSplit() {
+    String longest = "x".repeat(250);
+    String faces = "x" + "\ud83d\ude00".repeat(63);
+
+    assertThat(decode("--dedup-key key", plain(longest, "{}")).dedupKey().id()).isEqualTo(longest);
+    assertThat(decode("--dedup-key key", plain(faces, "{}")).dedupKey().id())
+        .isEqualTo("x" + "\ud83d\ude00".repeat(43) + "...sha256:" + sha256(faces));
+  }
+
+  private static String sha256(String text) {
+    return Fingerprint.of(null, text.getBytes(UTF_8)).hex();
+  }
+
+  private static Message decode(String options, RawMessage raw) {
+    Decoder decoder = new Decoder("tests", rules(options).keys());
+    return decoder.decode(decoder.grouped(raw)).orThrow().message();
+  }
+
+  private static ProcessingFixture fixture(String options) {
+    ProcessingFixture fixture =
+        new ProcessingFixture(DatabaseProduct.H2, OnExhausted.PARK, FirstSequence.ONE);
+    fixture.uses(rules(options));
+    return fixture;
+  }
+
+  private static List<Outcome> deliver(ProcessingFixture fixture, List<RawMessage> messages) {
+    return messages.stream().map(raw -> fixture.processWithRetries(fixture.grouped(raw))).toList();
+  }
+}

@@ -1,0 +1,230 @@
+package dev.lanekeeper.engine.internal.receive;
+
+import static org.awaitility.Awaitility.await;
+
+import dev.lanekeeper.common.Listeners;
+import dev.lanekeeper.common.broker.ClientStart;
+import dev.lanekeeper.common.broker.Endpoints;
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.engine.internal.lane.LaneScheduler;
+import dev.lanekeeper.engine.internal.lane.LaneSettings;
+import dev.lanekeeper.engine.internal.message.BodyLimits;
+import dev.lanekeeper.engine.internal.process.CrashDetection;
+import dev.lanekeeper.engine.internal.process.OnExhausted;
+import dev.lanekeeper.engine.internal.receive.order.QueueOrder;
+import dev.lanekeeper.engine.internal.store.FirstSequence;
+import dev.lanekeeper.engine.internal.telemetry.OrderMonitor;
+import dev.lanekeeper.engine.internal.telemetry.OutageLog;
+import dev.lanekeeper.engine.internal.telemetry.ReceiveOutageDetector;
+import dev.lanekeeper.engine.internal.telemetry.WorkerMetrics;
+import dev.lanekeeper.engine.internal.trace.MessageTraces;
+import dev.lanekeeper.testing.FaultProxy;
+import dev.lanekeeper.testing.ProcessingFixture;
+import dev.lanekeeper.testing.TestBroker;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.rocketmq.client.apis.ClientConfiguration;
+import org.apache.rocketmq.client.apis.consumer.FilterExpression;
+
+/**
+ * An in-process receiver wired as in a worker, with a fault proxy in front of a real broker and
+ * lanes on PostgreSQL. Its clock can be advanced.
+ */
+final class ReceiverFixture implements AutoCloseable {
+  static final int QUEUES = 8;
+  private static final Duration INVISIBLE_TIME = Duration.ofSeconds(10);
+  private static final Duration OUTAGE_THRESHOLD = Duration.ofSeconds(1);
+  private static final Duration TIMEOUT = Duration.ofSeconds(40);
+  private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(1);
+  private static final Duration WATCHDOG = Duration.ofSeconds(45);
+  private static final int LOOPS = 3;
+
+  private final AtomicLong clockOffset = new AtomicLong();
+  private final List<Throwable> fatal = new CopyOnWriteArrayList<>();
+  private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
+  private final ThreadPoolExecutor threads =
+      new ThreadPoolExecutor(LOOPS, LOOPS, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>());
+  private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1);
+  private final CircuitBreaker outage =
+      new CircuitBreaker(
+          CircuitBreaker.Side.RECEIVING, OUTAGE_THRESHOLD, this::nanoTime, new OutageLog());
+  private final AtomicInteger openReceives = new AtomicInteger();
+  private volatile Runnable beforeHandBack = () -> {};
+  private final Listeners<ReceiveListener> listeners =
+      Listeners.of(
+          new ReceiveListener() {
+            @Override
+            public void receiveStarted() {
+              openReceives.incrementAndGet();
+            }
+
+            @Override
+            public void received(int messages) {
+              openReceives.decrementAndGet();
+            }
+
+            @Override
+            public void handedBack() {
+              beforeHandBack.run();
+            }
+
+            @Override
+            public void receiveFailed(Throwable failure) {
+              openReceives.decrementAndGet();
+            }
+          },
+          new ReceiveOutageDetector(outage),
+          new WorkerMetrics(registry, Clock.systemUTC(), this::nanoTime));
+  private final ProcessingFixture processing =
+      new ProcessingFixture(DatabaseProduct.POSTGRESQL, OnExhausted.PARK, FirstSequence.ONE);
+  private final LaneScheduler lanes =
+      new LaneScheduler(
+          ProcessingFixture.CONSUMER_GROUP,
+          LaneSettings.STRICT,
+          processing.processing(),
+          new CrashDetection(System::nanoTime, () -> false),
+          threads,
+          timer,
+          System::nanoTime,
+          fatal::add);
+  private final FaultProxy proxy;
+  private final ReceiveSettings settings;
+  private final ClientConfiguration client;
+  private final ClientStart start;
+
+  ReceiverFixture(TestBroker broker, String name) {
+    broker.createTopic(name, QUEUES);
+    broker.createGroup(name, true);
+    this.proxy = FaultProxy.forwardingTo(broker.endpoints());
+    this.settings =
+        new ReceiveSettings(
+            name,
+            name,
+            FilterExpression.SUB_ALL,
+            LOOPS,
+            OptionalInt.of(1),
+            INVISIBLE_TIME,
+            WATCHDOG);
+    this.client =
+        ClientConfiguration.newBuilder()
+            .setEndpoints(proxy.endpoints())
+            .enableSsl(false)
+            .setRequestTimeout(REQUEST_TIMEOUT)
+            .setMaxStartupAttempts(1)
+            .build();
+    this.start =
+        new ClientStart(
+            Endpoints.parse(proxy.endpoints()), false, false, name, Optional.of(name), TIMEOUT);
+  }
+
+  /** Sets an action that runs just before a message is returned to the broker. */
+  void beforeHandBack(Runnable action) {
+    beforeHandBack = action;
+  }
+
+  Receiver simple() {
+    return new SimpleReceiver(parts(), timer);
+  }
+
+  Receiver push() {
+    return new PushReceiver(parts(), false);
+  }
+
+  private Receiver.Parts parts() {
+    QueueOrder order =
+        new QueueOrder(
+            processing.database(),
+            settings.consumerGroup(),
+            settings.topic(),
+            new OrderMonitor(registry, this::nanoTime));
+    OrderFilter filter =
+        new OrderFilter(order, lanes::isHalted, INVISIBLE_TIME, timer, this::nanoTime, listeners);
+    return new Receiver.Parts(
+        client,
+        start,
+        settings,
+        BodyLimits.received(1),
+        filter,
+        lanes,
+        this::nanoTime,
+        listeners,
+        MessageTraces.OFF,
+        fatal::add);
+  }
+
+  ProcessingFixture processing() {
+    return processing;
+  }
+
+  LaneScheduler lanes() {
+    return lanes;
+  }
+
+  FaultProxy proxy() {
+    return proxy;
+  }
+
+  int openReceives() {
+    return openReceives.get();
+  }
+
+  boolean isOutageOpen() {
+    return outage.isOpen();
+  }
+
+  private long nanoTime() {
+    return System.nanoTime() + clockOffset.get();
+  }
+
+  void advanceClock(Duration time) {
+    clockOffset.addAndGet(time.toNanos());
+  }
+
+  /** Returns the sum of all counters with this name, regardless of tags. */
+  int count(String name) {
+    return (int) registry.get(name).counters().stream().mapToDouble(Counter::count).sum();
+  }
+
+  int count(String name, String result) {
+    return (int) registry.get(name).tag("result", result).counter().count();
+  }
+
+  /** Waits until the given number of additional receive calls have failed. */
+  void awaitFailures(int more) {
+    int failures = count("lanekeeper.receive.failures");
+    await().atMost(TIMEOUT).until(() -> count("lanekeeper.receive.failures") >= failures + more);
+  }
+
+  List<Throwable> fatal() {
+    return fatal;
+  }
+
+  /** Closes the receiver. Pending receive calls are not awaited but fail with their connections. */
+  void close(Receiver receiver) {
+    receiver.stopReceiving();
+    lanes.stop();
+    proxy.close();
+    receiver.close(TIMEOUT, TIMEOUT);
+  }
+
+  @Override
+  public void close() {
+    threads.shutdownNow();
+    timer.shutdownNow();
+    processing.close();
+    proxy.close();
+    await().atMost(TIMEOUT).until(threads::isTerminated);
+  }
+}

@@ -1,0 +1,173 @@
+package dev.lanekeeper.engine.internal.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import com.alibaba.druid.pool.DruidDataSource;
+import dev.lanekeeper.api.MessageHandler;
+import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.common.jdbc.SqlDatabase;
+import dev.lanekeeper.engine.ConsumerHealth;
+import dev.lanekeeper.engine.Lanekeeper;
+import dev.lanekeeper.engine.LanekeeperException;
+import dev.lanekeeper.engine.LanekeeperException.Category;
+import dev.lanekeeper.engine.Operations;
+import dev.lanekeeper.engine.internal.process.failure.FailureClassifier;
+import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
+import dev.lanekeeper.program.database.DatabaseOptions;
+import dev.lanekeeper.testing.ApplicationPool;
+import dev.lanekeeper.testing.TestDatabases;
+import dev.lanekeeper.worker.config.LifecycleOptions;
+import dev.lanekeeper.worker.config.PoolOptions;
+import dev.lanekeeper.worker.config.ProcessOptions;
+import dev.lanekeeper.worker.config.ReceiveOptions;
+import dev.lanekeeper.worker.config.RetentionOptions;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine.Model.CommandSpec;
+
+class EngineBuilderTest {
+  private static final MessageHandler HANDLER = (message, handle) -> Optional.empty();
+
+  /** Has no URL, so every connection fails. */
+  private final Lanekeeper.Builder builder = Lanekeeper.builder(new JdbcDataSource());
+
+  @Test
+  void allProblemsAreReportedInTheUsersSpelling() {
+    builder
+        .settingNames(name -> "shop." + name)
+        .set("maxHeld", 0)
+        .set("concurency", 2)
+        .consumer(
+            "a b",
+            "points",
+            consumer ->
+                consumer
+                    .set("dedup-key", "nonsense", "@Listener.dedupKey")
+                    .set("inbox-retention", Duration.ofHours(1), "INBOX_RETENTION"))
+        .consumer("shop", "points", consumer -> consumer.handler(HANDLER).set("mode", "pull"));
+    assertThat(failure(Category.CONFIGURATION, builder::build))
+        .contains(
+            "shop.maxHeld has to be at least 1",
+            "the topic has to be",
+            "@Listener.dedupKey",
+            "INBOX_RETENTION 1 h is shorter than shop.redelivery-horizon",
+            "shop.purge=false",
+            "shop.mode: 'pull' is not one of simple, push",
+            "has no handler",
+            "has two consumers")
+        .containsOnlyOnce("unknown setting shop.concurency; did you mean 'concurrency'?")
+        .doesNotContain("--");
+  }
+
+  @Test
+  void buildingNeedsNeitherDatabaseNorBroker() {
+    try (Lanekeeper keeper =
+        builder.consumer("shop", "points", consumer -> consumer.handler(HANDLER)).build()) {
+      assertThat(keeper.consumer("points").health().state())
+          .isEqualTo(ConsumerHealth.State.STOPPED);
+      assertThat(failure(Category.CONFIGURATION, keeper::start)).contains("no broker");
+      assertThat(failure(Category.UNAVAILABLE, keeper::migrate)).contains("no connection");
+    }
+  }
+
+  @Test
+  void tablesAreCreatedOnceAndActionsWorkWithoutAStart() {
+    try (ApplicationPool pool =
+            ApplicationPool.open(
+                ApplicationPool.Kind.HIKARI_WITHOUT_AUTO_COMMIT,
+                TestDatabases.newUrl(DatabaseProduct.H2),
+                2);
+        Lanekeeper keeper =
+            Lanekeeper.builder(pool.dataSource())
+                .consumer("shop", "points", consumer -> consumer.handler(HANDLER))
+                .build()) {
+      assertThat(keeper.migrate()).isPositive();
+      assertThat(keeper.migrate()).isZero();
+      Operations operations = keeper.consumer("points").operations("ann", "test");
+      operations.pauseGroup("a");
+      assertThat(failure(Category.NOT_POSSIBLE, () -> operations.skipHead("a")))
+          .contains("is paused");
+      operations.resumeGroup("a");
+      assertThat(failure(Category.NOT_POSSIBLE, () -> operations.resumeGroup("a")))
+          .contains("is open");
+    }
+  }
+
+  @Test
+  void exhaustedDruidPoolIsNeitherAnAttemptNorAnOutage() {
+    try (DruidDataSource pool = new DruidDataSource()) {
+      pool.setUrl(TestDatabases.newUrl(DatabaseProduct.H2) + ";MODE=PostgreSQL");
+      pool.setInitialSize(1);
+      pool.setMaxActive(1);
+      pool.setMaxWait(50);
+      SqlDatabase database = new ApplicationHost(pool).database(new ConsumerSettings(Map.of()));
+      Throwable failure =
+          database.jdbi().withHandle(handle -> catchThrowable(database.jdbi()::open));
+      assertThat(database.poolSize()).isOne();
+      assertThat(new FailureClassifier().classify(failure))
+          .isEqualTo(FailureClassifier.Kind.ENVIRONMENT);
+      assertThat(new FailureClassifier().isOutage(failure)).isFalse();
+    }
+  }
+
+  @Test
+  void everyOptionIsASettingWithTheSameDefault() {
+    CommandSpec run = CommandSpec.create();
+    Stream.of(
+            new ReceiveOptions(),
+            new ProcessOptions(),
+            new RetentionOptions(),
+            new PoolOptions(),
+            new LifecycleOptions(),
+            new DatabaseOptions())
+        .forEach(
+            options ->
+                run.addMixin(
+                    options.getClass().getName(), CommandSpec.forAnnotatedObject(options)));
+    Map<String, Optional<String>> options = new TreeMap<>();
+    run.options()
+        .forEach(
+            option ->
+                options.put(
+                    option.longestName().substring(2), Optional.ofNullable(option.defaultValue())));
+    options
+        .keySet()
+        .removeAll(
+            Set.of(
+                "topic",
+                "group",
+                "db",
+                "db-user",
+                "db-sessions",
+                "http-host",
+                "http-port",
+                "until-idle"));
+    options.replace("concurrency", Optional.empty());
+    options.replace("purge", Optional.of("true"));
+    options.replace("session-time-zone", Optional.of("keep"));
+    assertThat(Lanekeeper.settings()).containsAllEntriesOf(options);
+  }
+
+  @Test
+  void h2InAnotherModeIsRefused() {
+    JdbcDataSource plain = new JdbcDataSource();
+    plain.setURL("jdbc:h2:mem:");
+    assertThat(failure(Category.CONFIGURATION, Lanekeeper.builder(plain).build()::migrate))
+        .contains("add ;MODE=PostgreSQL");
+  }
+
+  private static String failure(Category category, ThrowingCallable call) {
+    LanekeeperException failure = catchThrowableOfType(LanekeeperException.class, call);
+    assertThat(failure.category()).isEqualTo(category);
+    return String.valueOf(failure.getMessage());
+  }
+}

@@ -1,0 +1,282 @@
+package dev.lanekeeper.worker.monitor;
+
+import static dev.lanekeeper.testing.Messages.inGroup;
+import static dev.lanekeeper.testing.Messages.sequenced;
+import static dev.lanekeeper.testing.Messages.with;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import dev.lanekeeper.api.Message;
+import dev.lanekeeper.api.RejectedMessageException;
+import dev.lanekeeper.common.Listeners;
+import dev.lanekeeper.engine.internal.message.Decoder;
+import dev.lanekeeper.engine.internal.message.ErrorText;
+import dev.lanekeeper.engine.internal.message.KeyRules;
+import dev.lanekeeper.engine.internal.process.Outcome;
+import dev.lanekeeper.engine.internal.process.ProcessListener;
+import dev.lanekeeper.engine.internal.receive.CircuitBreaker;
+import dev.lanekeeper.engine.internal.store.Fate;
+import dev.lanekeeper.engine.internal.store.GroupKey;
+import dev.lanekeeper.engine.internal.store.GroupState;
+import dev.lanekeeper.engine.internal.store.Reason;
+import dev.lanekeeper.engine.internal.store.consumer.ConsumerRules;
+import dev.lanekeeper.engine.internal.store.consumer.Rule;
+import dev.lanekeeper.engine.internal.telemetry.EventLog;
+import dev.lanekeeper.engine.internal.telemetry.OutageLog;
+import dev.lanekeeper.engine.internal.telemetry.ReceiveLog;
+import dev.lanekeeper.engine.internal.telemetry.WorkerMetrics;
+import dev.lanekeeper.engine.internal.trace.MessageTraces;
+import dev.lanekeeper.testing.RecordedSpans;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.opentelemetry.api.trace.Span;
+import io.opentelemetry.context.Scope;
+import java.io.IOException;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Tests the structured log output. */
+class LogEventTest {
+  private final Logger logger = (Logger) LoggerFactory.getLogger("dev.lanekeeper.events");
+  private final ListAppender<ILoggingEvent> written = new ListAppender<>();
+  private final EventJsonEncoder encoder =
+      new EventJsonEncoder(Map.of("topic", "ledger", "consumer_group", "worker"));
+  private final OutageLog outageLog = new OutageLog();
+  private final EventLog log = new EventLog(UnaryOperator.identity());
+
+  @BeforeEach
+  void listen() {
+    written.start();
+    logger.addAppender(written);
+    encoder.start();
+  }
+
+  @AfterEach
+  void stopListening() {
+    logger.detachAppender(written);
+  }
+
+  @Test
+  void messageThatWasGivenUpIsDescribedInFields() {
+    String trace = "4bf92f3577b34da6a3ce929d0e0e4736";
+    log.givenUp(
+        with(sequenced("A \"7\"\n", 3), "traceparent", "00-" + trace + "-00f067aa0ba902b7-01"),
+        Fate.HELD,
+        Reason.ATTEMPTS,
+        3,
+        "no such article");
+
+    JsonNode line = onlyLine();
+    assertThat(line.path("event").asString()).isEqualTo("given_up");
+    assertThat(line.path("level").asString()).isEqualTo("WARN");
+    assertThat(line.path("topic").asString()).isEqualTo("test");
+    assertThat(line.path("consumer_group").asString()).isEqualTo("worker");
+    assertThat(line.path("message_group").asString()).isEqualTo("A \"7\"\n");
+    assertThat(line.path("source").asString()).isEqualTo("/test/A \"7\"\n");
+    assertThat(line.path("event_id").asString()).isEqualTo("3");
+    assertThat(line.path("sequence").asString()).isEqualTo("3");
+    assertThat(line.path("delivery_attempt").asInt()).isEqualTo(1);
+    assertThat(line.path("attempt").asInt()).isEqualTo(3);
+    assertThat(line.path("fate").asString()).isEqualTo("held");
+    assertThat(line.path("error_code").asString()).isEqualTo("attempts");
+    assertThat(line.path("trace_id").asString()).isEqualTo(trace);
+    assertThat(line.path("formattedMessage").asString())
+        .startsWith("held (attempts): no such article: topic=test");
+  }
+
+  @Test
+  void settingsAreNamedAsTheUserSpellsThem() {
+    EventLog embedded = new EventLog(text -> text.replace("--", "lanekeeper."));
+    embedded.groupFull(new GroupKey("tests", "test", "A"));
+    embedded.givenUp(sequenced("A", 1), Fate.HELD, Reason.REJECTED, 1, "set --dedup-key");
+
+    assertThat(written.list)
+        .extracting(ILoggingEvent::getFormattedMessage)
+        .satisfiesExactly(
+            full -> assertThat(full).contains("lanekeeper.max-held"),
+            givenUp -> assertThat(givenUp).contains("set lanekeeper.dedup-key"));
+  }
+
+  @Test
+  void equalStackTracesAreLoggedOnce() {
+    for (String group : List.of("A", "B")) {
+      String error = ErrorText.of(new IllegalStateException(group, new IOException("disk full")));
+      log.givenUp(sequenced(group, 1), Fate.HELD, Reason.ATTEMPTS, 3, error);
+    }
+
+    assertThat(written.list)
+        .extracting(ILoggingEvent::getFormattedMessage)
+        .filteredOn(line -> line.contains("LogEventTest.java"))
+        .singleElement()
+        .asString()
+        .contains("caused by disk full", "caused by java.io.IOException");
+  }
+
+  @Test
+  void failedReceivesAreLoggedOnceAMinuteWithTheirCause() {
+    AtomicLong now = new AtomicLong();
+    ReceiveLog receiveLog = new ReceiveLog(now::get);
+
+    for (int second = 0; second <= 60; second++) {
+      now.set(Duration.ofSeconds(second).toNanos());
+      receiveLog.receiveFailed(new IllegalStateException(new IOException("reset")));
+    }
+
+    assertThat(written.list)
+        .extracting(ILoggingEvent::getFormattedMessage)
+        .containsExactly(
+            "1 receive call failed; retrying: java.io.IOException: reset",
+            "60 receive calls failed; retrying: java.io.IOException: reset");
+  }
+
+  @Test
+  void outageMessageIncludesTheCause() {
+    outageLog.began(
+        CircuitBreaker.Side.RECEIVING,
+        Duration.ofSeconds(12),
+        new IllegalStateException("the proxy is shutting down"));
+    assertThat(onlyLine().path("formattedMessage").asString())
+        .endsWith(" (the proxy is shutting down)");
+  }
+
+  @Test
+  void rejectionIsLoggedOnceWithTheHandlersMessage() {
+    log.givenUp(
+        sequenced("A", 3),
+        Fate.REJECTED,
+        Reason.REJECTED,
+        1,
+        ErrorText.of(new RejectedMessageException("the amount is negative")));
+    assertThat(onlyLine().path("formattedMessage").asString())
+        .startsWith("rejected: the amount is negative: topic=test");
+  }
+
+  @Test
+  @SuppressWarnings("try") // The scope only makes the span current.
+  void lineWithinASpanNamesItsTraceOnce() {
+    try (RecordedSpans recorded = new RecordedSpans()) {
+      MessageTraces traces = new MessageTraces(recorded.spans(), "tests");
+      Span span = traces.process(sequenced("A", 3));
+      try (Scope ignored = span.makeCurrent()) {
+        log.givenUp(
+            with(
+                sequenced("A", 3), "traceparent", "00-" + "ab".repeat(16) + "-00f067aa0ba902b7-01"),
+            Fate.HELD,
+            Reason.ATTEMPTS,
+            3,
+            "no such article");
+      }
+      span.end();
+      assertThat(written.list.get(0).getKeyValuePairs())
+          .filteredOn(pair -> pair.key.equals("trace_id"))
+          .hasSize(1);
+      assertThat(onlyLine().path("trace_id").asString())
+          .isEqualTo(recorded.only("process test").getTraceId());
+    }
+  }
+
+  @Test
+  void messagesWithoutAGroupAreWarnedAboutOnce() {
+    Decoder decoder =
+        new Decoder("tests", ConsumerRules.DEFAULT.with(Rule.GROUP_KEY, "message").keys());
+    for (int i = 1; i <= 3; i++) {
+      log.settled(decoder.grouped(inGroup("", sequenced("A", i))), 1, new Outcome.Applied(false));
+    }
+
+    assertThat(onlyLine().path("event").asString()).isEqualTo("ungrouped");
+    assertThat(onlyLine().path("formattedMessage").asString()).contains("--group-key");
+  }
+
+  @Test
+  void eventsThatAreSentTwiceAreLoggedOnceAMinuteAndAllCounted() {
+    SimpleMeterRegistry registry = new SimpleMeterRegistry();
+    Listeners<ProcessListener> listeners =
+        Listeners.of(log, new WorkerMetrics(registry, Clock.systemUTC(), System::nanoTime));
+    Decoder decoder = new Decoder("tests", KeyRules.DEFAULT);
+    for (int i = 1; i <= 3; i++) {
+      Message message = decoder.decode(sequenced("A", i)).message();
+      listeners.notifyListeners(listener -> listener.resent(message));
+    }
+
+    assertThat(onlyLine().path("event").asString()).isEqualTo("resent");
+    assertThat(onlyLine().path("event_id").asString()).isEqualTo("1");
+    assertThat(registry.get("lanekeeper.resent").counter().count()).isEqualTo(3);
+  }
+
+  @Test
+  void reorderedMessagesAreLoggedOnceAMinuteAndAllCounted() {
+    SimpleMeterRegistry registry = new SimpleMeterRegistry();
+    Listeners<ProcessListener> listeners =
+        Listeners.of(log, new WorkerMetrics(registry, Clock.systemUTC(), System::nanoTime));
+    Message message = new Decoder("tests", KeyRules.DEFAULT).decode(sequenced("A", 1)).message();
+
+    for (int i = 0; i < 2; i++) {
+      listeners.notifyListeners(listener -> listener.reordered(message, "it is late"));
+    }
+
+    assertThat(onlyLine().path("event").asString()).isEqualTo("reordered");
+    assertThat(registry.get("lanekeeper.reordered").counter().count()).isEqualTo(2);
+  }
+
+  @Test
+  void groupStateChangeIsLoggedOnce() {
+    log.groupChanged(
+        new GroupKey("tests", "orders", "A"),
+        GroupState.OPEN,
+        GroupState.PARKED,
+        Optional.of("rejected"));
+    JsonNode line = onlyLine();
+    assertThat(line.path("event").asString()).isEqualTo("group_changed");
+    assertThat(line.path("consumer_group").asString()).isEqualTo("tests");
+    assertThat(line.path("state_before").asString()).isEqualTo("open");
+    assertThat(line.path("state").asString()).isEqualTo("parked");
+    assertThat(line.path("error_code").asString()).isEqualTo("rejected");
+  }
+
+  @Test
+  void outageIsOneLineAtItsStartAndOneAtItsEnd() {
+    long[] now = {0};
+    CircuitBreaker outage =
+        new CircuitBreaker(
+            CircuitBreaker.Side.RECEIVING, Duration.ofSeconds(10), () -> now[0], outageLog);
+    for (int second = 0; second < 600; second++) {
+      now[0] = Duration.ofSeconds(second).toNanos();
+      outage.failed(new IllegalStateException("nobody listens\nat all"));
+    }
+    outage.succeeded();
+    assertThat(written.list)
+        .extracting(this::event)
+        .containsExactly("outage_began", "outage_ended");
+    JsonNode end = json(written.list.get(1));
+    assertThat(end.path("side").asString()).isEqualTo("receiving");
+    assertThat(end.path("seconds").asInt()).isEqualTo(599);
+  }
+
+  private String event(ILoggingEvent line) {
+    return json(line).path("event").asString();
+  }
+
+  private JsonNode onlyLine() {
+    assertThat(written.list).hasSize(1);
+    return json(written.list.get(0));
+  }
+
+  private JsonNode json(ILoggingEvent event) {
+    String line = new String(encoder.encode(event), UTF_8);
+    assertThat(line).endsWith("}\n").containsOnlyOnce("\n");
+    return JsonMapper.shared().readTree(line);
+  }
+}

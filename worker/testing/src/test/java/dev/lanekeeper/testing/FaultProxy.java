@@ -1,0 +1,239 @@
+package dev.lanekeeper.testing;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
+
+/**
+ * A local TCP proxy that forwards bytes or simulates network faults. A fault applies to both open
+ * and future connections. Thread-safe.
+ */
+public final class FaultProxy implements AutoCloseable {
+
+  /** The simulated network fault. */
+  public enum Fault {
+    /** Bytes are forwarded. */
+    NONE,
+    /** Bytes are delayed in both directions, without a reset, until the fault ends. */
+    STALLED,
+    /** Requests are forwarded and responses are dropped. An affected connection never recovers. */
+    SWALLOWING,
+    /** Requests are dropped and responses are forwarded. An affected connection never recovers. */
+    LOSING_REQUESTS,
+    /** Connections are cut as soon as they are made, and so are those that are open. */
+    CUTTING,
+    /** Open connections are cut, and new ones refused. */
+    REFUSING;
+
+    private boolean loses(boolean isResponse) {
+      return this == (isResponse ? SWALLOWING : LOSING_REQUESTS);
+    }
+  }
+
+  /** MariaDB's request and PostgreSQL's response contain this word. */
+  private static final Pattern COMMIT = Pattern.compile("COMMIT(?!TED)");
+
+  private volatile InetSocketAddress target;
+  private final int port;
+  private final Set<Closeable> open = ConcurrentHashMap.newKeySet();
+  private final Set<Closeable> mute = ConcurrentHashMap.newKeySet();
+  private final AtomicInteger commits = new AtomicInteger();
+  private final AtomicInteger commitRepliesToLose = new AtomicInteger();
+  private Fault fault = Fault.NONE;
+  private ServerSocket listening;
+
+  /** Listens on a free port. */
+  public FaultProxy(String targetHost, int targetPort) {
+    this.target = new InetSocketAddress(targetHost, targetPort);
+    this.listening = listen(0);
+    this.port = listening.getLocalPort();
+  }
+
+  /** Starts a proxy in front of {@code HOST:PORT}. */
+  public static FaultProxy forwardingTo(String endpoints) {
+    int colon = endpoints.lastIndexOf(':');
+    return new FaultProxy(
+        endpoints.substring(0, colon), Integer.parseInt(endpoints.substring(colon + 1)));
+  }
+
+  public int port() {
+    return port;
+  }
+
+  /** Forwards new connections to another port of the same host. */
+  public void redirect(int targetPort) {
+    target = new InetSocketAddress(target.getAddress(), targetPort);
+  }
+
+  public String endpoints() {
+    return "127.0.0.1:" + port;
+  }
+
+  /** Replaces the current fault. */
+  public synchronized void set(Fault next) {
+    boolean refused = fault == Fault.REFUSING;
+    fault = next;
+    if (next == Fault.REFUSING) {
+      close(listening);
+      cut();
+    } else if (refused) {
+      listening = listen(port);
+    }
+    if (next == Fault.CUTTING) {
+      cut();
+    }
+    notifyAll();
+  }
+
+  /** Cuts the connections that are open. */
+  public void cut() {
+    open.forEach(FaultProxy::close);
+    open.clear();
+    mute.clear();
+  }
+
+  /**
+   * Cuts the connection instead of forwarding the reply to every second commit, this many times.
+   */
+  public void loseCommitReplies(int count) {
+    commitRepliesToLose.set(count);
+  }
+
+  public boolean losesCommitReplies() {
+    return commitRepliesToLose.get() > 0;
+  }
+
+  /** Returns whether an open connection has lost bytes. */
+  public boolean hasLostBytes() {
+    return !mute.isEmpty();
+  }
+
+  /** Returns whether a client is connected. */
+  public boolean isInUse() {
+    return !open.isEmpty();
+  }
+
+  /** Returns whether every connection has lost bytes, and therefore will never respond again. */
+  public boolean isMute() {
+    return !mute.isEmpty() && 2 * mute.size() == open.size();
+  }
+
+  private ServerSocket listen(int localPort) {
+    try {
+      ServerSocket socket = new ServerSocket();
+      socket.setReuseAddress(true);
+      socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), localPort));
+      daemon(() -> accept(socket));
+      return socket;
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
+    }
+  }
+
+  private void accept(ServerSocket socket) {
+    try {
+      while (true) {
+        connect(socket.accept());
+      }
+    } catch (IOException closed) {
+      close(socket);
+    }
+  }
+
+  private void connect(Socket client) {
+    Socket server = new Socket();
+    try {
+      if (isCutting()) {
+        client.close();
+        return;
+      }
+      server.connect(target);
+      open.add(client);
+      open.add(server);
+      AtomicBoolean isCommitting = new AtomicBoolean();
+      daemon(() -> forward(client, server, false, isCommitting));
+      daemon(() -> forward(server, client, true, isCommitting));
+    } catch (IOException unreachable) {
+      close(client);
+      close(server);
+    }
+  }
+
+  private void forward(Socket from, Socket to, boolean isResponse, AtomicBoolean isCommitting) {
+    byte[] buffer = new byte[8192];
+    boolean isMute = false;
+    try {
+      InputStream in = from.getInputStream();
+      OutputStream out = to.getOutputStream();
+      int length;
+      while ((length = in.read(buffer)) >= 0) {
+        if (losesCommitReplies()
+            && COMMIT.matcher(new String(buffer, 0, length, StandardCharsets.ISO_8859_1)).find()) {
+          isCommitting.set(true);
+        }
+        if (isResponse && isCommitting.getAndSet(false) && commits.incrementAndGet() % 2 == 0) {
+          commitRepliesToLose.decrementAndGet();
+          break;
+        }
+        isMute |= awaitFlow().loses(isResponse);
+        if (isMute) {
+          mute.add(to);
+        } else {
+          out.write(buffer, 0, length);
+        }
+      }
+    } catch (IOException cut) {
+      // Both ends are closed below.
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
+    }
+    close(from);
+    close(to);
+    open.remove(from);
+    open.remove(to);
+    mute.remove(to);
+  }
+
+  private synchronized boolean isCutting() {
+    return fault == Fault.CUTTING;
+  }
+
+  private synchronized Fault awaitFlow() throws InterruptedException {
+    while (fault == Fault.STALLED) {
+      wait();
+    }
+    return fault;
+  }
+
+  private static void daemon(Runnable task) {
+    Thread thread = new Thread(task, "fault-proxy");
+    thread.setDaemon(true);
+    thread.start();
+  }
+
+  private static void close(Closeable socket) {
+    try {
+      socket.close();
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
+    }
+  }
+
+  @Override
+  public synchronized void close() {
+    close(listening);
+    cut();
+  }
+}

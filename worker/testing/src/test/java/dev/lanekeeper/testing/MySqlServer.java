@@ -1,0 +1,90 @@
+package dev.lanekeeper.testing;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.commons.io.FileUtils;
+
+/**
+ * Runs the installed MySQL on loopback with a new data folder. The test is skipped if MySQL is not
+ * installed. The server stops when it is closed or this JVM exits.
+ */
+public final class MySqlServer implements AutoCloseable {
+  private final Path folder;
+  private final Process process;
+  private final int port;
+
+  private MySqlServer(Path folder, Process process, int port) {
+    this.folder = folder;
+    this.process = process;
+    this.port = port;
+  }
+
+  /**
+   * Starts a server on a free port and waits until it accepts connections.
+   *
+   * @param arguments server settings, such as {@code --sync-binlog=0}
+   */
+  public static MySqlServer start(String... arguments) throws IOException, InterruptedException {
+    Tool program = Tool.onThePath("mysqld", "mysql-server");
+    assumeFalse(
+        program.run(Path.of("."), "--version").contains("MariaDB"),
+        "the mysqld on the path is MariaDB's");
+    Path folder = Files.createTempDirectory("lanekeeper-mysql");
+    String user = "--user=" + System.getProperty("user.name");
+    String data = "--datadir=" + folder.resolve("mysql");
+    program.run(folder, "--no-defaults", "--initialize-insecure", user, data);
+    int port = Tool.freePort();
+    List<String> all =
+        new ArrayList<>(
+            List.of(
+                "--no-defaults",
+                user,
+                data,
+                "--port=" + port,
+                "--bind-address=127.0.0.1",
+                "--socket=socket", // Relative to the data folder.
+                "--mysqlx=OFF",
+                "--character-set-server=utf8mb4")); // The default varies by package.
+    all.addAll(List.of(arguments));
+    Process process = program.start(folder, all.toArray(String[]::new));
+    MySqlServer server = new MySqlServer(folder, process, port);
+    Runtime.getRuntime().addShutdownHook(new Thread(server::close));
+    await()
+        .atMost(Duration.ofMinutes(2))
+        .ignoreExceptionsInstanceOf(SQLException.class)
+        .until(server::acceptsConnections);
+    return server;
+  }
+
+  private boolean acceptsConnections() throws SQLException {
+    if (!process.isAlive()) {
+      throw new IllegalStateException("MySQL ended with " + process.exitValue());
+    }
+    DriverManager.getConnection(url("mysql", "")).close();
+    return true;
+  }
+
+  /**
+   * Returns the JDBC URL of a database.
+   *
+   * @param driver {@code mysql} or {@code mariadb}
+   */
+  public String url(String driver, String database) {
+    return "jdbc:" + driver + "://127.0.0.1:" + port + "/" + database + "?user=root";
+  }
+
+  @Override
+  public void close() {
+    process.destroyForcibly().onExit().join();
+    FileUtils.deleteQuietly(folder.toFile());
+  }
+}

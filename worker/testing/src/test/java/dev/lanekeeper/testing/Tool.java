@@ -1,0 +1,86 @@
+package dev.lanekeeper.testing;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** An external program. The test is skipped if the program is not installed. */
+public final class Tool {
+  private final Path program;
+
+  private Tool(Path program) {
+    this.program = program;
+  }
+
+  /**
+   * Finds a program on the PATH.
+   *
+   * @param packageName the package that provides it, named in the message of a skipped test
+   */
+  public static Tool onThePath(String name, String packageName) {
+    List<Path> found =
+        Stream.of(System.getenv().getOrDefault("PATH", "").split(":"))
+            .map(folder -> Path.of(folder, name))
+            .filter(Files::isExecutable)
+            .toList();
+    assumeTrue(!found.isEmpty(), "no " + name + " on the path (package " + packageName + ")");
+    return new Tool(found.get(0));
+  }
+
+  /** Returns a program that the build has unpacked. */
+  public static Tool at(Path program) {
+    return new Tool(program);
+  }
+
+  /** Returns a free local port, for a program that cannot choose one itself. */
+  static int freePort() {
+    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      return socket.getLocalPort();
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
+    }
+  }
+
+  /** Starts the program in the background and discards its output. */
+  public Process start(Path folder, String... arguments) throws IOException {
+    List<String> command = new ArrayList<>(List.of(program.toString()));
+    command.addAll(List.of(arguments));
+    return new ProcessBuilder(command)
+        .directory(folder.toFile())
+        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+        .redirectError(ProcessBuilder.Redirect.DISCARD)
+        .start();
+  }
+
+  /** Runs the program, asserts success, and returns its output. */
+  public String run(Path folder, String... arguments) throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>(List.of(program.toString()));
+    command.addAll(List.of(arguments));
+    Path output = Files.createTempFile("lanekeeper-tool", ".txt");
+    try {
+      Process process =
+          new ProcessBuilder(command)
+              .directory(folder.toFile())
+              .redirectErrorStream(true)
+              .redirectOutput(output.toFile())
+              .start();
+      assertThat(process.waitFor(5, TimeUnit.MINUTES)).isTrue();
+      String written = new String(Files.readAllBytes(output), UTF_8);
+      assertThat(process.exitValue()).as(command + "\n" + written).isZero();
+      return written;
+    } finally {
+      Files.delete(output);
+    }
+  }
+}
