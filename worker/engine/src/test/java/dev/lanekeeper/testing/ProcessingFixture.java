@@ -37,6 +37,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jdbi.v3.core.Handle;
@@ -175,7 +176,8 @@ public final class ProcessingFixture implements AutoCloseable {
             inboxBody),
         Listeners.of(new Listener()),
         traces,
-        FaultPoints.NONE);
+        FaultPoints.NONE,
+        UUID.randomUUID().toString());
   }
 
   private final class Handler implements MessageHandler {

@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -113,7 +114,8 @@ public final class LocalHandler implements AutoCloseable {
                         new OutageLog())),
                 new EventLog(UnaryOperator.identity())),
             MessageTraces.OFF,
-            FaultPoints.ofThisProcess());
+            FaultPoints.ofThisProcess(),
+            UUID.randomUUID().toString());
     return new RequestActions(database.jdbi(), processing, decoder, handler);
   }
 

@@ -78,13 +78,15 @@ public record Processing(
         rules,
         listeners,
         MessageTraces.OFF,
-        FaultPoints.NONE);
+        FaultPoints.NONE,
+        UUID.randomUUID().toString());
   }
 
   /**
    * Creates the components.
    *
    * @param handlerJdbi the source of the transactions in which the handler runs
+   * @param self the id of the worker
    */
   public static Processing of(
       Jdbi jdbi,
@@ -95,8 +97,8 @@ public record Processing(
       Rules rules,
       Listeners<ProcessListener> listeners,
       MessageTraces traces,
-      FaultPoints faults) {
-    String self = UUID.randomUUID().toString();
+      FaultPoints faults,
+      String self) {
     PendingWrites pendingWrites = new PendingWrites();
     FastPath fastPath = new KeyOrderFastPath(dialect.fastPath(rules.sequences()));
     FailureHandler failures =

@@ -31,6 +31,7 @@ import dev.lanekeeper.engine.internal.store.consumer.KnownBrokers;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.UnaryOperator;
 import org.jdbi.v3.core.JdbiException;
 
@@ -242,7 +243,8 @@ public final class EngineConsumer implements LaneConsumer {
             definition.settings(),
             database(),
             listeners,
-            FaultPoints.NONE);
+            FaultPoints.NONE,
+            UUID.randomUUID().toString());
     WorkerRules.record(
         database().jdbi(), consumerGroup(), pipeline.keyRules(), definition.spelling());
     return pipeline;

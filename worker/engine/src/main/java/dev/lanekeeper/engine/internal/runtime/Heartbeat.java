@@ -9,7 +9,6 @@ import dev.lanekeeper.engine.internal.store.consumer.WorkerRows;
 import dev.lanekeeper.engine.internal.store.consumer.WorkerState;
 import java.time.Duration;
 import java.util.List;
-import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
@@ -39,7 +38,7 @@ final class Heartbeat implements Runnable {
   private final WorkerCrashes crashes = new WorkerCrashes();
   private boolean hadUnregisteredWorkers;
   private volatile boolean mayHaveCrashed;
-  private final String id = UUID.randomUUID().toString();
+  private final String id;
   private boolean hasRow;
   private WorkerState reportedState = WorkerState.RECEIVING;
   private int reportedRunning;
@@ -54,6 +53,7 @@ final class Heartbeat implements Runnable {
    *     redelivered; zero to ignore crashes
    */
   Heartbeat(
+      String id,
       Jdbi jdbi,
       WorkerRow.Identity worker,
       Admission admission,
@@ -62,6 +62,7 @@ final class Heartbeat implements Runnable {
       Supplier<WorkerHealth> health,
       LongSupplier nanoTime,
       Duration cautiousStart) {
+    this.id = id;
     this.jdbi = jdbi;
     this.worker = worker;
     this.admission = admission;

@@ -32,6 +32,7 @@ final class OrderTask {
   private final UnorderedReplay replay;
 
   OrderTask(
+      String workerId,
       Threads threads,
       SqlDatabase database,
       ReceiveSettings settings,
@@ -42,7 +43,8 @@ final class OrderTask {
     OrderMonitor monitor = new OrderMonitor(registry, System::nanoTime);
     this.order = new QueueOrder(database, settings.consumerGroup(), settings.topic(), monitor);
     this.replay =
-        new UnorderedReplay(database.jdbi(), order, exemption, lanes, monitor, System::nanoTime);
+        new UnorderedReplay(
+            workerId, database.jdbi(), order, exemption, lanes, monitor, System::nanoTime);
     monitor.registerGauges(order);
   }
 

@@ -41,7 +41,8 @@ public record Pipeline(
       ConsumerSettings settings,
       SqlDatabase database,
       Listeners<ProcessListener> listeners,
-      FaultPoints faults) {
+      FaultPoints faults,
+      String workerId) {
     String consumerGroup = consumer.consumerGroup();
     Jdbi jdbi = database.jdbi();
     Jdbi handlerJdbi =
@@ -68,7 +69,8 @@ public record Pipeline(
             rules,
             listeners,
             traces,
-            faults);
+            faults,
+            workerId);
     return new Pipeline(
         keyRules,
         decoder,

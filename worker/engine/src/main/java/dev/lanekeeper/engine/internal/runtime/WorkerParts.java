@@ -110,6 +110,7 @@ final class WorkerParts {
     Duration outageThreshold = settings.duration(EngineSetting.OUTAGE_THRESHOLD);
     String mode = settings.mode().name().toLowerCase(Locale.ROOT);
     FaultPoints faults = FaultPoints.ofThisProcess();
+    String workerId = UUID.randomUUID().toString();
     this.database = database;
     this.timer = threads.scheduler("timer", 1);
     this.metrics = new WorkerMetrics(registry, Clock.systemUTC(), System::nanoTime);
@@ -144,7 +145,7 @@ final class WorkerParts {
             .map(
                 checked ->
                     new PurgeTask(
-                        new Purge(database.jdbi(), group, UUID.randomUUID().toString(), checked),
+                        new Purge(database.jdbi(), group, workerId, checked),
                         new PurgeMetrics(registry),
                         System::nanoTime,
                         processingBreaker,
@@ -162,7 +163,8 @@ final class WorkerParts {
                 new EventLog(consumer.spelling()),
                 metrics,
                 laneMonitor),
-            faults);
+            faults,
+            workerId);
     this.processing = pipeline.processing();
     laneMonitor.registerGauges(processing);
     this.handlerLimits =
@@ -184,6 +186,7 @@ final class WorkerParts {
             new AdmissionSteps(database.jdbi(), consumer, pipeline));
     this.heartbeat =
         new Heartbeat(
+            workerId,
             database.jdbi(),
             identity,
             admission,
@@ -266,6 +269,7 @@ final class WorkerParts {
     }
     this.order =
         new OrderTask(
+            workerId,
             threads,
             database,
             receiveSettings,

@@ -8,6 +8,7 @@ import dev.lanekeeper.engine.internal.store.consumer.WorkerRow;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.function.UnaryOperator;
 import org.jdbi.v3.core.Jdbi;
 
@@ -28,6 +29,7 @@ final class TestHeartbeat implements Admission.Listener {
     admission = new Admission(identity, rules, UnaryOperator.identity(), this);
     heartbeat =
         new Heartbeat(
+            UUID.randomUUID().toString(),
             jdbi,
             identity,
             admission,

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
@@ -44,7 +43,7 @@ public final class UnorderedReplay implements Runnable {
   private static final Duration MAX_INTERRUPTION = Duration.ofSeconds(10);
   private static final Duration GAP_TIMEOUT = Duration.ofSeconds(30);
 
-  private final String workerId = UUID.randomUUID().toString();
+  private final String workerId;
   private final Map<QueueKey, List<Submission>> running = new HashMap<>();
   private final Map<QueueKey, Wait> waits = new HashMap<>();
   private final Jdbi jdbi;
@@ -77,12 +76,14 @@ public final class UnorderedReplay implements Runnable {
    * @param nanoTime a monotonic clock, in nanoseconds
    */
   public UnorderedReplay(
+      String workerId,
       Jdbi jdbi,
       QueueOrder order,
       OffsetExemption exemption,
       LaneScheduler lanes,
       OrderListener listener,
       LongSupplier nanoTime) {
+    this.workerId = workerId;
     this.jdbi = jdbi;
     this.order = order;
     this.exemption = exemption;

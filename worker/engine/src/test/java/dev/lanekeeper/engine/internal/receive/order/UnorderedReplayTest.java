@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -264,7 +265,13 @@ class UnorderedReplayTest {
               new Decoder(CONSUMER_GROUP, KeyRules.DEFAULT), SequencePolicy.DEFAULT);
       replays.add(
           new UnorderedReplay(
-              fixture.database().jdbi(), order, exemption, lanes, monitor, now::get));
+              UUID.randomUUID().toString(),
+              fixture.database().jdbi(),
+              order,
+              exemption,
+              lanes,
+              monitor,
+              now::get));
       return order;
     }
 
