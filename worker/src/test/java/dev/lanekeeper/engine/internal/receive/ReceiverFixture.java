@@ -6,6 +6,7 @@ import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.common.broker.ClientStart;
 import dev.lanekeeper.common.broker.Endpoints;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
+import dev.lanekeeper.engine.internal.fault.FaultPoints;
 import dev.lanekeeper.engine.internal.lane.LaneScheduler;
 import dev.lanekeeper.engine.internal.lane.LaneSettings;
 import dev.lanekeeper.engine.internal.message.BodyLimits;
@@ -15,7 +16,6 @@ import dev.lanekeeper.engine.internal.receive.order.QueueOrder;
 import dev.lanekeeper.engine.internal.store.FirstSequence;
 import dev.lanekeeper.engine.internal.telemetry.OrderMonitor;
 import dev.lanekeeper.engine.internal.telemetry.OutageLog;
-import dev.lanekeeper.engine.internal.telemetry.ReceiveOutageDetector;
 import dev.lanekeeper.engine.internal.telemetry.WorkerMetrics;
 import dev.lanekeeper.engine.internal.trace.MessageTraces;
 import dev.lanekeeper.testing.FaultProxy;
@@ -85,7 +85,6 @@ final class ReceiverFixture implements AutoCloseable {
               openReceives.decrementAndGet();
             }
           },
-          new ReceiveOutageDetector(outage),
           new WorkerMetrics(registry, Clock.systemUTC(), this::nanoTime));
   private final ProcessingFixture processing =
       new ProcessingFixture(DatabaseProduct.POSTGRESQL, OnExhausted.PARK, FirstSequence.ONE);
@@ -149,8 +148,11 @@ final class ReceiverFixture implements AutoCloseable {
             settings.consumerGroup(),
             settings.topic(),
             new OrderMonitor(registry, this::nanoTime));
+    ReceiveEvents events =
+        new ReceiveEvents(
+            outage, new IdleTimer(INVISIBLE_TIME, this::nanoTime), FaultPoints.NONE, listeners);
     OrderFilter filter =
-        new OrderFilter(order, lanes::isHalted, INVISIBLE_TIME, timer, this::nanoTime, listeners);
+        new OrderFilter(order, lanes::isHalted, INVISIBLE_TIME, timer, this::nanoTime, events);
     return new Receiver.Parts(
         client,
         start,
@@ -159,7 +161,7 @@ final class ReceiverFixture implements AutoCloseable {
         filter,
         lanes,
         this::nanoTime,
-        listeners,
+        events,
         MessageTraces.OFF,
         fatal::add);
   }

@@ -2,7 +2,6 @@ package dev.lanekeeper.engine.internal.receive;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.common.broker.ClientFailure;
 import dev.lanekeeper.common.broker.Lease;
 import dev.lanekeeper.engine.internal.trace.DeliveryTrace;
@@ -22,9 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Acknowledges messages or returns them to the broker, and reports each result to the listeners
- * once. If a call to the broker fails, the message is redelivered when its lease (invisible time)
- * ends. Thread-safe.
+ * Acknowledges messages or returns them to the broker, and reports each result once. If a call to
+ * the broker fails, the message is redelivered when its lease (invisible time) ends. Thread-safe.
  */
 final class Acknowledger {
 
@@ -37,7 +35,7 @@ final class Acknowledger {
   private final BrokerCalls calls;
   private final Sleeper sleeper;
   private final BooleanSupplier isDisconnecting;
-  private final Listeners<ReceiveListener> listeners;
+  private final ReceiveEvents events;
 
   /**
    * Creates an acknowledger.
@@ -45,14 +43,11 @@ final class Acknowledger {
    * @param isDisconnecting whether the worker is pausing or stopping, which closes a push consumer
    */
   Acknowledger(
-      BrokerCalls calls,
-      Sleeper sleeper,
-      BooleanSupplier isDisconnecting,
-      Listeners<ReceiveListener> listeners) {
+      BrokerCalls calls, Sleeper sleeper, BooleanSupplier isDisconnecting, ReceiveEvents events) {
     this.calls = calls;
     this.sleeper = sleeper;
     this.isDisconnecting = isDisconnecting;
-    this.listeners = listeners;
+    this.events = events;
   }
 
   /**
@@ -119,13 +114,13 @@ final class Acknowledger {
       Delivery delivery, @Nullable CompletableFuture<Void> response, Span span) {
     Acknowledgement result;
     if (response == null && !delivery.hasLease()) {
-      listeners.notifyListeners(ReceiveListener::leaseLost);
+      events.leaseLost();
       result = Acknowledgement.LATE;
     } else {
       result = succeeded(response) ? Acknowledgement.ACCEPTED : Acknowledgement.REFUSED;
     }
     DeliveryTrace.settled(span, result.label());
-    listeners.notifyListeners(listener -> listener.acknowledged(result));
+    events.acknowledged(result);
   }
 
   /**
@@ -137,7 +132,7 @@ final class Acknowledger {
 
   /** Returns messages to the broker that were never submitted to a lane. */
   void handBackUnsubmitted(List<MessageView> messages) throws InterruptedException {
-    messages.forEach(message -> listeners.notifyListeners(ReceiveListener::handedBack));
+    messages.forEach(message -> events.handedBack());
     awaitAll(messages.stream().map(this::sendHandBack).toList());
   }
 
@@ -147,10 +142,10 @@ final class Acknowledger {
     delivery.lease().ifPresent(Lease::end);
     if (!hadLease) {
       DeliveryTrace.settled(span, Acknowledgement.LATE.label());
-      listeners.notifyListeners(ReceiveListener::leaseLost);
+      events.leaseLost();
       return CompletableFuture.completedFuture(true);
     }
-    listeners.notifyListeners(ReceiveListener::handedBack);
+    events.handedBack();
     long limit = calls.limit().toMillis();
     return delivery
         .release()
@@ -169,9 +164,7 @@ final class Acknowledger {
         .handBack(message)
         .copy()
         .orTimeout(calls.limit().toMillis(), TimeUnit.MILLISECONDS)
-        .whenComplete(
-            (done, failure) ->
-                listeners.notifyListeners(listener -> listener.handBackEnded(failure == null)));
+        .whenComplete((done, failure) -> events.idleTimer().handBackEnded(failure == null));
   }
 
   private static boolean succeeded(@Nullable CompletableFuture<Void> response) {

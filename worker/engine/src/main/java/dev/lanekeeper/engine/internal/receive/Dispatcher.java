@@ -80,7 +80,7 @@ final class Dispatcher {
             calls,
             time -> TimeUnit.NANOSECONDS.sleep(time.toNanos()),
             parts.lanes()::isHalted,
-            parts.listeners());
+            parts.events());
   }
 
   /**

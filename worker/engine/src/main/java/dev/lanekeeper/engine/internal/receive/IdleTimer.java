@@ -12,7 +12,7 @@ import java.util.function.LongSupplier;
  * received, acknowledged or returned. It does not run after a failure, or while a queue may be
  * locked. It starts again after the process has stalled. Thread-safe.
  */
-public final class IdleTimer implements ReceiveListener {
+public final class IdleTimer {
   private final Duration invisibleTime;
   private final LongSupplier nanoTime;
   private final StallDetector stalls;
@@ -45,15 +45,14 @@ public final class IdleTimer implements ReceiveListener {
         && nanoTime.getAsLong() - idleSince.getAsLong() > duration.toNanos();
   }
 
-  @Override
-  public synchronized void receiveStarted() {
+  synchronized void receiveStarted() {
     long now = nanoTime.getAsLong();
     if (idleSince.isEmpty() && now - lockedUntil >= 0) {
       idleSince = OptionalLong.of(now);
     }
   }
 
-  @Override
+  /** Stops the timer, because a queue with messages may deliver nothing for the given duration. */
   public synchronized void queueMayBeLocked(Duration duration) {
     idleSince = OptionalLong.empty();
     long until = nanoTime.getAsLong() + duration.toNanos();
@@ -62,26 +61,18 @@ public final class IdleTimer implements ReceiveListener {
     }
   }
 
-  @Override
-  public synchronized void received(int messages) {
+  synchronized void received(int messages) {
     hasReceived = true;
     if (messages > 0) {
       queueMayBeLocked(Duration.ZERO);
     }
   }
 
-  @Override
-  public void acknowledged(Acknowledgement result) {
+  void acknowledged(Acknowledgement result) {
     queueMayBeLocked(result == Acknowledgement.REFUSED ? invisibleTime : Duration.ZERO);
   }
 
-  @Override
-  public void handedBack() {
-    queueMayBeLocked(Duration.ZERO);
-  }
-
-  @Override
-  public void handBackEnded(boolean accepted) {
+  void handBackEnded(boolean accepted) {
     queueMayBeLocked(accepted ? Duration.ZERO : invisibleTime);
   }
 
@@ -89,8 +80,7 @@ public final class IdleTimer implements ReceiveListener {
    * Assumes that a queue is locked, because the broker may have sent messages in a response that
    * was lost.
    */
-  @Override
-  public void receiveFailed(Throwable failure) {
+  void receiveFailed() {
     queueMayBeLocked(invisibleTime);
   }
 }

@@ -1,6 +1,5 @@
 package dev.lanekeeper.engine.internal.receive;
 
-import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.common.broker.ClientCalls;
 import dev.lanekeeper.common.broker.DeliveryCalls;
 import dev.lanekeeper.common.broker.Lease;
@@ -40,7 +39,7 @@ public final class OrderFilter implements DeliveryFilter {
   private final Duration invisibleTime;
   private final ScheduledExecutorService timer;
   private final LongSupplier nanoTime;
-  private final Listeners<ReceiveListener> listeners;
+  private final ReceiveEvents events;
   private final AtomicBoolean unknownFormatLogged = new AtomicBoolean();
   private volatile boolean hadOrderedDelivery;
 
@@ -58,13 +57,13 @@ public final class OrderFilter implements DeliveryFilter {
       Duration invisibleTime,
       ScheduledExecutorService timer,
       LongSupplier nanoTime,
-      Listeners<ReceiveListener> listeners) {
+      ReceiveEvents events) {
     this.order = order;
     this.isHalted = isHalted;
     this.invisibleTime = invisibleTime;
     this.timer = timer;
     this.nanoTime = nanoTime;
-    this.listeners = listeners;
+    this.events = events;
   }
 
   @Override
@@ -99,7 +98,7 @@ public final class OrderFilter implements DeliveryFilter {
       }
     }
     if (!awaitAll(returned)) {
-      listeners.notifyListeners(listener -> listener.queueMayBeLocked(invisibleTime));
+      events.idleTimer().queueMayBeLocked(invisibleTime);
     }
     return admitted;
   }
@@ -116,8 +115,8 @@ public final class OrderFilter implements DeliveryFilter {
   private CompletableFuture<Void> postpone(MessageView message, DeliveryCalls calls) {
     Duration delay =
         Duration.ofSeconds(Math.min(message.getDeliveryAttempt(), MAX_POSTPONE_SECONDS));
-    listeners.notifyListeners(ReceiveListener::handedBack);
-    listeners.notifyListeners(listener -> listener.queueMayBeLocked(delay));
+    events.handedBack();
+    events.idleTimer().queueMayBeLocked(delay);
     return calls.handBack(message, delay);
   }
 
@@ -138,18 +137,13 @@ public final class OrderFilter implements DeliveryFilter {
       // This unordered batch may have moved the consumer offset past an ordered batch in flight.
       // The broker then ignores the ordered batch's acknowledgements, so the queue can stay locked
       // until that batch's lease ends.
-      listeners.notifyListeners(listener -> listener.queueMayBeLocked(invisibleTime));
+      events.idleTimer().queueMayBeLocked(invisibleTime);
     }
   }
 
   private Lease lease(MessageView message, DeliveryCalls calls) {
     return new Lease(
-        calls::changeInvisibleTime,
-        message,
-        invisibleTime,
-        nanoTime,
-        timer,
-        accepted -> listeners.notifyListeners(listener -> listener.extended(accepted)));
+        calls::changeInvisibleTime, message, invisibleTime, nanoTime, timer, events::extended);
   }
 
   private void acknowledge(List<MessageView> batch, DeliveryCalls calls)
@@ -159,7 +153,7 @@ public final class OrderFilter implements DeliveryFilter {
       accepted = awaitAll(batch.stream().map(calls::acknowledgeAsync).toList());
     }
     Acknowledgement result = accepted ? Acknowledgement.ACCEPTED : Acknowledgement.REFUSED;
-    batch.forEach(message -> listeners.notifyListeners(listener -> listener.acknowledged(result)));
+    batch.forEach(message -> events.acknowledged(result));
   }
 
   private static boolean awaitAll(List<? extends CompletableFuture<?>> calls)

@@ -69,7 +69,7 @@ public final class PushReceiver implements Receiver {
     public void receiveStarted() {
       if (!closing) {
         watchdog.receiveStarted();
-        parts.listeners().notifyListeners(ReceiveListener::receiveStarted);
+        parts.events().receiveStarted();
       }
     }
 
@@ -80,14 +80,14 @@ public final class PushReceiver implements Receiver {
         return CompletableFuture.completedFuture(null);
       }
       watchdog.receiveEnded();
-      parts.listeners().notifyListeners(listener -> listener.received(batch.size()));
+      parts.events().received(batch.size());
       return dispatcher.dispatchAsync(batch);
     }
 
     @Override
     public void receiveFailed(Throwable cause) {
       if (!closing) {
-        parts.listeners().notifyListeners(listener -> listener.receiveFailed(cause));
+        parts.events().receiveFailed(cause);
       }
     }
 

@@ -1,17 +1,10 @@
 package dev.lanekeeper.engine.internal.receive;
 
-import java.time.Duration;
 
 /** Observes the worker's calls to the broker. Implementations are thread-safe. */
 public interface ReceiveListener {
   /** Called before each receive call. */
   default void receiveStarted() {}
-
-  /**
-   * Called when the broker may keep a queue locked for the given duration, so that the queue
-   * delivers nothing although it has messages.
-   */
-  default void queueMayBeLocked(Duration duration) {}
 
   /** Called when a receive call returns, with the number of messages, which may be zero. */
   default void received(int messages) {}
@@ -32,9 +25,6 @@ public interface ReceiveListener {
 
   /** Called when an unfinished message was returned to the broker. */
   default void handedBack() {}
-
-  /** Called when the broker has accepted the return of a message, or the call has failed. */
-  default void handBackEnded(boolean accepted) {}
 
   default void receiveFailed(Throwable failure) {}
 }

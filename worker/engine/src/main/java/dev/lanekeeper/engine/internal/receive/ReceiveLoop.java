@@ -83,7 +83,7 @@ final class ReceiveLoop implements Runnable {
 
   private List<MessageView> receive() throws InterruptedException {
     watchdog.receiveStarted();
-    parts.listeners().notifyListeners(ReceiveListener::receiveStarted);
+    parts.events().receiveStarted();
     int size = batchSize.next(parts.lanes().idleHandlers() / activeLoops.getAsInt());
     List<MessageView> batch;
     try {
@@ -94,13 +94,13 @@ final class ReceiveLoop implements Runnable {
               dispatcher::handBackLate);
     } catch (ClientException | RuntimeException failure) {
       consecutiveFailures++;
-      parts.listeners().notifyListeners(listener -> listener.receiveFailed(failure));
+      parts.events().receiveFailed(failure);
       receiving.sleep(Duration.ofMillis(BACKOFF.apply(consecutiveFailures)));
       return List.of();
     }
     consecutiveFailures = 0;
     watchdog.receiveEnded();
-    parts.listeners().notifyListeners(listener -> listener.received(batch.size()));
+    parts.events().received(batch.size());
     return batch;
   }
 }

@@ -1,6 +1,5 @@
 package dev.lanekeeper.engine.internal.receive;
 
-import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.common.broker.ClientStart;
 import dev.lanekeeper.engine.internal.lane.LaneScheduler;
 import dev.lanekeeper.engine.internal.trace.MessageTraces;
@@ -30,7 +29,7 @@ public interface Receiver {
       DeliveryFilter filter,
       LaneScheduler lanes,
       LongSupplier nanoTime,
-      Listeners<ReceiveListener> listeners,
+      ReceiveEvents events,
       MessageTraces traces,
       Consumer<Throwable> onFatal) {}
 

@@ -100,7 +100,7 @@ public final class SimpleReceiver implements Receiver {
         parts.settings().invisibleTime(),
         parts.nanoTime(),
         timer,
-        accepted -> parts.listeners().notifyListeners(listener -> listener.extended(accepted)));
+        parts.events()::extended);
   }
 
   private OrderedSimpleConsumer build() {

@@ -19,8 +19,7 @@ import dev.lanekeeper.engine.internal.receive.OrderFilter;
 import dev.lanekeeper.engine.internal.receive.PauseWatch;
 import dev.lanekeeper.engine.internal.receive.PositionReporter;
 import dev.lanekeeper.engine.internal.receive.PushReceiver;
-import dev.lanekeeper.engine.internal.receive.ReceiveFaultPoints;
-import dev.lanekeeper.engine.internal.receive.ReceiveListener;
+import dev.lanekeeper.engine.internal.receive.ReceiveEvents;
 import dev.lanekeeper.engine.internal.receive.ReceiveSettings;
 import dev.lanekeeper.engine.internal.receive.Receiver;
 import dev.lanekeeper.engine.internal.receive.Recovery;
@@ -50,7 +49,6 @@ import dev.lanekeeper.engine.internal.telemetry.PauseLog;
 import dev.lanekeeper.engine.internal.telemetry.ProcessingOutageDetector;
 import dev.lanekeeper.engine.internal.telemetry.PurgeMetrics;
 import dev.lanekeeper.engine.internal.telemetry.ReceiveLog;
-import dev.lanekeeper.engine.internal.telemetry.ReceiveOutageDetector;
 import dev.lanekeeper.engine.internal.telemetry.WorkerMetrics;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
@@ -282,13 +280,12 @@ final class WorkerParts {
           case PUSH -> PushReceiver.INVISIBLE_TIME;
         };
     this.idleTimer = new IdleTimer(invisibleTime, System::nanoTime);
-    Listeners<ReceiveListener> receiveListeners =
-        Listeners.of(
-            new ReceiveOutageDetector(receiveBreaker),
-            new ReceiveLog(System::nanoTime),
+    ReceiveEvents receiveEvents =
+        new ReceiveEvents(
+            receiveBreaker,
             idleTimer,
-            metrics,
-            new ReceiveFaultPoints(faults));
+            faults,
+            Listeners.of(new ReceiveLog(System::nanoTime), metrics));
     Receiver.Parts receiverParts =
         new Receiver.Parts(
             client,
@@ -302,11 +299,11 @@ final class WorkerParts {
                     invisibleTime,
                     timer,
                     System::nanoTime,
-                    receiveListeners),
+                    receiveEvents),
                 loss.guard()),
             lanes,
             System::nanoTime,
-            receiveListeners,
+            receiveEvents,
             pipeline.traces(),
             onFatal);
     this.receiver =

@@ -42,7 +42,8 @@ class AcknowledgerTest {
   private final Delivery delivery =
       new Delivery(view, MessageViews.raw(view), Optional.of(lease), DeliveryTrace.NONE);
   private final Acknowledger acknowledger =
-      new Acknowledger(calls, this::sleep, () -> false, Listeners.of(metrics));
+      new Acknowledger(
+          calls, this::sleep, () -> false, ScriptedReceiver.events(Listeners.of(metrics)));
 
   @AfterEach
   void close() {

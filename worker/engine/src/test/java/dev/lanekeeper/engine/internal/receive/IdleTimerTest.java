@@ -39,7 +39,7 @@ class IdleTimerTest {
 
   @Test
   void leaseOfAFailedReceiveIsNotIdleTime() {
-    timer.receiveFailed(new IllegalStateException("cannot decompress"));
+    timer.receiveFailed();
     timer.received(1);
     assertIdleOnlyAfterTheLease();
   }

@@ -3,7 +3,9 @@ package dev.lanekeeper.engine.internal.receive;
 import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.common.broker.ClientStart;
 import dev.lanekeeper.common.broker.Endpoints;
+import dev.lanekeeper.engine.internal.fault.FaultPoints;
 import dev.lanekeeper.engine.internal.lane.LaneScheduler;
+import dev.lanekeeper.engine.internal.telemetry.OutageLog;
 import dev.lanekeeper.engine.internal.trace.MessageTraces;
 import java.time.Duration;
 import java.util.Optional;
@@ -20,6 +22,14 @@ final class ScriptedReceiver {
   private static final String ENDPOINT = "127.0.0.1:8081"; // Never contacted.
 
   private ScriptedReceiver() {}
+
+  static ReceiveEvents events(Listeners<ReceiveListener> listeners) {
+    return new ReceiveEvents(
+        new CircuitBreaker(CircuitBreaker.Side.RECEIVING, LEASE, System::nanoTime, new OutageLog()),
+        new IdleTimer(LEASE, System::nanoTime),
+        FaultPoints.NONE,
+        listeners);
+  }
 
   static SimpleReceiver create(
       LaneScheduler lanes,
@@ -41,7 +51,7 @@ final class ScriptedReceiver {
             (batch, unused) -> batch,
             lanes,
             timer::nanoTime,
-            listeners,
+            events(listeners),
             traces,
             onFatal),
         timer);
