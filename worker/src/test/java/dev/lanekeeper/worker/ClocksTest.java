@@ -26,10 +26,10 @@ class ClocksTest {
               "dev.lanekeeper.engine.internal.trace.MessageTraces",
               "spans have the times of this machine's clock, and nothing rests on them"),
           Map.entry(
-              "dev.lanekeeper.engine.internal.telemetry.WorkerMetrics",
+              "dev.lanekeeper.engine.internal.telemetry.ProcessEvents",
               "the age of a message is a metric, and is never below zero"),
           Map.entry(
-              "dev.lanekeeper.engine.internal.telemetry.BacklogMetrics",
+              "dev.lanekeeper.engine.internal.telemetry.BrokerEvents",
               "the age of a message is a metric, and is never below zero"),
           Map.entry(
               "dev.lanekeeper.engine.internal.doctor.ClockCheck",

@@ -11,10 +11,10 @@ import dev.lanekeeper.engine.internal.process.OnExhausted;
 import dev.lanekeeper.engine.internal.process.OnReordered;
 import dev.lanekeeper.engine.internal.process.Outcome;
 import dev.lanekeeper.engine.internal.store.FirstSequence;
-import dev.lanekeeper.engine.internal.telemetry.GroupMetrics;
 import dev.lanekeeper.testing.Incident;
 import dev.lanekeeper.testing.Messages;
 import dev.lanekeeper.testing.ProcessingFixture;
+import dev.lanekeeper.testing.TestEvents;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
@@ -190,8 +190,8 @@ class IncidentsTest {
   /** Returns the value of the gauge that the runbooks refer to. */
   private double groups(String state) {
     PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-    new GroupMetrics(registry)
-        .update(GroupCounts.read(fixture.database().reading(), ProcessingFixture.CONSUMER_GROUP));
+    TestEvents.consumer(registry)
+        .counted(GroupCounts.read(fixture.database().reading(), ProcessingFixture.CONSUMER_GROUP));
     return registry.get("lanekeeper.groups").tag("state", state).gauge().value();
   }
 

@@ -8,12 +8,11 @@ import dev.lanekeeper.engine.internal.backlog.QueueState;
 import dev.lanekeeper.engine.internal.process.OnExhausted;
 import dev.lanekeeper.engine.internal.store.FirstSequence;
 import dev.lanekeeper.engine.internal.store.consumer.BrokerWatch;
-import dev.lanekeeper.engine.internal.telemetry.BacklogLog;
-import dev.lanekeeper.engine.internal.telemetry.BacklogMetrics;
-import dev.lanekeeper.engine.internal.telemetry.BrokerMonitor;
+import dev.lanekeeper.engine.internal.telemetry.BrokerEvents;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.Incident;
 import dev.lanekeeper.testing.ProcessingFixture;
+import dev.lanekeeper.testing.TestEvents;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
@@ -97,9 +96,9 @@ class MissingBrokerTest {
   @Test
   void backlogIsUnknownBeforeItsFirstReadingAndWhileABrokerIsMissing() {
     AtomicBoolean missing = new AtomicBoolean();
-    BlockedQueues queues = new BlockedQueues(Duration.ZERO, () -> 0, new BacklogLog("test"));
-    BacklogMetrics.registerGauges(
-        registry, queues, OptionalLong::empty, missing::get, GROUP, "test");
+    BrokerEvents events = TestEvents.broker(registry, () -> 0);
+    BlockedQueues queues = new BlockedQueues(Duration.ZERO, () -> 0, events);
+    events.registerBacklogGauges(queues, OptionalLong::empty, missing::get, GROUP);
     assertThat(List.of("backlog", "backlog.retry", "backlog.oldest", "queues.blocked"))
         .allSatisfy(name -> assertThat(gauge(name)).isNaN());
 
@@ -123,7 +122,7 @@ class MissingBrokerTest {
 
   private BrokerWatch watch(ProcessingFixture fixture, MeterRegistry meters) {
     return new BrokerWatch(
-        fixture.database().jdbi(), GROUP, "test", () -> route, new BrokerMonitor(meters, "test"));
+        fixture.database().jdbi(), GROUP, "test", () -> route, TestEvents.consumer(meters));
   }
 
   private void observeRoute(BrokerWatch watch, String... brokers) {

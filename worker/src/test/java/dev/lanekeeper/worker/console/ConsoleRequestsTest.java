@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -52,7 +53,9 @@ class ConsoleRequestsTest {
       client.send("start-redrive", Map.of("id", page.replaceFirst(".*id=", "")));
     }
 
-    RequestRunner worker = new RequestRunner(fixture.database(), CONSUMER_GROUP, () -> false);
+    RequestRunner worker =
+        new RequestRunner(
+            fixture.database(), CONSUMER_GROUP, UUID.randomUUID().toString(), () -> false);
     worker.poll(TestRequests.actions(fixture), error -> {});
     FormClient otherConsole = new FormClient(shop.url());
     await()

@@ -16,11 +16,12 @@ import dev.lanekeeper.engine.internal.store.GroupKey;
 import dev.lanekeeper.engine.internal.store.GroupState;
 import dev.lanekeeper.engine.internal.telemetry.HeadOfLine;
 import dev.lanekeeper.engine.internal.telemetry.Health;
-import dev.lanekeeper.engine.internal.telemetry.WorkerMetrics;
+import dev.lanekeeper.engine.internal.telemetry.ProcessEvents;
 import dev.lanekeeper.program.Program;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.testing.Incident;
 import dev.lanekeeper.testing.TestDatabases;
+import dev.lanekeeper.testing.TestEvents;
 import dev.lanekeeper.worker.cli.top.TopCommand;
 import io.github.resilience4j.ratelimiter.RateLimiter;
 import io.github.resilience4j.ratelimiter.RateLimiterConfig;
@@ -34,7 +35,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.sql.Connection;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,8 +54,7 @@ class HttpEndpointsTest {
   private final Database database = TestDatabases.create(DatabaseProduct.H2);
   private final PrometheusMeterRegistry registry =
       Registry.create(database.dataSource(), "1.2.3", "simple");
-  private final WorkerMetrics metrics =
-      new WorkerMetrics(registry, Clock.systemUTC(), System::nanoTime);
+  private final ProcessEvents metrics = TestEvents.process(registry);
   private final AtomicBoolean paused = new AtomicBoolean();
   private final AtomicBoolean settling = new AtomicBoolean();
   private final AtomicLong now = new AtomicLong();
@@ -294,7 +293,7 @@ class HttpEndpointsTest {
 
   @Test
   void metricsShowFatesTimesPoolAndBuild() throws Exception {
-    metrics.received(1);
+    TestEvents.broker(registry, System::nanoTime).received(1);
     metrics.settled(sequenced("A", 1), 1, new Outcome.Applied(false));
     metrics.failed(FailureClassifier.Kind.FAILED, new IllegalStateException());
     metrics.handlerStarted();

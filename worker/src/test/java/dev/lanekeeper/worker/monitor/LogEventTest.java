@@ -24,23 +24,22 @@ import dev.lanekeeper.engine.internal.store.GroupState;
 import dev.lanekeeper.engine.internal.store.Reason;
 import dev.lanekeeper.engine.internal.store.consumer.ConsumerRules;
 import dev.lanekeeper.engine.internal.store.consumer.Rule;
-import dev.lanekeeper.engine.internal.telemetry.EventLog;
+import dev.lanekeeper.engine.internal.telemetry.Activity;
+import dev.lanekeeper.engine.internal.telemetry.BrokerEvents;
 import dev.lanekeeper.engine.internal.telemetry.OutageLog;
-import dev.lanekeeper.engine.internal.telemetry.ReceiveLog;
-import dev.lanekeeper.engine.internal.telemetry.WorkerMetrics;
+import dev.lanekeeper.engine.internal.telemetry.ProcessEvents;
 import dev.lanekeeper.engine.internal.trace.MessageTraces;
 import dev.lanekeeper.testing.RecordedSpans;
+import dev.lanekeeper.testing.TestEvents;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.context.Scope;
 import java.io.IOException;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -55,7 +54,7 @@ class LogEventTest {
   private final EventJsonEncoder encoder =
       new EventJsonEncoder(Map.of("topic", "ledger", "consumer_group", "worker"));
   private final OutageLog outageLog = new OutageLog();
-  private final EventLog log = new EventLog(UnaryOperator.identity());
+  private final ProcessEvents log = ProcessEvents.withoutMetrics();
 
   @BeforeEach
   void listen() {
@@ -99,7 +98,11 @@ class LogEventTest {
 
   @Test
   void settingsAreNamedAsTheUserSpellsThem() {
-    EventLog embedded = new EventLog(text -> text.replace("--", "lanekeeper."));
+    ProcessEvents embedded =
+        new ProcessEvents(
+            new SimpleMeterRegistry(),
+            text -> text.replace("--", "lanekeeper."),
+            new Activity(System::nanoTime));
     embedded.groupFull(new GroupKey("tests", "test", "A"));
     embedded.givenUp(sequenced("A", 1), Fate.HELD, Reason.REJECTED, 1, "set --dedup-key");
 
@@ -128,7 +131,7 @@ class LogEventTest {
   @Test
   void failedReceivesAreLoggedOnceAMinuteWithTheirCause() {
     AtomicLong now = new AtomicLong();
-    ReceiveLog receiveLog = new ReceiveLog(now::get);
+    BrokerEvents receiveLog = TestEvents.broker(new SimpleMeterRegistry(), now::get);
 
     for (int second = 0; second <= 60; second++) {
       now.set(Duration.ofSeconds(second).toNanos());
@@ -203,8 +206,7 @@ class LogEventTest {
   @Test
   void eventsThatAreSentTwiceAreLoggedOnceAMinuteAndAllCounted() {
     SimpleMeterRegistry registry = new SimpleMeterRegistry();
-    Listeners<ProcessListener> listeners =
-        Listeners.of(log, new WorkerMetrics(registry, Clock.systemUTC(), System::nanoTime));
+    Listeners<ProcessListener> listeners = Listeners.of(TestEvents.process(registry));
     Decoder decoder = new Decoder("tests", KeyRules.DEFAULT);
     for (int i = 1; i <= 3; i++) {
       Message message = decoder.decode(sequenced("A", i)).message();
@@ -219,8 +221,7 @@ class LogEventTest {
   @Test
   void reorderedMessagesAreLoggedOnceAMinuteAndAllCounted() {
     SimpleMeterRegistry registry = new SimpleMeterRegistry();
-    Listeners<ProcessListener> listeners =
-        Listeners.of(log, new WorkerMetrics(registry, Clock.systemUTC(), System::nanoTime));
+    Listeners<ProcessListener> listeners = Listeners.of(TestEvents.process(registry));
     Message message = new Decoder("tests", KeyRules.DEFAULT).decode(sequenced("A", 1)).message();
 
     for (int i = 0; i < 2; i++) {

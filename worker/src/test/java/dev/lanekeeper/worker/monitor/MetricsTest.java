@@ -10,31 +10,23 @@ import dev.lanekeeper.engine.internal.process.OnExhausted;
 import dev.lanekeeper.engine.internal.process.Outcome;
 import dev.lanekeeper.engine.internal.process.failure.FailureClassifier;
 import dev.lanekeeper.engine.internal.receive.CircuitBreaker;
-import dev.lanekeeper.engine.internal.receive.order.QueueOrder;
-import dev.lanekeeper.engine.internal.restore.OnLostCommits;
 import dev.lanekeeper.engine.internal.store.Fate;
 import dev.lanekeeper.engine.internal.store.FirstSequence;
 import dev.lanekeeper.engine.internal.store.GroupKey;
 import dev.lanekeeper.engine.internal.store.GroupState;
 import dev.lanekeeper.engine.internal.store.Reason;
-import dev.lanekeeper.engine.internal.telemetry.BacklogLog;
-import dev.lanekeeper.engine.internal.telemetry.BacklogMetrics;
-import dev.lanekeeper.engine.internal.telemetry.BrokerMonitor;
-import dev.lanekeeper.engine.internal.telemetry.GroupMetrics;
-import dev.lanekeeper.engine.internal.telemetry.LaneMonitor;
-import dev.lanekeeper.engine.internal.telemetry.LossMonitor;
+import dev.lanekeeper.engine.internal.telemetry.Activity;
+import dev.lanekeeper.engine.internal.telemetry.BrokerEvents;
 import dev.lanekeeper.engine.internal.telemetry.Metric;
-import dev.lanekeeper.engine.internal.telemetry.OrderMonitor;
 import dev.lanekeeper.engine.internal.telemetry.OutageLog;
-import dev.lanekeeper.engine.internal.telemetry.PurgeMetrics;
-import dev.lanekeeper.engine.internal.telemetry.WorkerMetrics;
+import dev.lanekeeper.engine.internal.telemetry.ProcessEvents;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.testing.ProcessingFixture;
+import dev.lanekeeper.testing.TestEvents;
 import dev.lanekeeper.testing.Tool;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -43,7 +35,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
@@ -61,26 +52,21 @@ class MetricsTest {
   private final Database database = fixture.database();
   private final PrometheusMeterRegistry registry =
       Registry.create(database.dataSource(), "1.2.3", "simple");
-  private final WorkerMetrics metrics =
-      new WorkerMetrics(registry, Clock.systemUTC(), System::nanoTime);
+  private final ProcessEvents metrics = TestEvents.process(registry);
+  private final BrokerEvents broker =
+      new BrokerEvents(registry, "topic", new Activity(System::nanoTime), System::nanoTime);
   private final BlockedQueues queues =
-      new BlockedQueues(Duration.ofSeconds(30), System::nanoTime, new BacklogLog("topic"));
+      new BlockedQueues(Duration.ofSeconds(30), System::nanoTime, broker);
   private final CircuitBreaker settling = outage(CircuitBreaker.Side.SETTLING);
 
   MetricsTest() {
-    metrics.registerOutageGauge(registry, settling.side(), settling::isOpen);
-    metrics.registerOutageGauge(registry, CircuitBreaker.Side.RECEIVING, () -> false);
-    metrics.registerPauseGauge(registry, () -> false);
-    new LossMonitor(registry, OnLostCommits.PAUSE);
-    metrics.registerLaneGauges(registry, () -> 1, () -> 1);
-    BacklogMetrics.registerGauges(
-        registry, queues, () -> OptionalLong.of(0), () -> false, "group", "topic");
-    new BrokerMonitor(registry, "topic");
-    new GroupMetrics(registry);
-    new LaneMonitor(registry, UnaryOperator.identity()).registerGauges(fixture.processing());
-    new PurgeMetrics(registry);
-    OrderMonitor order = new OrderMonitor(registry, System::nanoTime);
-    order.registerGauges(new QueueOrder(database, "group", "topic", order));
+    OutageLog.registerGauge(registry, settling.side(), settling::isOpen);
+    OutageLog.registerGauge(registry, CircuitBreaker.Side.RECEIVING, () -> false);
+    Metric.PAUSED.gauge(registry, () -> 0);
+    Metric.UNORDERED_STORED.gauge(registry, () -> 0);
+    ProcessEvents.registerGauges(registry, fixture.processing(), () -> 1, () -> 1);
+    broker.registerBacklogGauges(queues, () -> OptionalLong.of(0), () -> false, "group");
+    TestEvents.consumer(registry);
   }
 
   @AfterEach

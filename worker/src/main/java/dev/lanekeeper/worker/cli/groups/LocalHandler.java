@@ -18,8 +18,8 @@ import dev.lanekeeper.engine.internal.settings.EngineSetting;
 import dev.lanekeeper.engine.internal.store.Dialect;
 import dev.lanekeeper.engine.internal.store.consumer.ConsumerRules;
 import dev.lanekeeper.engine.internal.store.consumer.RecordedRules;
-import dev.lanekeeper.engine.internal.telemetry.EventLog;
 import dev.lanekeeper.engine.internal.telemetry.OutageLog;
+import dev.lanekeeper.engine.internal.telemetry.ProcessEvents;
 import dev.lanekeeper.engine.internal.telemetry.ProcessingOutageDetector;
 import dev.lanekeeper.engine.internal.trace.MessageTraces;
 import dev.lanekeeper.program.database.Database;
@@ -30,7 +30,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -112,7 +111,7 @@ public final class LocalHandler implements AutoCloseable {
                         OUTAGE_THRESHOLD,
                         System::nanoTime,
                         new OutageLog())),
-                new EventLog(UnaryOperator.identity())),
+                ProcessEvents.withoutMetrics()),
             MessageTraces.OFF,
             FaultPoints.ofThisProcess(),
             UUID.randomUUID().toString());

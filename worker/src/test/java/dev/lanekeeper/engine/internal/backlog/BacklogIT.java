@@ -10,7 +10,6 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
-import dev.lanekeeper.engine.internal.telemetry.BacklogLog;
 import dev.lanekeeper.testing.BrokerExtension;
 import dev.lanekeeper.testing.ClosedPort;
 import dev.lanekeeper.testing.HealthWatch;
@@ -21,7 +20,9 @@ import dev.lanekeeper.testing.LocalTestBroker;
 import dev.lanekeeper.testing.Programs;
 import dev.lanekeeper.testing.Sender;
 import dev.lanekeeper.testing.TestBroker;
+import dev.lanekeeper.testing.TestEvents;
 import dev.lanekeeper.testing.TestLedger;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,7 +61,9 @@ class BacklogIT {
             .add("add", "A", "t2", 2, 1, "")
             .add("add", "A", "t3", 3, 1, ""));
     BacklogReader reader = new BacklogReader(NameServers.parse(broker.nameServer()), NAME, NAME);
-    BlockedQueues queues = new BlockedQueues(INVISIBLE, () -> now, new BacklogLog(NAME));
+    BlockedQueues queues =
+        new BlockedQueues(
+            INVISIBLE, () -> now, TestEvents.broker(new SimpleMeterRegistry(), () -> now));
     ListAppender<ILoggingEvent> lines = new ListAppender<>();
     lines.start();
     Logger events = (Logger) LoggerFactory.getLogger("dev.lanekeeper.events");

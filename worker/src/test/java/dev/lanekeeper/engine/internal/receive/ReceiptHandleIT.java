@@ -6,11 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.lanekeeper.common.broker.Lease;
-import dev.lanekeeper.engine.internal.telemetry.WorkerMetrics;
 import dev.lanekeeper.testing.BrokerExtension;
 import dev.lanekeeper.testing.TestBroker;
+import dev.lanekeeper.testing.TestEvents;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.Map;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
@@ -54,7 +53,7 @@ class ReceiptHandleIT {
               TOO_LONG,
               timer::nanoTime,
               timer,
-              new WorkerMetrics(registry, Clock.systemUTC(), timer::nanoTime)::extended);
+              TestEvents.broker(registry, timer::nanoTime)::extended);
       timer.advance(TOO_LONG.dividedBy(2));
       await()
           .atMost(Duration.ofSeconds(30))

@@ -14,16 +14,14 @@ import dev.lanekeeper.engine.internal.process.CrashDetection;
 import dev.lanekeeper.engine.internal.process.OnExhausted;
 import dev.lanekeeper.engine.internal.receive.order.QueueOrder;
 import dev.lanekeeper.engine.internal.store.FirstSequence;
-import dev.lanekeeper.engine.internal.telemetry.OrderMonitor;
 import dev.lanekeeper.engine.internal.telemetry.OutageLog;
-import dev.lanekeeper.engine.internal.telemetry.WorkerMetrics;
 import dev.lanekeeper.engine.internal.trace.MessageTraces;
 import dev.lanekeeper.testing.FaultProxy;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.TestBroker;
+import dev.lanekeeper.testing.TestEvents;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -85,7 +83,7 @@ final class ReceiverFixture implements AutoCloseable {
               openReceives.decrementAndGet();
             }
           },
-          new WorkerMetrics(registry, Clock.systemUTC(), this::nanoTime));
+          TestEvents.broker(registry, this::nanoTime));
   private final ProcessingFixture processing =
       new ProcessingFixture(DatabaseProduct.POSTGRESQL, OnExhausted.PARK, FirstSequence.ONE);
   private final LaneScheduler lanes =
@@ -147,7 +145,7 @@ final class ReceiverFixture implements AutoCloseable {
             processing.database(),
             settings.consumerGroup(),
             settings.topic(),
-            new OrderMonitor(registry, this::nanoTime));
+            TestEvents.broker(registry, this::nanoTime));
     ReceiveEvents events =
         new ReceiveEvents(
             outage, new IdleTimer(INVISIBLE_TIME, this::nanoTime), FaultPoints.NONE, listeners);

@@ -1,13 +1,16 @@
 package dev.lanekeeper.engine.internal.operate;
 
 import dev.lanekeeper.common.broker.NameServers;
-import dev.lanekeeper.engine.internal.restore.LossListener;
+import dev.lanekeeper.engine.internal.restore.LossSettings;
 import dev.lanekeeper.engine.internal.restore.LossWatch;
+import dev.lanekeeper.engine.internal.store.Leases;
 import dev.lanekeeper.engine.internal.store.consumer.CommitLoss;
 import dev.lanekeeper.engine.internal.store.consumer.CommitLosses;
+import dev.lanekeeper.engine.internal.store.consumer.ConsumerListener;
 import dev.lanekeeper.engine.internal.store.consumer.ConsumerPauses;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
@@ -29,21 +32,20 @@ public final class AutomaticRewind implements Runnable {
   private final String topic;
   private final String consumerGroup;
   private final CommitLosses losses;
-  private final LossListener listener;
+  private final Leases leases;
+  private final ConsumerListener listener;
 
   /** When the loss was detected that this worker has left to an operator. */
   private Instant abandoned = Instant.EPOCH;
 
   public AutomaticRewind(
-      Jdbi jdbi,
-      NameServers nameServers,
-      String topic,
-      String consumerGroup,
-      LossListener listener) {
+      Jdbi jdbi, NameServers nameServers, LossSettings settings, ConsumerListener listener) {
+    this.topic = settings.topic();
+    this.consumerGroup = settings.consumerGroup();
+    this.leases = new Leases(consumerGroup, settings.workerId());
     this.jdbi = jdbi;
     this.rewind = new Rewind(jdbi, nameServers, topic, consumerGroup);
-    this.topic = topic;
-    this.consumerGroup = consumerGroup;
+
     this.losses = new CommitLosses(consumerGroup);
     this.listener = listener;
   }
@@ -57,7 +59,7 @@ public final class AutomaticRewind implements Runnable {
             .findFirst();
     if (loss.isEmpty()
         || !status.unpausedWorkers().isEmpty()
-        || !jdbi.inTransaction(handle -> losses.claim(handle, topic))) {
+        || !jdbi.inTransaction(handle -> leases.take(handle, Leases.Kind.REWIND, List.of(topic)))) {
       return;
     }
     try {

@@ -1,9 +1,12 @@
 package dev.lanekeeper.engine.internal.operate;
 
-import dev.lanekeeper.engine.internal.store.Dialect;
 import dev.lanekeeper.engine.internal.store.GroupState;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Timestamp;
 import java.time.Duration;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import org.jdbi.v3.core.Jdbi;
 
@@ -16,88 +19,57 @@ import org.jdbi.v3.core.Jdbi;
  * @param dead the number of dead letters
  * @param oldestHeld the age of the oldest held message, by the database's clock
  * @param redriven the number of redriven messages
- * @param inboxBytes the size of the inbox; 0 if the database does not report it
  */
 public record GroupCounts(
-    Map<GroupState, Long> groups,
-    long held,
-    long dead,
-    Duration oldestHeld,
-    long redriven,
-    long inboxBytes) {
+    Map<GroupState, Long> groups, long held, long dead, Duration oldestHeld, long redriven) {
 
-  private static final String BY_STATE =
-      """
-      select state, count(*) as number
-        from message_group
-       where consumer_group = :consumer_group and state in ('waiting', 'parked', 'paused')
-       group by state
-      """;
+  public static final GroupCounts EMPTY = new GroupCounts(Map.of(), 0, 0, Duration.ZERO, 0);
 
-  private static final String HELD =
+  private static final String SELECT =
       """
-      select count(case when status = 'held' then 1 end) as held,
-             count(case when status = 'dead' and why <> 'replaced' then 1 end) as dead,
-             min(case when status = 'held' then held_at end) as oldest,
-             current_timestamp as now
-        from held_message
-       where consumer_group = :consumer_group
-      """;
-
-  private static final String REDRIVEN =
-      """
-      select coalesce(sum(messages), 0)
-        from operator_action
-       where consumer_group = :consumer_group and action = 'redrive'
+      select waiting, parked, paused, held, dead, oldest, redriven, current_timestamp as now
+        from (select count(case when state = 'waiting' then 1 end) as waiting,
+                     count(case when state = 'parked' then 1 end) as parked,
+                     count(case when state = 'paused' then 1 end) as paused
+                from message_group
+               where consumer_group = :consumer_group
+                 and state in ('waiting', 'parked', 'paused')) blocked,
+             (select count(case when status = 'held' then 1 end) as held,
+                     count(case when status = 'dead' and why <> 'replaced' then 1 end) as dead,
+                     min(case when status = 'held' then held_at end) as oldest
+                from held_message
+               where consumer_group = :consumer_group) messages,
+             (select coalesce(sum(messages), 0) as redriven
+                from operator_action
+               where consumer_group = :consumer_group and action = 'redrive') actions
       """;
 
   public GroupCounts {
     groups = Map.copyOf(groups);
   }
 
-  /** Returns counts that are all zero. */
-  public static GroupCounts empty() {
-    return new GroupCounts(Map.of(), 0, 0, Duration.ZERO, 0, 0);
-  }
-
   public static GroupCounts read(Jdbi jdbi, String consumerGroup) {
     return jdbi.withHandle(
-        handle -> {
-          Map<GroupState, Long> groups = new EnumMap<>(GroupState.class);
-          handle
-              .createQuery(BY_STATE)
-              .bind("consumer_group", consumerGroup)
-              .map(
-                  (row, context) ->
-                      Map.entry(GroupState.ofLabel(row.getString("state")), row.getLong("number")))
-              .forEach(entry -> groups.put(entry.getKey(), entry.getValue()));
-          long redriven =
-              handle
-                  .createQuery(REDRIVEN)
-                  .bind("consumer_group", consumerGroup)
-                  .mapTo(Long.class)
-                  .one();
-          long inboxBytes = Dialect.of(handle).inboxBytes(handle).orElse(0);
-          return handle
-              .createQuery(HELD)
-              .bind("consumer_group", consumerGroup)
-              .map(
-                  (row, context) -> {
-                    var oldest = row.getTimestamp("oldest");
-                    Duration age =
-                        oldest == null
-                            ? Duration.ZERO
-                            : Duration.between(
-                                oldest.toInstant(), row.getTimestamp("now").toInstant());
-                    return new GroupCounts(
-                        groups,
-                        row.getLong("held"),
-                        row.getLong("dead"),
-                        age,
-                        redriven,
-                        inboxBytes);
-                  })
-              .one();
-        });
+        handle ->
+            handle
+                .createQuery(SELECT)
+                .bind("consumer_group", consumerGroup)
+                .map((row, context) -> read(row))
+                .one());
+  }
+
+  private static GroupCounts read(ResultSet row) throws SQLException {
+    Map<GroupState, Long> groups = new EnumMap<>(GroupState.class);
+    for (GroupState state : List.of(GroupState.WAITING, GroupState.PARKED, GroupState.PAUSED)) {
+      groups.put(state, row.getLong(state.label()));
+    }
+    groups.values().removeIf(count -> count == 0);
+    Timestamp oldest = row.getTimestamp("oldest");
+    Duration age =
+        oldest == null
+            ? Duration.ZERO
+            : Duration.between(oldest.toInstant(), row.getTimestamp("now").toInstant());
+    return new GroupCounts(
+        groups, row.getLong("held"), row.getLong("dead"), age, row.getLong("redriven"));
   }
 }

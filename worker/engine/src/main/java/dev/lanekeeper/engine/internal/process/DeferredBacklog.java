@@ -1,8 +1,8 @@
 package dev.lanekeeper.engine.internal.process;
 
-import dev.lanekeeper.engine.internal.store.DeferredClaims;
 import dev.lanekeeper.engine.internal.store.DeferredGroup;
 import dev.lanekeeper.engine.internal.store.GroupKey;
+import dev.lanekeeper.engine.internal.store.Leases;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -18,9 +18,7 @@ import java.util.stream.Stream;
  *     messages, may be running
  */
 public record DeferredBacklog(
-    List<DeferredGroup> groups,
-    Map<GroupKey, DeferredClaims.Status> claims,
-    boolean hasOlderWorker) {
+    List<DeferredGroup> groups, Map<GroupKey, Leases.Status> claims, boolean hasOlderWorker) {
 
   /** The value to use until the deferred messages have been read from the database. */
   static final DeferredBacklog UNKNOWN = new DeferredBacklog(List.of(), Map.of(), true);
@@ -49,11 +47,10 @@ public record DeferredBacklog(
   public List<DeferredGroup> available() {
     Stream<DeferredGroup> expired =
         claims.entrySet().stream()
-            .filter(claim -> claim.getValue() == DeferredClaims.Status.EXPIRED)
+            .filter(claim -> claim.getValue() == Leases.Status.EXPIRED)
             .map(claim -> new DeferredGroup(claim.getKey(), 0, 0, Duration.ZERO));
     return Stream.concat(
-            groups.stream()
-                .filter(group -> claims.get(group.key()) != DeferredClaims.Status.FOREIGN),
+            groups.stream().filter(group -> claims.get(group.key()) != Leases.Status.FOREIGN),
             expired)
         .toList();
   }

@@ -1,5 +1,6 @@
 package dev.lanekeeper.engine.internal.receive;
 
+import dev.lanekeeper.engine.internal.store.consumer.ConsumerListener;
 import dev.lanekeeper.engine.internal.store.consumer.ConsumerPause;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -14,21 +15,14 @@ import org.slf4j.LoggerFactory;
 public final class PauseWatch implements Runnable {
   private static final Logger log = LoggerFactory.getLogger(PauseWatch.class);
 
-  /** Observes the start and the end of each pause. */
-  public interface Listener {
-    void paused(ConsumerPause pause);
-
-    void resumed();
-  }
-
   private final Supplier<Optional<ConsumerPause>> database;
-  private final Listener listener;
+  private final ConsumerListener listener;
   private volatile boolean paused;
 
   /**
    * @param database queries the consumer group's current pause; returns empty if it is not paused
    */
-  public PauseWatch(Supplier<Optional<ConsumerPause>> database, Listener listener) {
+  public PauseWatch(Supplier<Optional<ConsumerPause>> database, ConsumerListener listener) {
     this.database = database;
     this.listener = listener;
   }

@@ -33,6 +33,7 @@ final class ExpectedCommits {
   private final Optional<Duration> inboxRetention;
   private final LongSupplier nanoTime;
   private long commitCount;
+  private long changes;
   private Instant resolvedAt = Instant.EPOCH;
 
   private record Commit(long number, IncomingMessage message, long nanoTime) {}
@@ -63,6 +64,10 @@ final class ExpectedCommits {
   }
 
   synchronized void position(String queue, BrokerPosition position) {
+    BrokerPosition before = positions.get(queue);
+    if (before == null || position.offset() > before.offset()) {
+      changes++;
+    }
     // Several threads report positions, possibly out of order, so keep the highest offset.
     positions.merge(
         queue, position, (known, next) -> next.offset() >= known.offset() ? next : known);
@@ -71,6 +76,12 @@ final class ExpectedCommits {
 
   synchronized void settled(QueueOffset offset) {
     settled.add(offset);
+    changes++;
+  }
+
+  /** Returns a number that grows with each commit, and whenever a queue advances. */
+  synchronized long changes() {
+    return changes + commitCount;
   }
 
   synchronized long commitCount() {

@@ -4,6 +4,7 @@ import dev.lanekeeper.engine.internal.process.failure.FailureClassifier;
 import dev.lanekeeper.engine.internal.store.QueuePositions;
 import dev.lanekeeper.engine.internal.store.consumer.CommitLoss;
 import dev.lanekeeper.engine.internal.store.consumer.CommitLosses;
+import dev.lanekeeper.engine.internal.store.consumer.ConsumerListener;
 import dev.lanekeeper.engine.internal.store.consumer.ConsumerPause;
 import dev.lanekeeper.engine.internal.store.consumer.ConsumerPauses;
 import java.time.Duration;
@@ -35,16 +36,24 @@ public final class LossWatch implements Runnable {
 
   static final Duration AUDIT_INTERVAL = Duration.ofSeconds(3);
 
+  /**
+   * The interval while nothing is processed. No message depends on it, because the {@link
+   * LossGuard} audits each new connection. It must stay well below the 30 seconds for which {@link
+   * Checkpoints} remember gaps.
+   */
+  private static final Duration IDLE_AUDIT_INTERVAL = Duration.ofSeconds(12);
+
   private final Jdbi jdbi;
   private final LossGuard guard;
   private final LossSettings settings;
   private final CheckpointWriter writer;
   private final BooleanSupplier isDrained;
   private final Supplier<Map<String, Long>> firstOffsets;
-  private final LossListener listener;
+  private final ConsumerListener listener;
   private final LongSupplier nanoTime;
   private boolean reported;
   private long lastAudit;
+  private long auditedChanges;
 
   /**
    * Creates the task.
@@ -59,7 +68,7 @@ public final class LossWatch implements Runnable {
       LossGuard guard,
       BooleanSupplier isDrained,
       Supplier<Map<String, Long>> firstOffsets,
-      LossListener listener,
+      ConsumerListener listener,
       LongSupplier nanoTime) {
     this.jdbi = jdbi;
     this.guard = guard;
@@ -94,7 +103,12 @@ public final class LossWatch implements Runnable {
   @Override
   public void run() {
     boolean isUrgent = guard.isBlocked() ? !reported : guard.expectations().hasNewQueue();
-    if (isUrgent || nanoTime.getAsLong() - lastAudit >= AUDIT_INTERVAL.toNanos()) {
+    boolean isIdle =
+        guard.expectations().changes() == auditedChanges
+            && !guard.isBlocked()
+            && !isDrained.getAsBoolean();
+    Duration interval = isIdle ? IDLE_AUDIT_INTERVAL : AUDIT_INTERVAL;
+    if (isUrgent || nanoTime.getAsLong() - lastAudit >= interval.toNanos()) {
       update(false);
     }
   }
@@ -111,6 +125,7 @@ public final class LossWatch implements Runnable {
 
   private void update(boolean last) {
     lastAudit = nanoTime.getAsLong();
+    long changes = guard.expectations().changes();
     Audit first = jdbi.inTransaction(handle -> auditAndRecord(handle, last, Optional.empty()));
     // The broker is asked between two transactions, because it may not answer.
     Optional<Map<String, Long>> offsets = first.gap().map(gap -> firstOffsets.get());
@@ -118,11 +133,12 @@ public final class LossWatch implements Runnable {
         offsets.isEmpty()
             ? first
             : jdbi.inTransaction(handle -> auditAndRecord(handle, last, offsets));
+    auditedChanges = changes;
     Optional<CommitLoss> loss =
         audit.gap().map(gap -> audit.diagnose(offsets.orElse(Map.of()))).or(guard::loss);
     if (loss.isPresent() != reported) {
       reported = loss.isPresent();
-      loss.ifPresentOrElse(listener::lost, listener::resolved);
+      loss.ifPresentOrElse(listener::commitsLost, listener::lossResolved);
     }
     if (guard.isBlocked() && loss.isEmpty() && isDrained.getAsBoolean()) {
       writer.clear();
@@ -165,7 +181,7 @@ public final class LossWatch implements Runnable {
                 .filter(queue -> Audit.broker(queue).equals(broker))
                 .toList());
     new QueuePositions(settings.consumerGroup(), settings.topic()).restart(handle, broker);
-    handle.afterCommit(() -> listener.recreated(settings.topic(), broker));
+    handle.afterCommit(() -> listener.topicRecreated(broker));
   }
 
   /**

@@ -8,9 +8,7 @@ import dev.lanekeeper.engine.internal.message.QueueOffset;
 import dev.lanekeeper.engine.internal.receive.ReceiveSettings;
 import dev.lanekeeper.engine.internal.restore.LossGuard;
 import dev.lanekeeper.engine.internal.store.consumer.BrokerWatch;
-import dev.lanekeeper.engine.internal.telemetry.BacklogLog;
-import dev.lanekeeper.engine.internal.telemetry.BacklogMetrics;
-import io.micrometer.core.instrument.MeterRegistry;
+import dev.lanekeeper.engine.internal.telemetry.BrokerEvents;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.function.BooleanSupplier;
@@ -32,13 +30,12 @@ final class BacklogParts {
       NameServers nameServers,
       ReceiveSettings settings,
       LossGuard guard,
-      MeterRegistry registry,
+      BrokerEvents events,
       BrokerWatch brokers,
       BooleanSupplier isOutage) {
     String topic = settings.topic();
     String group = settings.consumerGroup();
-    BlockedQueues queues =
-        new BlockedQueues(settings.invisibleTime(), System::nanoTime, new BacklogLog(topic));
+    BlockedQueues queues = new BlockedQueues(settings.invisibleTime(), System::nanoTime, events);
 
     BacklogWatch watch =
         new BacklogWatch(
@@ -55,8 +52,8 @@ final class BacklogParts {
                             state.oldest().orElse(now)));
               }
             });
-    BacklogMetrics.registerGauges(
-        registry, queues, watch::retryBacklog, () -> !brokers.missing().isEmpty(), group, topic);
+    events.registerBacklogGauges(
+        queues, watch::retryBacklog, () -> !brokers.missing().isEmpty(), group);
     return watch;
   }
 }

@@ -15,6 +15,10 @@ public record Deadline(long at, LongSupplier nanoTime) {
     return new Deadline(nanoTime.getAsLong() + time.toNanos(), nanoTime);
   }
 
+  Duration remaining() {
+    return remainingMinus(Duration.ZERO);
+  }
+
   /** Returns the remaining time minus a reserve for later steps, but at least zero. */
   public Duration remainingMinus(Duration reserve) {
     Duration left = Duration.ofNanos(at - nanoTime.getAsLong()).minus(reserve);

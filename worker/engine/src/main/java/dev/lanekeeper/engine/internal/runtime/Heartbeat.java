@@ -75,11 +75,6 @@ final class Heartbeat implements Runnable {
     this.mayHaveCrashed = !cautiousStart.isZero();
   }
 
-  /** Returns the ID of this worker's row. */
-  String id() {
-    return id;
-  }
-
   /**
    * Returns whether a worker may have crashed recently, in which case any arriving message could
    * have caused the crash.
@@ -144,10 +139,7 @@ final class Heartbeat implements Runnable {
     if (hasRow) {
       boolean isKnown =
           jdbi.inTransaction(
-              handle -> {
-                rows.reportHealth(handle, group, id, current);
-                return rows.heartbeat(handle, group, id, state, runningCount);
-              });
+              handle -> rows.heartbeat(handle, group, id, state, runningCount, current));
       if (isKnown) {
 
         return;

@@ -1,6 +1,5 @@
 package dev.lanekeeper.engine.internal.runtime;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
@@ -51,8 +50,7 @@ final class Threads {
     executors.forEach(ExecutorService::shutdown);
     try {
       for (ExecutorService executor : executors) {
-        executor.awaitTermination(
-            deadline.remainingMinus(Duration.ZERO).toNanos(), TimeUnit.NANOSECONDS);
+        executor.awaitTermination(deadline.remaining().toNanos(), TimeUnit.NANOSECONDS);
       }
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();

@@ -4,14 +4,18 @@ import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.common.broker.BrokerConnection;
 import dev.lanekeeper.common.broker.BrokerProbe;
 import dev.lanekeeper.common.broker.ClientStart;
+import dev.lanekeeper.common.broker.NameServers;
 import dev.lanekeeper.common.jdbc.SqlDatabase;
 import dev.lanekeeper.engine.internal.backlog.BacklogWatch;
+import dev.lanekeeper.engine.internal.backlog.OffsetReset;
 import dev.lanekeeper.engine.internal.fault.FaultPoints;
 import dev.lanekeeper.engine.internal.lane.LaneScheduler;
 import dev.lanekeeper.engine.internal.message.BodyLimits;
+import dev.lanekeeper.engine.internal.operate.AutomaticRewind;
 import dev.lanekeeper.engine.internal.operate.WorkerSettings;
+import dev.lanekeeper.engine.internal.operate.request.RequestActions;
+import dev.lanekeeper.engine.internal.operate.request.RequestRunner;
 import dev.lanekeeper.engine.internal.process.CrashDetection;
-import dev.lanekeeper.engine.internal.process.HandlerWatchdog;
 import dev.lanekeeper.engine.internal.process.Processing;
 import dev.lanekeeper.engine.internal.receive.CircuitBreaker;
 import dev.lanekeeper.engine.internal.receive.IdleTimer;
@@ -25,7 +29,12 @@ import dev.lanekeeper.engine.internal.receive.Receiver;
 import dev.lanekeeper.engine.internal.receive.Recovery;
 import dev.lanekeeper.engine.internal.receive.SimpleReceiver;
 import dev.lanekeeper.engine.internal.receive.order.OffsetExemption;
+import dev.lanekeeper.engine.internal.receive.order.QueueOrder;
+import dev.lanekeeper.engine.internal.receive.order.UnorderedReplay;
+import dev.lanekeeper.engine.internal.restore.LossGuard;
 import dev.lanekeeper.engine.internal.restore.LossSettings;
+import dev.lanekeeper.engine.internal.restore.LossWatch;
+import dev.lanekeeper.engine.internal.restore.OnLostCommits;
 import dev.lanekeeper.engine.internal.schema.Schema;
 import dev.lanekeeper.engine.internal.settings.ConsumerSettings;
 import dev.lanekeeper.engine.internal.settings.EngineSetting;
@@ -36,59 +45,65 @@ import dev.lanekeeper.engine.internal.store.consumer.BrokerWatch;
 import dev.lanekeeper.engine.internal.store.consumer.ConsumerPauses;
 import dev.lanekeeper.engine.internal.store.consumer.WorkerHealth;
 import dev.lanekeeper.engine.internal.store.consumer.WorkerRow;
-import dev.lanekeeper.engine.internal.store.retention.Purge;
 import dev.lanekeeper.engine.internal.store.retention.Retention;
-import dev.lanekeeper.engine.internal.telemetry.BrokerMonitor;
-import dev.lanekeeper.engine.internal.telemetry.EventLog;
-import dev.lanekeeper.engine.internal.telemetry.GroupMetrics;
+import dev.lanekeeper.engine.internal.telemetry.Activity;
+import dev.lanekeeper.engine.internal.telemetry.BrokerEvents;
+import dev.lanekeeper.engine.internal.telemetry.ConsumerEvents;
 import dev.lanekeeper.engine.internal.telemetry.Health;
 import dev.lanekeeper.engine.internal.telemetry.HealthReport;
-import dev.lanekeeper.engine.internal.telemetry.LaneMonitor;
+import dev.lanekeeper.engine.internal.telemetry.Metric;
 import dev.lanekeeper.engine.internal.telemetry.OutageLog;
-import dev.lanekeeper.engine.internal.telemetry.PauseLog;
+import dev.lanekeeper.engine.internal.telemetry.ProcessEvents;
 import dev.lanekeeper.engine.internal.telemetry.ProcessingOutageDetector;
-import dev.lanekeeper.engine.internal.telemetry.PurgeMetrics;
-import dev.lanekeeper.engine.internal.telemetry.ReceiveLog;
-import dev.lanekeeper.engine.internal.telemetry.WorkerMetrics;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.time.Clock;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Creates and wires the components of a worker. None of them runs until {@link WorkerRuntime}
  * starts it.
  */
 final class WorkerParts {
+  private static final Logger log = LoggerFactory.getLogger(WorkerParts.class);
 
   final Health health;
   final ScheduledExecutorService timer;
 
-  final WorkerMetrics metrics;
-  private final SqlDatabase database;
+  final String workerId = UUID.randomUUID().toString();
+  final Activity activity = new Activity(System::nanoTime);
+  final ProcessEvents processEvents;
+  final ConsumerEvents consumerEvents;
+  final SqlDatabase database;
   final Processing processing;
-  final PeriodicTasks tasks;
-  final RequestTasks requests;
-  final Optional<PurgeTask> purge;
+  final RequestActions actions;
+  final RequestRunner requests;
   final LaneScheduler lanes;
-  final HandlerWatchdog.Limits handlerLimits;
   final Receiver receiver;
-  final OrderTask order;
-  final LossTask loss;
+  final QueueOrder order;
+  final UnorderedReplay replay;
+  final LossGuard lossGuard;
+  final LossWatch lossWatch;
+  final Optional<AutomaticRewind> rewind;
   final IdleTimer idleTimer;
   final PauseWatch pause;
   final Heartbeat heartbeat;
   private final Admission admission;
-  final CircuitBreaker processingBreaker;
-  final CircuitBreaker receiveBreaker;
+  private final CircuitBreaker processingBreaker;
+  private final CircuitBreaker receiveBreaker;
   final Recovery recovery;
+  final BrokerWatch brokers;
   final Optional<BacklogWatch> backlog;
-  final ConnectionWatch connectionWatch;
+  final WorkerTasks tasks;
+  final Housekeeping housekeeping;
   final String description;
   private final HealthReport healthReport;
 
@@ -108,10 +123,11 @@ final class WorkerParts {
     Duration outageThreshold = settings.duration(EngineSetting.OUTAGE_THRESHOLD);
     String mode = settings.mode().name().toLowerCase(Locale.ROOT);
     FaultPoints faults = FaultPoints.ofThisProcess();
-    String workerId = UUID.randomUUID().toString();
     this.database = database;
     this.timer = threads.scheduler("timer", 1);
-    this.metrics = new WorkerMetrics(registry, Clock.systemUTC(), System::nanoTime);
+    this.processEvents = new ProcessEvents(registry, consumer.spelling(), activity);
+    this.consumerEvents = new ConsumerEvents(registry, topic, settings.onLostCommits());
+    BrokerEvents brokerEvents = new BrokerEvents(registry, topic, activity, System::nanoTime);
     OutageLog outageLog = new OutageLog();
     this.processingBreaker =
         new CircuitBreaker(
@@ -126,29 +142,16 @@ final class WorkerParts {
                 database
                     .reading()
                     .withHandle(handle -> new ConsumerPauses().current(handle, group)),
-            new PauseLog());
+            consumerEvents);
     this.health =
         new Health(
             this::isPaused,
             () -> isOutage(processingBreaker),
             () -> isOutage(receiveBreaker),
             System::nanoTime);
-    metrics.registerPauseGauge(registry, this::isPaused);
-    metrics.registerOutageGauge(
-        registry, processingBreaker.side(), () -> isOutage(processingBreaker));
-    metrics.registerOutageGauge(registry, receiveBreaker.side(), () -> isOutage(receiveBreaker));
-    this.purge =
-        settings
-            .retention()
-            .map(
-                checked ->
-                    new PurgeTask(
-                        new Purge(database.jdbi(), group, workerId, checked),
-                        new PurgeMetrics(registry),
-                        System::nanoTime,
-                        processingBreaker,
-                        onFatal));
-    LaneMonitor laneMonitor = new LaneMonitor(registry, consumer.spelling());
+    Metric.PAUSED.gauge(registry, () -> isPaused() ? 1 : 0);
+    OutageLog.registerGauge(registry, processingBreaker.side(), () -> isOutage(processingBreaker));
+    OutageLog.registerGauge(registry, receiveBreaker.side(), () -> isOutage(receiveBreaker));
     Pipeline pipeline =
         Pipeline.create(
             context,
@@ -156,17 +159,11 @@ final class WorkerParts {
             consumer.handler(),
             settings,
             database,
-            Listeners.of(
-                new ProcessingOutageDetector(processingBreaker),
-                new EventLog(consumer.spelling()),
-                metrics,
-                laneMonitor),
+            Listeners.of(new ProcessingOutageDetector(processingBreaker), processEvents),
             faults,
             workerId);
     this.processing = pipeline.processing();
-    laneMonitor.registerGauges(processing);
-    this.handlerLimits =
-        HandlerWatchdog.Limits.of(settings.duration(EngineSetting.HANDLER_TIMEOUT));
+    this.actions = pipeline.actions();
     WorkerRow.Identity identity =
         new WorkerRow.Identity(
             group,
@@ -181,7 +178,11 @@ final class WorkerParts {
             identity,
             pipeline.keyRules(),
             consumer.spelling(),
-            new AdmissionSteps(database.jdbi(), consumer, pipeline));
+            () -> {
+              WorkerRules.record(database.jdbi(), group, pipeline.keyRules(), consumer.spelling());
+              pipeline.processing().heldMessages().regroupParkedQueues();
+            },
+            consumerEvents);
     this.heartbeat =
         new Heartbeat(
             workerId,
@@ -207,73 +208,50 @@ final class WorkerParts {
             timer,
             System::nanoTime,
             onFatal);
-    metrics.registerLaneGauges(registry, lanes::lanes, lanes::busy);
-    GroupMetrics groupMetrics = new GroupMetrics(registry);
+    ProcessEvents.registerGauges(registry, processing, lanes::lanes, lanes::busy);
     new WorkerSettings(database.jdbi(), group)
         .record(consumer.handlerNames(), pipeline.rules().onUnknownEffect());
-    this.requests =
-        new RequestTasks(
-            threads,
-            database,
-            group,
-            pipeline.actions(),
-            settings.redriveAfter(),
-            consumer.knownTypes(),
-            this::isPaused,
-            groupMetrics,
-            processingBreaker,
-            onFatal);
+    this.requests = new RequestRunner(database, group, workerId, this::isPaused);
     BrokerProbe probe = new BrokerProbe(client, broker.requestTimeout());
-    BrokerWatch brokers =
-        new BrokerWatch(
-            database.jdbi(),
+    this.brokers =
+        new BrokerWatch(database.jdbi(), group, topic, () -> probe.brokers(topic), consumerEvents);
+    LossSettings lossSettings =
+        new LossSettings(
             group,
             topic,
-            () -> probe.brokers(topic),
-            new BrokerMonitor(registry, topic));
-    this.tasks =
-        new PeriodicTasks(
-            threads,
-            database,
-            group,
-            processing,
-            lanes,
-            pause,
-            this::isPaused,
-            heartbeat,
-            this::isOutage,
-            groupMetrics,
-            brokers,
-            requests,
-            processingBreaker,
-            onFatal);
-    this.loss =
-        new LossTask(
-            threads,
-            database.jdbi(),
-            new LossSettings(
-                group,
-                topic,
-                heartbeat.id(),
-                !settings.tags().isEmpty(),
-                settings.retention().map(Retention::inbox)),
-            settings.onLostCommits(),
-            settings.nameServers(broker),
-            lanes,
-            pause::isPaused,
-            registry);
-    if (context.transactions().isPresent()) {
-      loss.guard().installIn(pipeline.handlerJdbi());
-    }
-    this.order =
-        new OrderTask(
             workerId,
-            threads,
-            database,
-            receiveSettings,
+            !settings.tags().isEmpty(),
+            settings.retention().map(Retention::inbox));
+    Optional<NameServers> nameServers = settings.nameServers(broker);
+    this.lossGuard = new LossGuard(lossSettings, System::nanoTime);
+    this.lossWatch =
+        new LossWatch(
+            database.jdbi(),
+            lossGuard,
+            () -> lanes.isHalted() && lanes.lanes() == 0,
+            () -> nameServers.map(servers -> firstOffsets(servers, lossSettings)).orElse(Map.of()),
+            consumerEvents,
+            System::nanoTime);
+    this.rewind =
+        nameServers
+            .filter(servers -> settings.onLostCommits() == OnLostCommits.REWIND)
+            .map(
+                servers ->
+                    new AutomaticRewind(database.jdbi(), servers, lossSettings, consumerEvents));
+    if (context.transactions().isPresent()) {
+      lossGuard.installIn(pipeline.handlerJdbi());
+    }
+    this.order = new QueueOrder(database, group, topic, brokerEvents);
+    this.replay =
+        new UnorderedReplay(
+            workerId,
+            database.jdbi(),
+            order,
             new OffsetExemption(pipeline.decoder(), pipeline.rules().sequences()),
             lanes,
-            registry);
+            brokerEvents,
+            System::nanoTime);
+    Metric.UNORDERED_STORED.gauge(registry, order::storedCount);
     Duration invisibleTime =
         switch (settings.mode()) {
           case SIMPLE -> receiveSettings.invisibleTime();
@@ -281,11 +259,7 @@ final class WorkerParts {
         };
     this.idleTimer = new IdleTimer(invisibleTime, System::nanoTime);
     ReceiveEvents receiveEvents =
-        new ReceiveEvents(
-            receiveBreaker,
-            idleTimer,
-            faults,
-            Listeners.of(new ReceiveLog(System::nanoTime), metrics));
+        new ReceiveEvents(receiveBreaker, idleTimer, faults, Listeners.of(brokerEvents));
     Receiver.Parts receiverParts =
         new Receiver.Parts(
             client,
@@ -294,13 +268,8 @@ final class WorkerParts {
             BodyLimits.received(context.consumerCount()),
             new PositionReporter(
                 new OrderFilter(
-                    order.queueOrder(),
-                    lanes::isHalted,
-                    invisibleTime,
-                    timer,
-                    System::nanoTime,
-                    receiveEvents),
-                loss.guard()),
+                    order, lanes::isHalted, invisibleTime, timer, System::nanoTime, receiveEvents),
+                lossGuard),
             lanes,
             System::nanoTime,
             receiveEvents,
@@ -316,7 +285,7 @@ final class WorkerParts {
             processingBreaker,
             receiver,
             lanes,
-            () -> isPaused() || loss.guard().isBlocked(),
+            () -> isPaused() || lossGuard.isBlocked(),
             this::probe,
             time ->
                 database
@@ -325,23 +294,37 @@ final class WorkerParts {
             System::nanoTime,
             onFatal);
     this.backlog =
-        settings
-            .nameServers(broker)
-            .map(
-                endpoint ->
-                    BacklogParts.create(
-                        endpoint,
-                        receiveSettings,
-                        loss.guard(),
-                        registry,
-                        brokers,
-                        () -> isOutage() || isPaused()));
-    this.connectionWatch =
-        new ConnectionWatch(database::waitForConnection, this::isPaused, processingBreaker);
+        nameServers.map(
+            endpoint ->
+                BacklogParts.create(
+                    endpoint,
+                    receiveSettings,
+                    lossGuard,
+                    brokerEvents,
+                    brokers,
+                    () -> isOutage() || isPaused()));
+
     this.healthReport =
         new HealthReport(outageLog, pause::isPaused, brokers, backlog, processing.watchdog());
     this.description =
         mode + " mode, topic " + topic + ", consumer group " + group + ", " + broker.endpoints();
+    this.tasks = new WorkerTasks(this, consumer, settings);
+    this.housekeeping =
+        new Housekeeping(
+            tasks.table(!context.host().isDedicated(), onFatal),
+            threads,
+            this::isPaused,
+            processingBreaker,
+            onFatal);
+  }
+
+  private static Map<String, Long> firstOffsets(NameServers servers, LossSettings settings) {
+    try {
+      return new OffsetReset(servers, settings.topic(), settings.consumerGroup()).firstOffsets();
+    } catch (IOException | RuntimeException unavailable) {
+      log.debug("cannot read whether the broker still has the missing messages", unavailable);
+      return Map.of();
+    }
   }
 
   /** Returns whether the worker's rules agree with those of the other workers. */
@@ -366,10 +349,10 @@ final class WorkerParts {
   }
 
   private int busy() {
-    return lanes.busy() + requests.running();
+    return lanes.busy() + Math.max(requests.running(), housekeeping.runningInPause());
   }
 
-  private boolean isOutage() {
+  boolean isOutage() {
     return processingBreaker.isOpen() || receiveBreaker.isOpen();
   }
 

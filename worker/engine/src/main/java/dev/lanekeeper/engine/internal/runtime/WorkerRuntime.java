@@ -18,7 +18,6 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -32,13 +31,12 @@ import org.slf4j.LoggerFactory;
  */
 public final class WorkerRuntime {
   private static final Logger log = LoggerFactory.getLogger(WorkerRuntime.class);
-  private static final Duration LIVENESS_INTERVAL = Duration.ofMillis(100);
 
   private final EngineContext context;
   private final UnaryOperator<String> spelling;
   private final Threads threads;
   private final MeterRegistry registry;
-  private final WorkerParts parts;
+  final WorkerParts parts;
   private final DrainTime drainTime;
   private final AtomicBoolean failed = new AtomicBoolean();
   private boolean started;
@@ -73,14 +71,12 @@ public final class WorkerRuntime {
     return view.add(target);
   }
 
-  // The future of the periodic checkLiveness() is ignored: if it stops, the liveness probe fails.
-  @SuppressWarnings("FutureReturnValueIgnored")
   synchronized void start() {
     if (started || isStopping()) {
       return;
     }
     started = true;
-    parts.loss.start(this::fail);
+    parts.lossWatch.start();
     parts.pause.run();
     parts.heartbeat.start();
     if (parts.isPaused()) {
@@ -94,25 +90,11 @@ public final class WorkerRuntime {
       parts.recovery.run();
     }
     parts.health.receiving();
-    parts.metrics.receivingStarted();
-    parts.tasks.start(parts.handlerLimits, parts.recovery, parts.purge, parts.backlog);
-    parts.order.start(parts.processingBreaker, this::fail);
-    threads
-        .scheduler("liveness", 1)
-        .scheduleWithFixedDelay(
-            this::checkLiveness, 0, LIVENESS_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+    parts.activity.receivingStarted();
+    parts.housekeeping.start();
     if (!context.host().isDedicated()) {
-      // The own pool of worker.jar has a short timeout.
-      parts.connectionWatch.start(threads);
       LogEvent.RECEIVING.line().log("receiving: {}", description());
     }
-  }
-
-  private void checkLiveness() {
-    // This call blocks if the lane scheduler is deadlocked, which fails the liveness probe.
-    parts.lanes.lanes();
-    parts.health.beat();
-    parts.health.setNeedsRestart(parts.processing.watchdog().hasLostTooManyThreads());
   }
 
   /**
@@ -139,7 +121,7 @@ public final class WorkerRuntime {
       parts.health.stopping();
       parts.receiver.stopReceiving();
       parts.lanes.stop();
-      parts.tasks.stopRequests();
+      parts.requests.shutdown();
     }
     return stopDeadline;
   }
@@ -189,10 +171,10 @@ public final class WorkerRuntime {
           "disconnected from the broker{}",
           context.host().isDedicated() ? "; closing the database" : "");
     }
-    finished &= parts.order.stop(deadline.remainingMinus(quarter).dividedBy(2));
-    parts.loss.stop(deadline.remainingMinus(quarter).dividedBy(2));
-    parts.tasks.stop(deadline.remainingMinus(quarter));
-    return finished;
+    parts.requests.close(deadline.remainingMinus(quarter).dividedBy(2));
+    parts.housekeeping.stop(deadline.remainingMinus(quarter));
+    parts.tasks.logPendingWrites();
+    return finished && !parts.order.hasUnstoredMessages();
   }
 
   /**
@@ -243,10 +225,11 @@ public final class WorkerRuntime {
     return parts.idleTimer.isIdleFor(time)
         && parts.lanes.lanes() == 0
         && parts.receiver.isReceiving()
-        && parts.order.isIdle()
+        && !parts.order.hasUnstoredMessages()
+        && parts.order.storedCount() == 0
         && parts.processing.deferrals().isEmpty()
         && parts.health.isTakingMessages()
-        && parts.metrics.sinceDelivery() > time.toNanos();
+        && parts.activity.sinceDelivery() > time.toNanos();
   }
 
   /** Returns the groups whose messages have waited longest, in memory or in the database. */
@@ -262,7 +245,7 @@ public final class WorkerRuntime {
   }
 
   public Summary summary() {
-    return parts.metrics.summary();
+    return parts.processEvents.summary();
   }
 
   /** Describes the receive mode (simple or push), topic, consumer group and proxy for the log. */

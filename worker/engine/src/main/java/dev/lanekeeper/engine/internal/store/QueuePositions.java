@@ -50,14 +50,6 @@ public record QueuePositions(String consumerGroup, String topic) {
   private static final String MARK_UNORDERED =
       "update queue_position set unordered_at = current_timestamp\n" + QueueKey.WHERE;
 
-  private static final String CLAIM =
-      "update queue_position set claimed_by = :claimed_by, claimed_at = current_timestamp\n"
-          + QueueKey.WHERE
-          + """
-         and (claimed_by is null or claimed_by = :claimed_by
-              or claimed_at < current_timestamp - interval '5' second)
-      """;
-
   /**
    * The recorded state of one queue.
    *
@@ -118,7 +110,8 @@ public record QueuePositions(String consumerGroup, String topic) {
    * @return false if another worker has the claim
    */
   public boolean claim(Handle handle, QueueKey queue, String workerId) {
-    return update(handle, CLAIM, queue).bind("claimed_by", workerId).execute() == 1;
+    return new Leases(consumerGroup, workerId)
+        .take(handle, Leases.Kind.UNORDERED_QUEUE, List.of(topic, queue.broker(), queue.id()));
   }
 
   private Update update(Handle handle, String sql, QueueKey queue) {

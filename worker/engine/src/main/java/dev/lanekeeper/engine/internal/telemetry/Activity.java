@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * Tracks the times of the latest receive call, delivery and settlement (the commit of a message's
  * outcome). Thread-safe.
  */
-final class Activity {
+public final class Activity {
   private final LongSupplier nanoTime;
   private final AtomicLong lastDelivery;
   private final AtomicLong lastReceive;
@@ -18,14 +18,14 @@ final class Activity {
   private final AtomicReference<@Nullable Long> lastSettlement = new AtomicReference<>();
 
   /** Creates a tracker that uses {@code nanoTime} as its monotonic clock. */
-  Activity(LongSupplier nanoTime) {
+  public Activity(LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
     this.lastDelivery = new AtomicLong(nanoTime.getAsLong());
     this.lastReceive = new AtomicLong(nanoTime.getAsLong());
   }
 
   /** Records that receiving has started, which counts as the latest receive call and delivery. */
-  void receivingStarted() {
+  public void receivingStarted() {
     lastDelivery.set(nanoTime.getAsLong());
     lastReceive.set(nanoTime.getAsLong());
   }
@@ -49,7 +49,7 @@ final class Activity {
   }
 
   /** Returns the nanoseconds since a message was delivered or settled. */
-  long sinceDelivery() {
+  public long sinceDelivery() {
     return nanoTime.getAsLong() - lastDelivery.get();
   }
 

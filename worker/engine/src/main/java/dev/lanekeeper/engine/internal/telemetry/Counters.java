@@ -3,24 +3,55 @@ package dev.lanekeeper.engine.internal.telemetry;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Collection;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 
-/** The counters of a metric with a single label, one for each value of that label. Thread-safe. */
-final class Counters<K extends Enum<K>> {
+/**
+ * Counters by key. All are registered up front, so that each is exported as zero before its first
+ * event. Thread-safe.
+ */
+final class Counters<K> {
   private final Map<K, Counter> counters = new LinkedHashMap<>();
 
-  /** Registers all counters up front, so that each is exported as zero before its first event. */
-  Counters(MeterRegistry registry, Metric metric, Collection<K> values, Function<K, String> label) {
-    values.forEach(value -> counters.put(value, metric.counter(registry, label.apply(value))));
+  private Counters(Collection<K> keys, Function<K, Counter> register) {
+    keys.forEach(key -> counters.put(key, register.apply(key)));
   }
 
-  /** Increments the counter for a label value. Ignores values that were not registered. */
-  void count(K value) {
-    Counter counter = counters.get(value);
+  /** Returns the counters of metrics without labels. */
+  static Counters<Metric> of(MeterRegistry registry, Metric... metrics) {
+    return new Counters<>(List.of(metrics), metric -> metric.counter(registry));
+  }
+
+  /** Returns a counter for each value of a metric's only label. */
+  static <K> Counters<K> of(
+      MeterRegistry registry, Metric metric, Collection<K> values, Function<K, String> label) {
+    return new Counters<>(values, value -> metric.counter(registry, label.apply(value)));
+  }
+
+  /** Returns a counter for each constant, whose name in lower case is the label. */
+  static <K extends Enum<K>> Counters<K> of(MeterRegistry registry, Metric metric, Class<K> type) {
+    return of(
+        registry, metric, EnumSet.allOf(type), value -> value.name().toLowerCase(Locale.ROOT));
+  }
+
+  static Counters<Boolean> of(
+      MeterRegistry registry, Metric metric, String ifTrue, String ifFalse) {
+    return of(registry, metric, List.of(true, false), value -> value ? ifTrue : ifFalse);
+  }
+
+  void count(K key) {
+    count(key, 1);
+  }
+
+  /** Adds to a counter. Ignores keys that were not registered. */
+  void count(K key, long amount) {
+    Counter counter = counters.get(key);
     if (counter != null) {
-      counter.increment();
+      counter.increment((double) amount);
     }
   }
 

@@ -32,4 +32,9 @@ final class LogThrottle {
     unreported = 0;
     return OptionalLong.of(count);
   }
+
+  /** Counts one occurrence, and returns whether a line should be logged now. */
+  boolean isDue() {
+    return record(1).isPresent();
+  }
 }

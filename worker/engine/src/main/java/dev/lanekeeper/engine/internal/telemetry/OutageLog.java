@@ -6,11 +6,13 @@ import dev.lanekeeper.common.settings.Passwords;
 import dev.lanekeeper.engine.internal.message.ErrorText;
 import dev.lanekeeper.engine.internal.process.failure.UnusableTablesException;
 import dev.lanekeeper.engine.internal.receive.CircuitBreaker;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 
 /**
  * Logs the start and the end of each outage, and keeps the causes of ongoing outages. Thread-safe.
@@ -64,6 +66,12 @@ public final class OutageLog implements CircuitBreaker.Listener {
               case RECEIVING -> "outage over after {}: receiving works";
             },
             DurationText.of(length));
+  }
+
+  /** Registers a gauge that shows whether an outage is in progress. */
+  public static void registerGauge(
+      MeterRegistry registry, CircuitBreaker.Side side, BooleanSupplier isOutage) {
+    Metric.OUTAGE.gauge(registry, () -> isOutage.getAsBoolean() ? 1 : 0, lower(side));
   }
 
   private static String lower(CircuitBreaker.Side side) {

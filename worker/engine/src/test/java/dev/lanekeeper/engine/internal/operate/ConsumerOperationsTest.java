@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.engine.internal.store.consumer.ConsumerPause;
+import dev.lanekeeper.engine.internal.store.consumer.WorkerHealth;
 import dev.lanekeeper.engine.internal.store.consumer.WorkerRow;
 import dev.lanekeeper.engine.internal.store.consumer.WorkerRows;
 import dev.lanekeeper.engine.internal.store.consumer.WorkerState;
@@ -97,7 +98,9 @@ class ConsumerOperationsTest {
         .jdbi()
         .useTransaction(
             handle ->
-                assertThat(workers.heartbeat(handle, GROUP, "runs", WorkerState.PAUSED, 0))
+                assertThat(
+                        workers.heartbeat(
+                            handle, GROUP, "runs", WorkerState.PAUSED, 0, WorkerHealth.GOOD))
                     .isTrue());
     assertThat(operations.status(GROUP).unpausedWorkers()).isEmpty();
   }

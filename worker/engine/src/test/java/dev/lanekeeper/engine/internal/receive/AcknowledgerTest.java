@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.common.Listeners;
 import dev.lanekeeper.common.broker.Lease;
-import dev.lanekeeper.engine.internal.telemetry.WorkerMetrics;
+import dev.lanekeeper.engine.internal.telemetry.BrokerEvents;
 import dev.lanekeeper.engine.internal.trace.DeliveryTrace;
+import dev.lanekeeper.testing.TestEvents;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,8 +25,7 @@ class AcknowledgerTest {
   private final ManualTimer timer = new ManualTimer();
   private final ScriptedConsumer consumer = new ScriptedConsumer();
   private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
-  private final WorkerMetrics metrics =
-      new WorkerMetrics(registry, Clock.systemUTC(), timer::nanoTime);
+  private final BrokerEvents metrics = TestEvents.broker(registry, timer::nanoTime);
   private final List<Duration> slept = new ArrayList<>();
   private final MessageViewImpl view = TestViews.view(sequenced("A", 1));
   private final BrokerCalls calls =

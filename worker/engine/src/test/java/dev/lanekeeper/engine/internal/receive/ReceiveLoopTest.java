@@ -12,11 +12,10 @@ import dev.lanekeeper.engine.internal.message.RawMessage;
 import dev.lanekeeper.engine.internal.process.CrashDetection;
 import dev.lanekeeper.engine.internal.process.OnExhausted;
 import dev.lanekeeper.engine.internal.store.FirstSequence;
-import dev.lanekeeper.engine.internal.telemetry.WorkerMetrics;
 import dev.lanekeeper.engine.internal.trace.MessageTraces;
 import dev.lanekeeper.testing.ProcessingFixture;
+import dev.lanekeeper.testing.TestEvents;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -66,7 +65,7 @@ class ReceiveLoopTest {
       ScriptedReceiver.create(
           lanes,
           timer,
-          Listeners.of(new WorkerMetrics(registry, Clock.systemUTC(), timer::nanoTime)),
+          Listeners.of(TestEvents.broker(registry, timer::nanoTime)),
           MessageTraces.OFF,
           fatal::add);
 

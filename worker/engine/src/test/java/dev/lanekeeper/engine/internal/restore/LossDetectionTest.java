@@ -26,11 +26,11 @@ import dev.lanekeeper.engine.internal.store.consumer.WorkerRow;
 import dev.lanekeeper.engine.internal.store.consumer.WorkerRows;
 import dev.lanekeeper.engine.internal.store.consumer.WorkerState;
 import dev.lanekeeper.engine.internal.store.retention.Retention;
-import dev.lanekeeper.engine.internal.telemetry.LossMonitor;
 import dev.lanekeeper.testing.Messages;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.TestDatabases;
 import dev.lanekeeper.testing.TestDelivery;
+import dev.lanekeeper.testing.TestEvents;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
@@ -527,7 +527,7 @@ class LossDetectionTest {
             guard,
             () -> drained,
             () -> firstOffsets,
-            new LossMonitor(registry, OnLostCommits.PAUSE),
+            TestEvents.consumer(registry),
             () -> now);
 
     Worker() {

@@ -12,8 +12,8 @@ import dev.lanekeeper.engine.internal.store.FirstSequence;
 import dev.lanekeeper.engine.internal.store.retention.Purge;
 import dev.lanekeeper.engine.internal.store.retention.Retention;
 import dev.lanekeeper.engine.internal.telemetry.OutageLog;
-import dev.lanekeeper.engine.internal.telemetry.PurgeMetrics;
 import dev.lanekeeper.testing.ProcessingFixture;
+import dev.lanekeeper.testing.TestEvents;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,11 +31,13 @@ class PurgeTaskTest {
   private long now;
   private final CircuitBreaker outage =
       new CircuitBreaker(CircuitBreaker.Side.SETTLING, Duration.ZERO, () -> now, new OutageLog());
-  private final PurgeTask task =
-      new PurgeTask(
-          new Purge(fixture.database().jdbi(), CONSUMER_GROUP, "this", new Retention(DAY, DAY)),
-          new PurgeMetrics(registry),
-          () -> now,
+  private final Purge purge =
+      new Purge(fixture.database().jdbi(), CONSUMER_GROUP, "this", new Retention(DAY, DAY));
+  private final Housekeeping task =
+      new Housekeeping(
+          List.of(WorkerTasks.purging(purge, TestEvents.consumer(registry))),
+          new Threads(""),
+          () -> false,
           outage,
           fatal::add);
 
@@ -74,9 +76,20 @@ class PurgeTaskTest {
     assertThat(count("lanekeeper.inbox.purged")).isEqualTo(1);
   }
 
+  @Test
+  void batchesFollowEachOtherQuicklyUntilNothingIsLeft() {
+    fixture.process(sequenced("A", 1));
+    execute("update inbox set settled_at = timestamp '2020-01-01 00:00:00'");
+
+    task.runOnce();
+    assertThat(purge.interval()).isEqualTo(Purge.BATCH_INTERVAL);
+    task.runOnce();
+    assertThat(purge.interval()).isEqualTo(Duration.ofMinutes(1));
+  }
+
   private void runOften() {
     for (int i = 0; i < 10; i++) {
-      task.run();
+      task.runOnce();
     }
   }
 

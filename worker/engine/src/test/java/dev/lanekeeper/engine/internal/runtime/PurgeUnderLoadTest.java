@@ -4,16 +4,16 @@ import static dev.lanekeeper.testing.ProcessingFixture.CONSUMER_GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
-import dev.lanekeeper.engine.internal.receive.CircuitBreaker;
 import dev.lanekeeper.engine.internal.store.retention.Purge;
 import dev.lanekeeper.engine.internal.store.retention.Retention;
-import dev.lanekeeper.engine.internal.telemetry.PurgeMetrics;
+import dev.lanekeeper.engine.internal.telemetry.ConsumerEvents;
 import dev.lanekeeper.program.database.Database;
 import dev.lanekeeper.testing.GroupLoad;
 import dev.lanekeeper.testing.GroupLoad.Pace;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.RestartablePostgres;
 import dev.lanekeeper.testing.TestDatabases;
+import dev.lanekeeper.testing.TestEvents;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,7 +49,7 @@ class PurgeUnderLoadTest {
         Database ofPurge = Database.open(TestDatabases.settings(fixture.url()))) {
       fill(ofPurge, rows);
       String before = size(fixture);
-      PurgeTask purge = purge(ofPurge);
+      Runnable purge = purge(ofPurge);
       List<Pace> alone = new ArrayList<>();
       List<Pace> beside = new ArrayList<>();
       try (GroupLoad work = new GroupLoad(fixture, GROUPS)) {
@@ -57,7 +57,7 @@ class PurgeUnderLoadTest {
         while (purged() < rows) {
           alone.add(work.measure(SLICE));
           ScheduledExecutorService maintenance = Executors.newSingleThreadScheduledExecutor();
-          long pause = PurgeTask.BATCH_INTERVAL.toMillis();
+          long pause = Purge.BATCH_INTERVAL.toMillis();
           maintenance.scheduleWithFixedDelay(purge, 0, pause, TimeUnit.MILLISECONDS);
           beside.add(work.measure(SLICE));
           maintenance.shutdown();
@@ -79,17 +79,11 @@ class PurgeUnderLoadTest {
     return registry.get("lanekeeper.inbox.purged").counter().count();
   }
 
-  private PurgeTask purge(Database database) {
+  private Runnable purge(Database database) {
     Retention retention = new Retention(Duration.ofDays(7), Duration.ofDays(90));
-    return new PurgeTask(
-        new Purge(database.jdbi(), CONSUMER_GROUP, "this", retention),
-        new PurgeMetrics(registry),
-        System::nanoTime,
-        new CircuitBreaker(
-            CircuitBreaker.Side.SETTLING, Duration.ofSeconds(10), System::nanoTime, new Silent()),
-        failure -> {
-          throw new IllegalStateException(failure);
-        });
+    Purge purge = new Purge(database.jdbi(), CONSUMER_GROUP, "this", retention);
+    ConsumerEvents events = TestEvents.consumer(registry);
+    return () -> events.purged(purge.next());
   }
 
   private static void fill(Database database, int rows) {
@@ -113,14 +107,6 @@ class PurgeUnderLoadTest {
               }
               handle.execute("vacuum analyze inbox");
             });
-  }
-
-  private static final class Silent implements CircuitBreaker.Listener {
-    @Override
-    public void began(CircuitBreaker.Side side, Duration failing, Throwable cause) {}
-
-    @Override
-    public void ended(CircuitBreaker.Side side, Duration length) {}
   }
 
   private static String size(ProcessingFixture fixture) {

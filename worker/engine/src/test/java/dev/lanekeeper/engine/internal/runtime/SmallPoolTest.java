@@ -59,10 +59,15 @@ class SmallPoolTest {
   private final CircuitBreaker outage =
       new CircuitBreaker(
           CircuitBreaker.Side.SETTLING, Duration.ZERO, System::nanoTime, new OutageLog());
-  private final MaintenanceTask maintenance =
-      new MaintenanceTask(
-          "held messages",
-          List.of(() -> fixture.processing().heldMessages().groupsToDrain()),
+  private final Housekeeping maintenance =
+      new Housekeeping(
+          List.of(
+              Task.background(
+                  "held messages",
+                  Duration.ZERO,
+                  () -> fixture.processing().heldMessages().groupsToDrain())),
+          new Threads(""),
+          () -> false,
           outage,
           fatal::add);
 
@@ -102,7 +107,7 @@ class SmallPoolTest {
     CompletableFuture<Void> all =
         CompletableFuture.allOf(outcomes.toArray(CompletableFuture[]::new));
     while (!all.isDone()) {
-      maintenance.run();
+      maintenance.runOnce();
       assertThat(outage.isOpen()).isFalse();
     }
 

@@ -2,6 +2,7 @@ package dev.lanekeeper.engine.internal.runtime;
 
 import dev.lanekeeper.engine.internal.store.consumer.Admission;
 import dev.lanekeeper.engine.internal.store.consumer.Condition;
+import dev.lanekeeper.engine.internal.store.consumer.ConsumerListener;
 import dev.lanekeeper.engine.internal.store.consumer.ConsumerRules;
 import dev.lanekeeper.engine.internal.store.consumer.WorkerHealth;
 import dev.lanekeeper.engine.internal.store.consumer.WorkerRow;
@@ -13,7 +14,7 @@ import java.util.function.UnaryOperator;
 import org.jdbi.v3.core.Jdbi;
 
 /** The heartbeat of a worker without threads. Each {@link #beat} is five seconds after the last. */
-final class TestHeartbeat implements Admission.Listener {
+final class TestHeartbeat implements ConsumerListener {
 
   final Heartbeat heartbeat;
   final Admission admission;
@@ -26,7 +27,9 @@ final class TestHeartbeat implements Admission.Listener {
   TestHeartbeat(Jdbi jdbi, String topic, ConsumerRules rules) {
     WorkerRow.Identity identity =
         new WorkerRow.Identity("shop", topic, "host", 17, "1.0", "simple", List.of());
-    admission = new Admission(identity, rules, UnaryOperator.identity(), this);
+    admission =
+        new Admission(
+            identity, rules, UnaryOperator.identity(), () -> events.add("admitted"), this);
     heartbeat =
         new Heartbeat(
             UUID.randomUUID().toString(),
@@ -46,12 +49,7 @@ final class TestHeartbeat implements Admission.Listener {
   }
 
   @Override
-  public void waits(Condition disagreement) {
+  public void rulesDiffer(Condition disagreement) {
     events.add(disagreement.detail());
-  }
-
-  @Override
-  public void admitted(boolean hasWaited) {
-    events.add("admitted");
   }
 }

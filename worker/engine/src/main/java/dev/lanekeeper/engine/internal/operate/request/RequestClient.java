@@ -10,7 +10,10 @@ import dev.lanekeeper.engine.internal.store.consumer.WorkerRow;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -41,6 +44,8 @@ public final class RequestClient implements AutoCloseable {
   private final RequestRows rows;
   private final Requests requests;
   private final RequestRunner runner;
+  private final ScheduledExecutorService leaseTimer =
+      Executors.newSingleThreadScheduledExecutor(RequestRunner::newThread);
 
   /**
    * Creates a client.
@@ -61,7 +66,12 @@ public final class RequestClient implements AutoCloseable {
     this.localActions = localActions;
     this.rows = new RequestRows(consumerGroup);
     this.requests = new Requests(database, consumerGroup);
-    this.runner = new RequestRunner(database, consumerGroup, () -> false);
+    this.runner =
+        new RequestRunner(database, consumerGroup, UUID.randomUUID().toString(), () -> false);
+    long interval = RequestRunner.RENEWAL_INTERVAL.toMillis();
+    var unused =
+        leaseTimer.scheduleWithFixedDelay(
+            runner::renewLeases, interval, interval, TimeUnit.MILLISECONDS);
   }
 
   /**
@@ -113,6 +123,8 @@ public final class RequestClient implements AutoCloseable {
       runner.close(CLOSE_TIMEOUT);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
+    } finally {
+      leaseTimer.shutdown();
     }
   }
 

@@ -5,14 +5,11 @@ import dev.lanekeeper.engine.internal.message.ErrorText;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -23,16 +20,19 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Executes operator requests, such as redrives. Claims each request by taking a lease in the
- * database, and keeps renewing that lease. Each request has its own thread, so a long redrive does
- * not delay a later request. All requests together use only a few database connections, and none of
- * the threads that process new messages.
+ * database. Each request has its own thread, so a long redrive does not delay a later request. All
+ * requests together use only a few database connections, and none of the threads that process new
+ * messages.
  *
  * <p>The threads are never interrupted, because an interrupt can close an embedded database.
  * Thread-safe.
  */
 public final class RequestRunner {
   private static final Logger log = LoggerFactory.getLogger(RequestRunner.class);
-  private static final long RENEWAL_INTERVAL_SECONDS = 2;
+
+  /** How often {@link #renewLeases} must be called. */
+  public static final Duration RENEWAL_INTERVAL = Duration.ofSeconds(2);
+
   private static final int MAX_CONCURRENT_STEPS = 4;
 
   private final SqlDatabase database;
@@ -40,14 +40,10 @@ public final class RequestRunner {
   private final BooleanSupplier isPaused;
   private final RequestRows rows;
   private final Semaphore stepPermits;
-  private final String owner =
-      ManagementFactory.getRuntimeMXBean().getName()
-          + "/"
-          + UUID.randomUUID().toString().substring(0, 8);
+  private final String owner;
   private final Map<String, RequestExecution> executions = new ConcurrentHashMap<>();
   private final ExecutorService threads = Executors.newCachedThreadPool(RequestRunner::newThread);
-  private final ScheduledExecutorService leaseTimer =
-      Executors.newSingleThreadScheduledExecutor(RequestRunner::newThread);
+
   private volatile boolean isShutDown;
 
   /**
@@ -56,7 +52,10 @@ public final class RequestRunner {
    * @param isPaused whether the consumer group is paused; the runner then gives up the lease of
    *     each request after its current message
    */
-  public RequestRunner(SqlDatabase database, String consumerGroup, BooleanSupplier isPaused) {
+  public RequestRunner(
+      SqlDatabase database, String consumerGroup, String workerId, BooleanSupplier isPaused) {
+    // Operators see the owner, so it starts with the process and the host.
+    this.owner = ManagementFactory.getRuntimeMXBean().getName() + "/" + workerId.substring(0, 8);
     this.database = database;
     this.consumerGroup = consumerGroup;
     this.isPaused = isPaused;
@@ -124,12 +123,7 @@ public final class RequestRunner {
             stepPermits,
             this::mayRun);
     executions.put(request.id(), execution);
-    Future<?> renewal =
-        leaseTimer.scheduleWithFixedDelay(
-            () -> renew(request),
-            RENEWAL_INTERVAL_SECONDS,
-            RENEWAL_INTERVAL_SECONDS,
-            TimeUnit.SECONDS);
+
     CompletableFuture<RequestProgress.State> result = new CompletableFuture<>();
     threads.execute(
         () -> {
@@ -138,7 +132,7 @@ public final class RequestRunner {
           } catch (InterruptedException | RuntimeException | Error failure) {
             result.completeExceptionally(failure);
           } finally {
-            renewal.cancel(false);
+
             executions.remove(request.id());
           }
         });
@@ -157,11 +151,14 @@ public final class RequestRunner {
     }
   }
 
-  private void renew(Request request) {
-    try {
-      database.jdbi().useTransaction(handle -> rows.renew(handle, request.id(), owner));
-    } catch (RuntimeException unavailable) {
-      log.debug("cannot renew the lease of request {}", request.id(), unavailable);
+  /** Extends the leases of the running requests. */
+  public void renewLeases() {
+    for (String id : executions.keySet()) {
+      try {
+        database.jdbi().useTransaction(handle -> rows.renew(handle, id, owner));
+      } catch (RuntimeException unavailable) {
+        log.debug("cannot renew the lease of request {}", id, unavailable);
+      }
     }
   }
 
@@ -197,14 +194,10 @@ public final class RequestRunner {
   /** Shuts down, and waits until the requests are released or the timeout has passed. */
   public void close(Duration timeout) throws InterruptedException {
     shutdown();
-    try {
-      threads.awaitTermination(timeout.toNanos(), TimeUnit.NANOSECONDS);
-    } finally {
-      leaseTimer.shutdown();
-    }
+    threads.awaitTermination(timeout.toNanos(), TimeUnit.NANOSECONDS);
   }
 
-  private static Thread newThread(Runnable task) {
+  static Thread newThread(Runnable task) {
     Thread thread = new Thread(task, "request");
     thread.setDaemon(true);
     return thread;

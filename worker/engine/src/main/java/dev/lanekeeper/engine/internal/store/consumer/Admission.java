@@ -19,21 +19,12 @@ import org.jdbi.v3.core.Jdbi;
  */
 public final class Admission {
 
-  /** Observes whether the worker may receive. */
-  public interface Listener {
-
-    /** Called when the worker has to wait, and again if the reason changes. */
-    void waits(Condition disagreement);
-
-    /** Called before the worker may receive. If this method throws, the worker keeps waiting. */
-    void admitted(boolean hasWaited);
-  }
-
   private final String consumerGroup;
   private final Subscription own;
   private final String ownName;
   private final UnaryOperator<String> spelling;
-  private final Listener listener;
+  private final Runnable preparation;
+  private final ConsumerListener listener;
   private volatile Optional<Condition> disagreement = Optional.empty();
   private volatile boolean admitted;
   private boolean hasWaited;
@@ -50,12 +41,15 @@ public final class Admission {
    * Creates the admission of a worker that may not receive yet.
    *
    * @param spelling translates the names of options into those that the user has written
+   * @param preparation runs before the worker may receive. If it throws, the worker keeps waiting
    */
   public Admission(
       WorkerRow.Identity worker,
       ConsumerRules rules,
       UnaryOperator<String> spelling,
-      Listener listener) {
+      Runnable preparation,
+      ConsumerListener listener) {
+    this.preparation = preparation;
     this.consumerGroup = worker.consumerGroup();
     this.own = new Subscription(worker.topic(), rules);
     this.ownName = name(worker);
@@ -85,10 +79,13 @@ public final class Admission {
       admitted = false;
       hasWaited = true;
       if (!disagreement.equals(reported)) {
-        listener.waits(disagreement.get());
+        listener.rulesDiffer(disagreement.get());
       }
     } else if (reported.isEmpty() && !admitted) {
-      listener.admitted(hasWaited);
+      preparation.run();
+      if (hasWaited) {
+        listener.rulesAgree();
+      }
       admitted = true;
     }
   }

@@ -19,15 +19,6 @@ public final class BrokerWatch {
   /** The interval between two readings of the route. The RocketMQ proxy caches a route for 20 s. */
   public static final Duration ROUTE_INTERVAL = Duration.ofSeconds(10);
 
-  /** Notified once when a broker goes missing, returns, or is removed from the known brokers. */
-  public interface Listener {
-    void missing(String broker);
-
-    void returned(String broker);
-
-    void retired(String broker);
-  }
-
   private final KnownBrokers knownBrokers = new KnownBrokers();
   private final AtomicReference<Optional<Set<String>>> unrecordedRoute =
       new AtomicReference<>(Optional.empty());
@@ -35,7 +26,7 @@ public final class BrokerWatch {
   private final String consumerGroup;
   private final String topic;
   private final Supplier<Optional<Set<String>>> route;
-  private final Listener listener;
+  private final ConsumerListener listener;
   private volatile List<KnownBroker> known = List.of();
 
   /**
@@ -48,7 +39,7 @@ public final class BrokerWatch {
       String consumerGroup,
       String topic,
       Supplier<Optional<Set<String>>> route,
-      Listener listener) {
+      ConsumerListener listener) {
     this.jdbi = jdbi;
     this.consumerGroup = consumerGroup;
     this.topic = topic;
@@ -79,12 +70,17 @@ public final class BrokerWatch {
     for (KnownBroker broker : known) {
       boolean wasMissing = unaccounted.remove(broker.name());
       if (broker.isMissing() && !wasMissing) {
-        listener.missing(broker.name());
+        listener.brokerMissing(broker.name());
       } else if (!broker.isMissing() && wasMissing) {
-        listener.returned(broker.name());
+        listener.brokerReturned(broker.name());
       }
     }
-    unaccounted.forEach(listener::retired);
+    unaccounted.forEach(listener::brokerRetired);
+  }
+
+  /** Returns whether an update is needed even if the database lists no missing broker. */
+  public boolean needsUpdate() {
+    return !Optional.empty().equals(unrecordedRoute.get()) || !missing().isEmpty();
   }
 
   /** Returns the names of the brokers that were missing at the last update. Thread-safe. */

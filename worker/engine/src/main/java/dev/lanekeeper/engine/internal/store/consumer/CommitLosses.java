@@ -27,14 +27,6 @@ public record CommitLosses(String consumerGroup) {
       on conflict do nothing
       """;
 
-  private static final String CLAIM =
-      """
-      update commit_loss
-         set claimed_at = current_timestamp
-       where consumer_group = :consumer_group and topic = :topic
-         and (claimed_at is null or claimed_at < current_timestamp - interval '15' second)
-      """;
-
   private static final String DELETE =
       """
       delete from commit_loss
@@ -69,15 +61,6 @@ public record CommitLosses(String consumerGroup) {
         .bind("detected_at", Timestamp.from(loss.detectedAt()))
         .bind("reset_to", Timestamp.from(loss.resetTo()))
         .execute();
-  }
-
-  /**
-   * Claims the right to run the automatic rewind of a topic, which resets its offsets so that the
-   * lost messages are redelivered. Returns false if no loss is recorded, or if a worker has claimed
-   * the rewind within the last 15 seconds.
-   */
-  public boolean claim(Handle handle, String topic) {
-    return update(handle, CLAIM, topic).execute() == 1;
   }
 
   public void remove(Handle handle, String topic) {

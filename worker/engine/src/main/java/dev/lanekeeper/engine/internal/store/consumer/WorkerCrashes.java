@@ -99,23 +99,28 @@ public final class WorkerCrashes {
                         row.getTimestamp("heartbeat_at").toInstant()))
             .one();
     boolean startedRecently = own.startedAt().isAfter(own.now().minus(window));
-    if (!startedRecently) {
-      handle
-          .createUpdate(MARK_LOST)
-          .bind("consumer_group", consumerGroup)
-          .bind("id", id)
-          .bind("silent_since", Timestamp.from(own.now().minus(window)))
-          .execute();
+    long suspected = countSuspected(handle, consumerGroup, id, own);
+    if (suspected > 0 && !startedRecently) {
+      suspected -=
+          handle
+              .createUpdate(MARK_LOST)
+              .bind("consumer_group", consumerGroup)
+              .bind("id", id)
+              .bind("silent_since", Timestamp.from(own.now().minus(window)))
+              .execute();
     }
-    long suspected =
-        handle
-            .createQuery(COUNT_SUSPECTED)
-            .bind("consumer_group", consumerGroup)
-            .bind("id", id)
-            .bind("started_at", Timestamp.from(own.startedAt()))
-            .bind("silent_since", Timestamp.from(own.now().minus(HEARTBEAT_TIMEOUT)))
-            .mapTo(Long.class)
-            .one();
     return suspected > 0 || (startedRecently && hadUnregisteredWorkers);
+  }
+
+  private static long countSuspected(
+      Handle handle, String consumerGroup, String id, WorkerTimes own) {
+    return handle
+        .createQuery(COUNT_SUSPECTED)
+        .bind("consumer_group", consumerGroup)
+        .bind("id", id)
+        .bind("started_at", Timestamp.from(own.startedAt()))
+        .bind("silent_since", Timestamp.from(own.now().minus(HEARTBEAT_TIMEOUT)))
+        .mapTo(Long.class)
+        .one();
   }
 }

@@ -30,7 +30,7 @@ public final class WorkerRows {
       update worker
          set state = :state,
              running = :running,
-             heartbeats = heartbeats + 1,
+             health = :health, heartbeats = heartbeats + 1,
              heartbeat_at = current_timestamp
        where consumer_group = :consumer_group
          and id = :id
@@ -129,13 +129,19 @@ public final class WorkerRows {
    * @return false if the worker has no row
    */
   public boolean heartbeat(
-      Handle handle, String consumerGroup, String id, WorkerState state, int running) {
+      Handle handle,
+      String consumerGroup,
+      String id,
+      WorkerState state,
+      int running,
+      WorkerHealth health) {
     return handle
             .createUpdate(HEARTBEAT)
             .bind("consumer_group", consumerGroup)
             .bind("id", id)
             .bind("state", state.label())
             .bind("running", running)
+            .bind("health", health.toJson())
             .execute()
         == 1;
   }

@@ -1,7 +1,11 @@
 package dev.lanekeeper.engine.internal.store.retention;
 
+import dev.lanekeeper.engine.internal.store.Dialect;
+import dev.lanekeeper.engine.internal.store.Leases;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
@@ -12,38 +16,66 @@ import org.jdbi.v3.core.Jdbi;
  * detected afterwards (sql/README.md). Thread-safe.
  */
 public final class Purge {
+  /** The pause between two batches, which leaves the database capacity for processing messages. */
+  public static final Duration BATCH_INTERVAL = Duration.ofMillis(100);
+
+  private static final Duration IDLE_INTERVAL = Duration.ofMinutes(1);
+
   private final Jdbi jdbi;
   private final String consumerGroup;
   private final Retention retention;
-  private final PurgeLock lock;
+  private final Leases leases;
   private final ExpiredRows expired = new ExpiredRows();
   private final ExpiredDeadLetters deadLetters = new ExpiredDeadLetters();
+  private volatile Duration interval = BATCH_INTERVAL;
 
   /** Creates a purge for the process that {@code holder} uniquely identifies. */
   public Purge(Jdbi jdbi, String consumerGroup, String holder, Retention retention) {
     this.jdbi = jdbi;
     this.consumerGroup = consumerGroup;
     this.retention = retention;
-    this.lock = new PurgeLock(consumerGroup, holder);
+    this.leases = new Leases(consumerGroup, holder);
   }
 
   /** Deletes the next batch, unless nothing has expired or another process is purging. */
   public PurgeResult next() {
-    jdbi.useHandle(lock::prepare);
-    int history = batch(retention.inbox(), expired::purgeHistory);
-    int rows = batch(retention.inbox(), expired::purgeMessages);
+    interval = IDLE_INTERVAL;
+    PurgeResult result =
+        jdbi.inTransaction(this::takeLease).map(this::next).orElse(PurgeResult.EMPTY);
+    if (result.moreMayFollow()) {
+      interval = BATCH_INTERVAL;
+    }
+    return result;
+  }
+
+  /** Returns how long to wait before the next batch. */
+  public Duration interval() {
+    return interval;
+  }
+
+  /** Returns the database's time, or empty if another worker has the lease. */
+  private Optional<Instant> takeLease(Handle handle) {
+    return leases.tryTake(handle, Leases.Kind.PURGE, List.of())
+        ? Optional.of(Dialect.of(handle).now(handle))
+        : Optional.empty();
+  }
+
+  private PurgeResult next(Instant now) {
+    Instant inboxLimit = now.minus(retention.inbox());
+    int history = batch(inboxLimit, expired::purgeHistory);
+    int rows = batch(inboxLimit, expired::purgeMessages);
     if (rows > 0) {
       return new PurgeResult(rows, 0, true);
     }
-    int ended = batch(retention.groups(), expired::purgeGroups);
+    int ended = batch(now.minus(retention.groups()), expired::purgeGroups);
     if (ended > 0) {
       return new PurgeResult(0, ended, true);
     }
-    int done = batch(retention.inbox(), expired::purgeEffects);
+    int done = batch(inboxLimit, expired::purgeEffects);
     if (done > 0) {
       return new PurgeResult(0, 0, done, true);
     }
-    int discarded = batch(retention.inbox(), deadLetters::purge);
+    int discarded = batch(inboxLimit, deadLetters::purge);
     return discarded > 0 || history > 0 ? new PurgeResult(0, 0, true) : PurgeResult.EMPTY;
   }
 
@@ -51,11 +83,7 @@ public final class Purge {
     int purge(Handle handle, String consumerGroup, Instant before);
   }
 
-  private int batch(Duration age, Batch batch) {
-    return jdbi.inTransaction(
-        handle ->
-            lock.tryAcquire(handle)
-                .map(now -> batch.purge(handle, consumerGroup, now.minus(age)))
-                .orElse(0));
+  private int batch(Instant before, Batch batch) {
+    return jdbi.inTransaction(handle -> batch.purge(handle, consumerGroup, before));
   }
 }

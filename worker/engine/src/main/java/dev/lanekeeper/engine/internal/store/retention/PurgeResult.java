@@ -9,9 +9,21 @@ package dev.lanekeeper.engine.internal.store.retention;
  * @param moreMayFollow whether another batch may find more rows
  */
 public record PurgeResult(int inboxRows, int groups, int effects, boolean moreMayFollow) {
-  static final PurgeResult EMPTY = new PurgeResult(0, 0, false);
+  public static final PurgeResult EMPTY = new PurgeResult(0, 0, false);
 
   PurgeResult(int inboxRows, int groups, boolean moreMayFollow) {
     this(inboxRows, groups, 0, moreMayFollow);
+  }
+
+  public boolean isEmpty() {
+    return inboxRows + groups + effects == 0;
+  }
+
+  public PurgeResult plus(PurgeResult next) {
+    return new PurgeResult(
+        inboxRows + next.inboxRows,
+        groups + next.groups,
+        effects + next.effects,
+        next.moreMayFollow);
   }
 }

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -50,7 +51,9 @@ class AutomaticRedrivesTest {
   }
 
   private RequestRunner runner(BooleanSupplier isPaused) {
-    RequestRunner runner = new RequestRunner(fixture.database(), CONSUMER_GROUP, isPaused);
+    RequestRunner runner =
+        new RequestRunner(
+            fixture.database(), CONSUMER_GROUP, UUID.randomUUID().toString(), isPaused);
     runners.add(runner);
     return runner;
   }

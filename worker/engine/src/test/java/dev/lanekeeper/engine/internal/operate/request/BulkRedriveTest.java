@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -175,7 +176,9 @@ class BulkRedriveTest {
               assertThat(rows.renew(handle, ID, "worker-0")).isFalse();
             });
 
-    RequestRunner worker = new RequestRunner(fixture.database(), CONSUMER_GROUP, () -> false);
+    RequestRunner worker =
+        new RequestRunner(
+            fixture.database(), CONSUMER_GROUP, UUID.randomUUID().toString(), () -> false);
     worker.poll(TestRequests.actions(fixture), error -> {});
     await().until(() -> requests.open().isEmpty());
     worker.close(Duration.ofSeconds(10));

@@ -17,11 +17,12 @@ import dev.lanekeeper.engine.internal.store.FirstSequence;
 import dev.lanekeeper.engine.internal.store.QueueKey;
 import dev.lanekeeper.engine.internal.store.SequencePolicy;
 import dev.lanekeeper.engine.internal.store.UnorderedMessages.Entry;
-import dev.lanekeeper.engine.internal.telemetry.OrderMonitor;
+import dev.lanekeeper.engine.internal.telemetry.BrokerEvents;
 import dev.lanekeeper.testing.DeferredRows;
 import dev.lanekeeper.testing.EachDatabase;
 import dev.lanekeeper.testing.Messages;
 import dev.lanekeeper.testing.ProcessingFixture;
+import dev.lanekeeper.testing.TestEvents;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -248,7 +249,7 @@ class UnorderedReplayTest {
     }
 
     private QueueOrder addWorker() {
-      OrderMonitor monitor = new OrderMonitor(new SimpleMeterRegistry(), now::get);
+      BrokerEvents monitor = TestEvents.broker(new SimpleMeterRegistry(), now::get);
       QueueOrder order = new QueueOrder(fixture.database(), CONSUMER_GROUP, "test", monitor);
       LaneScheduler lanes =
           new LaneScheduler(

@@ -7,9 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.engine.internal.process.OnExhausted;
 import dev.lanekeeper.engine.internal.store.FirstSequence;
+import dev.lanekeeper.engine.internal.store.Leases;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.UsualDatabases;
 import java.time.Duration;
+import java.util.List;
 import org.jdbi.v3.core.Handle;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -52,15 +54,18 @@ class PurgeBatchesTest {
   void purgeIsSkippedWhileAnotherProcessHoldsTheLock() {
     fixture.process(sequenced("A", 1));
     daysPass(8);
-    PurgeLock lock = new PurgeLock(CONSUMER_GROUP, "other");
-    fixture.database().jdbi().useHandle(lock::prepare);
+    Leases other = new Leases(CONSUMER_GROUP, "other");
+    fixture
+        .database()
+        .jdbi()
+        .useTransaction(handle -> other.tryTake(handle, Leases.Kind.PURGE, List.of()));
     daysPass(1);
     fixture
         .database()
         .jdbi()
         .useTransaction(
             (Handle handle) -> {
-              assertThat(lock.tryAcquire(handle)).isPresent();
+              assertThat(other.tryTake(handle, Leases.Kind.PURGE, List.of())).isTrue();
               // The purge uses another connection, like a second process, and does not wait.
               assertThat(purge.next()).isEqualTo(PurgeResult.EMPTY);
             });

@@ -5,54 +5,148 @@ import dev.lanekeeper.common.settings.Passwords;
 import dev.lanekeeper.engine.internal.message.ErrorText;
 import dev.lanekeeper.engine.internal.message.QueueGroup;
 import dev.lanekeeper.engine.internal.message.RawMessage;
+import dev.lanekeeper.engine.internal.process.DeferredBacklog;
 import dev.lanekeeper.engine.internal.process.Outcome;
 import dev.lanekeeper.engine.internal.process.ProcessListener;
+import dev.lanekeeper.engine.internal.process.Processing;
 import dev.lanekeeper.engine.internal.process.effect.EffectOutcome;
+import dev.lanekeeper.engine.internal.process.failure.FailureClassifier;
 import dev.lanekeeper.engine.internal.store.Fate;
 import dev.lanekeeper.engine.internal.store.GroupKey;
 import dev.lanekeeper.engine.internal.store.GroupState;
 import dev.lanekeeper.engine.internal.store.Reason;
-import io.github.resilience4j.ratelimiter.RateLimiter;
-import io.github.resilience4j.ratelimiter.RateLimiterConfig;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Timer;
+import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.slf4j.event.Level;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /**
- * Logs failures, state changes of groups and other unusual events. Successful messages are not
- * logged. Thread-safe.
+ * Counts what happens to messages, and logs failures, state changes of groups and other unusual
+ * events. Successful messages are not logged. No label contains a message group, an id or an error
+ * text, so the number of series does not depend on the messages. Thread-safe.
  */
-public final class EventLog implements ProcessListener {
+public final class ProcessEvents implements ProcessListener {
   private static final Outcome.Settled EARLY = new Outcome.Held(Reason.EARLY);
+  private static final Set<Reason> PARKING_REASONS =
+      EnumSet.of(
+          Reason.ATTEMPTS,
+          Reason.REJECTED,
+          Reason.CONFLICT,
+          Reason.MISROUTED,
+          Reason.REORDERED,
+          Reason.GAP,
+          Reason.PARTLY_APPLIED,
+          Reason.UNKNOWN_EFFECT);
 
   private final UnaryOperator<String> settingNames;
+  private final Activity activity;
+  private final Counters<Metric> counters;
+  private final Counters<Fate> messages;
+  private final Counters<FailureClassifier.Kind> failedAttempts;
+  private final Counters<Reason> parkings;
+  private final Counters<EffectOutcome> effects;
+  private final Counters<Boolean> sharedTransactions;
+  private final Timer handlerTime;
+  private final Timer endToEndTime;
+  private final AtomicLong lagMillis = new AtomicLong();
+
   private final StackTraceLog stackTraces = new StackTraceLog();
   private final AtomicBoolean loggedEarly = new AtomicBoolean();
   private final AtomicBoolean loggedUngrouped = new AtomicBoolean();
   private final AtomicBoolean loggedGroupedByQueue = new AtomicBoolean();
-  private final RateLimiter staleLimiter = atMostOnceAMinute();
-  private final RateLimiter reorderedLimiter = atMostOnceAMinute();
-  private final RateLimiter resentLimiter = atMostOnceAMinute();
-  private final RateLimiter connectionLostLimiter = atMostOnceAMinute();
+  private final LogThrottle staleLimiter = new LogThrottle(System::nanoTime);
+  private final LogThrottle reorderedLimiter = new LogThrottle(System::nanoTime);
+  private final LogThrottle resentLimiter = new LogThrottle(System::nanoTime);
+  private final LogThrottle connectionLostLimiter = new LogThrottle(System::nanoTime);
+  private final LogThrottle refusalLimiter = new LogThrottle(System::nanoTime);
   private final Set<GroupKey> loggedFullGroups = ConcurrentHashMap.newKeySet();
 
   /**
-   * Creates the log.
+   * Registers the metrics.
    *
    * @param settingNames replaces command-line options in a log message, such as {@code --max-held},
    *     with the names of these settings in the embedding application
    */
-  public EventLog(UnaryOperator<String> settingNames) {
+  public ProcessEvents(
+      MeterRegistry registry, UnaryOperator<String> settingNames, Activity activity) {
     this.settingNames = settingNames;
+    this.activity = activity;
+    this.counters =
+        Counters.of(
+            registry,
+            Metric.ATTEMPTS,
+            Metric.RESENT,
+            Metric.REORDERED,
+            Metric.EARLY_ARRIVALS,
+            Metric.GROUP_FULL,
+            Metric.DUPLICATE_CALLBACK_FAILURES,
+            Metric.DEFERRALS,
+            Metric.DEFERRALS_REFUSED);
+    this.messages = Counters.of(registry, Metric.MESSAGES, EnumSet.allOf(Fate.class), Fate::label);
+    this.failedAttempts =
+        Counters.of(registry, Metric.ATTEMPTS_FAILED, FailureClassifier.Kind.class);
+    this.parkings = Counters.of(registry, Metric.PARKINGS, PARKING_REASONS, Reason::label);
+    this.effects =
+        Counters.of(
+            registry, Metric.EFFECTS, EnumSet.allOf(EffectOutcome.class), EffectOutcome::label);
+    this.sharedTransactions =
+        Counters.of(registry, Metric.SHARED_TRANSACTIONS, "committed", "undone");
+    this.handlerTime = Metric.HANDLER.timer(registry);
+    this.endToEndTime = Metric.END_TO_END.timer(registry);
+    Metric.LAG.gauge(registry, () -> lagMillis.doubleValue() / 1000);
+  }
+
+  /** Returns an instance that only logs, for a command that runs a handler. */
+  public static ProcessEvents withoutMetrics() {
+    return new ProcessEvents(
+        new CompositeMeterRegistry(), UnaryOperator.identity(), new Activity(System::nanoTime));
+  }
+
+  /** Registers the gauges of lanes, deferred messages and hanging handlers. */
+  public static void registerGauges(
+      MeterRegistry registry, Processing processing, IntSupplier lanes, IntSupplier busy) {
+    Metric.LANES.gauge(registry, lanes::getAsInt);
+    Metric.LANES_BUSY.gauge(registry, busy::getAsInt);
+    Supplier<DeferredBacklog> backlog = processing.deferrals()::backlog;
+    Metric.DEFERRED.gauge(registry, () -> backlog.get().messages());
+    Metric.DEFERRED_GROUPS.gauge(registry, () -> backlog.get().groups().size());
+    Metric.DEFERRED_LARGEST_GROUP.gauge(registry, () -> backlog.get().largestGroup());
+    Metric.DEFERRED_OLDEST.gauge(registry, () -> backlog.get().oldest().toMillis() / 1000.0);
+    Metric.HANDLERS_HANGING.gauge(registry, () -> processing.watchdog().hanging().size());
+  }
+
+  /** Returns the totals since the worker started. */
+  public Summary summary() {
+    return new Summary(
+        messages.counts(), counters.counts().getOrDefault(Metric.ATTEMPTS, 0L), activity.busy());
   }
 
   @Override
   public void settled(RawMessage raw, int attempt, Outcome.Settled outcome) {
+    activity.settled();
+    messages.count(outcome.fate());
+    if (outcome.equals(EARLY)) {
+      counters.count(Metric.EARLY_ARRIVALS);
+    }
+    Duration age = Duration.between(raw.bornAt(), Instant.now());
+    lagMillis.set(Math.max(0, age.toMillis()));
+    endToEndTime.record(age.isNegative() ? Duration.ZERO : age);
+    logUnusual(raw, outcome);
+  }
+
+  private void logUnusual(RawMessage raw, Outcome.Settled outcome) {
 
     if (outcome.equals(EARLY) && loggedEarly.compareAndSet(false, true)) {
       MessageFields.add(LogEvent.EARLY.line(), raw)
@@ -67,7 +161,7 @@ public final class EventLog implements ProcessListener {
     }
     if (outcome instanceof Outcome.Skipped
         && outcome.fate() == Fate.STALE
-        && staleLimiter.acquirePermission()) {
+        && staleLimiter.isDue()) {
       MessageFields.add(LogEvent.STALE.line(), raw)
           .log(
               "stale: topic={} message_group={} message_id={}: its sequence number is not higher"
@@ -93,16 +187,6 @@ public final class EventLog implements ProcessListener {
               raw.topic(),
               raw.messageId());
     }
-  }
-
-  static RateLimiter atMostOnceAMinute() {
-    return RateLimiter.of(
-        "resent",
-        RateLimiterConfig.custom()
-            .limitForPeriod(1)
-            .limitRefreshPeriod(Duration.ofMinutes(1))
-            .timeoutDuration(Duration.ZERO)
-            .build());
   }
 
   @Override
@@ -138,6 +222,9 @@ public final class EventLog implements ProcessListener {
 
   @Override
   public void groupChanged(GroupKey key, GroupState from, GroupState to, Optional<String> reason) {
+    if (to == GroupState.PARKED) {
+      parkings.count(Reason.ofLabel(reason.orElse(Reason.BEHIND.label())));
+    }
     group(LogEvent.GROUP_CHANGED.line(to == GroupState.PARKED ? Level.WARN : Level.INFO), key)
         .addKeyValue("state_before", from.label())
         .addKeyValue("state", to.label())
@@ -153,6 +240,7 @@ public final class EventLog implements ProcessListener {
 
   @Override
   public void groupFull(GroupKey key) {
+    counters.count(Metric.GROUP_FULL);
     if (loggedFullGroups.add(key)) {
       group(LogEvent.GROUP_FULL.line(), key)
           .log(
@@ -167,7 +255,7 @@ public final class EventLog implements ProcessListener {
 
   @Override
   public void connectionLost(RawMessage raw, Throwable cause) {
-    if (connectionLostLimiter.acquirePermission()) {
+    if (connectionLostLimiter.isDue()) {
       MessageFields.add(LogEvent.CONNECTION_LOST.line(), raw)
           .log("connection lost: {}. The message is tried again", ErrorText.brief(cause));
     }
@@ -186,7 +274,8 @@ public final class EventLog implements ProcessListener {
 
   @Override
   public void reordered(Message message, String explanation) {
-    if (reorderedLimiter.acquirePermission()) {
+    counters.count(Metric.REORDERED);
+    if (reorderedLimiter.isDue()) {
       message(LogEvent.REORDERED.line(), message)
           .log(
               "reordered: topic={} message_group={} message_id={}: {}. See"
@@ -200,7 +289,8 @@ public final class EventLog implements ProcessListener {
 
   @Override
   public void resent(Message message) {
-    if (resentLimiter.acquirePermission()) {
+    counters.count(Metric.RESENT);
+    if (resentLimiter.isDue()) {
       message(LogEvent.RESENT.line(), message)
           .log(
               "resent: topic={} message_group={} message_id={}: an equal message with the id {}"
@@ -216,6 +306,7 @@ public final class EventLog implements ProcessListener {
 
   @Override
   public void duplicateCallbackFailed(Message message, Throwable cause) {
+    counters.count(Metric.DUPLICATE_CALLBACK_FAILURES);
     message(LogEvent.RESULT_NOT_GIVEN_BACK.line(), message)
         .log(
             "result not returned: topic={} message_group={} message_id={}: the message was"
@@ -228,6 +319,7 @@ public final class EventLog implements ProcessListener {
 
   @Override
   public void effect(Message message, EffectOutcome outcome) {
+    effects.count(outcome);
     if (outcome == EffectOutcome.CLAIM_LOST) {
       message(LogEvent.EFFECT_CLAIM_LOST.line(), message)
           .log(
@@ -249,5 +341,59 @@ public final class EventLog implements ProcessListener {
               message.messageGroup(),
               message.messageId());
     }
+  }
+
+  @Override
+  public void failed(FailureClassifier.Kind kind, Throwable cause) {
+    failedAttempts.count(kind);
+  }
+
+  @Override
+  public void shared(boolean committed) {
+    sharedTransactions.count(committed);
+  }
+
+  @Override
+  public void handlerStarted() {
+    counters.count(Metric.ATTEMPTS);
+  }
+
+  @Override
+  public void handlerEnded(Duration duration) {
+    handlerTime.record(duration);
+  }
+
+  @Override
+  public void deferred(int messages) {
+    counters.count(Metric.DEFERRALS, messages);
+  }
+
+  @Override
+  public void deferralRefused(GroupKey key, String reason) {
+    counters.count(Metric.DEFERRALS_REFUSED);
+    if (refusalLimiter.isDue()) {
+      LogEvent.DEFERRAL_REFUSED
+          .line()
+          .addKeyValue("topic", key.topic())
+          .addKeyValue("message_group", key.name())
+          .log(
+              "cannot defer: topic={} message_group={}: {}. Other groups of its queue wait",
+              key.topic(),
+              key.name(),
+              settingNames.apply(Passwords.masked(reason)));
+    }
+  }
+
+  @Override
+  public void handlerHangs(RawMessage raw, Throwable stack) {
+    MessageFields.add(LogEvent.HANDLER_HANGS.line(), raw)
+        .setCause(stack)
+        .log(
+            settingNames.apply(
+                "handler hangs: topic={} message_group={} message_id={}: {}. The attempt fails after --handler-timeout"),
+            raw.topic(),
+            raw.messageGroup(),
+            raw.messageId(),
+            stack.getMessage());
   }
 }

@@ -7,33 +7,42 @@ import static org.awaitility.Awaitility.await;
 import dev.lanekeeper.common.jdbc.DatabaseProduct;
 import dev.lanekeeper.engine.internal.process.OnExhausted;
 import dev.lanekeeper.engine.internal.process.Outcome;
+import dev.lanekeeper.engine.internal.receive.CircuitBreaker;
 import dev.lanekeeper.engine.internal.store.FirstSequence;
-import dev.lanekeeper.engine.internal.store.consumer.ConsumerRules;
+import dev.lanekeeper.engine.internal.telemetry.OutageLog;
 import dev.lanekeeper.testing.ProcessingFixture;
 import dev.lanekeeper.testing.TestDelivery;
 import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class FinalMaintenanceTest {
+class HousekeepingStopTest {
   private static final Duration LONG = Duration.ofSeconds(30);
   private static final String TAKE_AWAY = "alter table attempt rename to attempt_elsewhere";
   private static final String BRING_BACK = "alter table attempt_elsewhere rename to attempt";
 
+  private final AtomicBoolean stopping = new AtomicBoolean();
   private final ProcessingFixture fixture =
       new ProcessingFixture(DatabaseProduct.H2, OnExhausted.PARK, FirstSequence.ONE);
-  private final ExecutorService maintenance = Executors.newSingleThreadExecutor();
-  private final FinalMaintenance last =
-      new FinalMaintenance(
-          maintenance,
-          fixture.processing().pendingWrites(),
-          new TestHeartbeat(fixture.database().jdbi(), "topic", ConsumerRules.DEFAULT).heartbeat);
+  private final Housekeeping last =
+      new Housekeeping(
+          List.of(
+              Task.background("work", LONG, this::work),
+              Task.urgent("writes", LONG)
+                  .atStop(
+                      () -> {
+                        stopping.set(true);
+                        fixture.processing().pendingWrites().flush();
+                      })),
+          new Threads(""),
+          () -> false,
+          new CircuitBreaker(CircuitBreaker.Side.SETTLING, LONG, System::nanoTime, new OutageLog()),
+          error -> {});
   private final CountDownLatch running = new CountDownLatch(1);
   private final CountDownLatch goOn = new CountDownLatch(1);
   private final AtomicBoolean interrupted = new AtomicBoolean();
@@ -42,7 +51,7 @@ class FinalMaintenanceTest {
   @AfterEach
   void close() {
     goOn.countDown();
-    maintenance.shutdownNow();
+
     fixture.close();
   }
 
@@ -51,7 +60,7 @@ class FinalMaintenanceTest {
     startMaintenance();
     Thread stop = new Thread(() -> runLast(LONG));
     stop.start();
-    await().atMost(LONG).until(maintenance::isShutdown);
+    await().atMost(LONG).untilTrue(stopping);
     assertThat(ended).isFalse();
     goOn.countDown();
     stop.join(LONG.toMillis());
@@ -62,7 +71,7 @@ class FinalMaintenanceTest {
   @Test
   void maintenanceThatTakesTooLongIsInterrupted() throws Exception {
     startMaintenance();
-    last.run(Duration.ofMillis(50));
+    last.stop(Duration.ofMillis(50));
     await().atMost(LONG).untilTrue(interrupted);
   }
 
@@ -71,7 +80,7 @@ class FinalMaintenanceTest {
     oweAnAttempt();
     execute(BRING_BACK);
     assertThat(fixture.query("select started from attempt")).containsExactly("1");
-    last.run(LONG);
+    last.stop(LONG);
     assertThat(fixture.query("select started from attempt")).containsExactly("0");
     assertThat(fixture.processing().pendingWrites().size()).isZero();
   }
@@ -79,7 +88,7 @@ class FinalMaintenanceTest {
   @Test
   void attemptStaysRecordedWhileTheDatabaseIsUnavailable() throws Exception {
     oweAnAttempt();
-    last.run(LONG);
+    last.stop(LONG);
     assertThat(fixture.processing().pendingWrites().size()).isEqualTo(1);
     execute(BRING_BACK);
     assertThat(fixture.query("select started from attempt")).containsExactly("1");
@@ -96,7 +105,7 @@ class FinalMaintenanceTest {
             holder -> {
               holder.execute("update attempt set started = started");
               long begun = System.nanoTime();
-              last.run(Duration.ofMillis(50));
+              last.stop(Duration.ofMillis(50));
               assertThat(Duration.ofNanos(System.nanoTime() - begun))
                   .isLessThan(Duration.ofSeconds(3)); // The lock time-out is 5 s.
             });
@@ -120,23 +129,24 @@ class FinalMaintenanceTest {
     fixture.database().jdbi().useHandle(handle -> handle.execute(sql));
   }
 
+  private void work() {
+    running.countDown();
+    try {
+      goOn.await();
+      ended.set(true);
+    } catch (InterruptedException cutOff) {
+      interrupted.set(true);
+    }
+  }
+
   private void startMaintenance() throws InterruptedException {
-    maintenance.execute(
-        () -> {
-          running.countDown();
-          try {
-            goOn.await();
-            ended.set(true);
-          } catch (InterruptedException cutOff) {
-            interrupted.set(true);
-          }
-        });
+    last.start();
     assertThat(running.await(LONG.toSeconds(), TimeUnit.SECONDS)).isTrue();
   }
 
   private void runLast(Duration limit) {
     try {
-      last.run(limit);
+      last.stop(limit);
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
     }

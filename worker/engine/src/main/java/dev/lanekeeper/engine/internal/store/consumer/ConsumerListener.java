@@ -1,0 +1,42 @@
+package dev.lanekeeper.engine.internal.store.consumer;
+
+/**
+ * Observes the state of a consumer group, for metrics and logs. Each change is reported once.
+ * Implementations are thread-safe.
+ */
+public interface ConsumerListener {
+  default void paused(ConsumerPause pause) {}
+
+  default void resumed() {}
+
+  /** Called when the worker has to wait for workers with other rules, or the reason changes. */
+  default void rulesDiffer(Condition disagreement) {}
+
+  /** Called when a worker that has waited may receive. */
+  default void rulesAgree() {}
+
+  default void brokerMissing(String broker) {}
+
+  default void brokerReturned(String broker) {}
+
+  /** Called when a missing broker was removed from the known brokers. */
+  default void brokerRetired(String broker) {}
+
+  /** Called when the database has lost commits, whichever worker has found that. */
+  default void commitsLost(CommitLoss loss) {}
+
+  /** Called when the loss was repaired by a rewind or accepted by an operator. */
+  default void lossResolved() {}
+
+  /** Called when this worker has found that the topic was created again on a broker. */
+  default void topicRecreated(String broker) {}
+
+  /** Called when this worker has rewound the consumer group. */
+  default void rewound(long messages) {}
+
+  /** Called after each failed attempt of an automatic rewind. */
+  default void rewindFailed(Exception cause) {}
+
+  /** Called if an automatic rewind is impossible, because the broker has deleted messages. */
+  default void rewindImpossible(long deleted) {}
+}

@@ -1,0 +1,220 @@
+package dev.lanekeeper.engine.internal.telemetry;
+
+import dev.lanekeeper.common.output.CountText;
+import dev.lanekeeper.engine.internal.operate.GroupCounts;
+import dev.lanekeeper.engine.internal.restore.OnLostCommits;
+import dev.lanekeeper.engine.internal.store.GroupState;
+import dev.lanekeeper.engine.internal.store.consumer.CommitLoss;
+import dev.lanekeeper.engine.internal.store.consumer.Condition;
+import dev.lanekeeper.engine.internal.store.consumer.ConsumerListener;
+import dev.lanekeeper.engine.internal.store.consumer.ConsumerPause;
+import dev.lanekeeper.engine.internal.store.consumer.LossCause;
+import dev.lanekeeper.engine.internal.store.retention.PurgeResult;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.EnumSet;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Logs and counts what the periodic tasks find out about a consumer group: pauses, missing brokers,
+ * lost commits, old rows and blocked groups. Thread-safe.
+ */
+public final class ConsumerEvents implements ConsumerListener {
+  private static final Logger log = LoggerFactory.getLogger(ConsumerEvents.class);
+
+  private final String topic;
+  private final OnLostCommits policy;
+  private final Counters<Metric> counters;
+  private final AtomicInteger missingBrokers = new AtomicInteger();
+  private volatile boolean hasLoss;
+  private volatile GroupCounts counts = GroupCounts.EMPTY;
+  private volatile long countedAt = System.nanoTime();
+  private volatile long exhaustedRedrives;
+  private volatile long inboxBytes;
+
+  /** The rows that the current purge has deleted. Guarded by {@code this}. */
+  private PurgeResult purged = PurgeResult.EMPTY;
+
+  /** Registers the metrics. */
+  public ConsumerEvents(MeterRegistry registry, String topic, OnLostCommits policy) {
+    this.topic = topic;
+    this.policy = policy;
+    this.counters =
+        Counters.of(
+            registry,
+            Metric.COMMIT_LOSSES,
+            Metric.INBOX_PURGED,
+            Metric.GROUPS_PURGED,
+            Metric.EFFECTS_PURGED);
+    for (GroupState state : EnumSet.of(GroupState.WAITING, GroupState.PARKED, GroupState.PAUSED)) {
+      Metric.GROUPS.gauge(registry, () -> counts.groups().getOrDefault(state, 0L), state.label());
+    }
+    Metric.HELD.gauge(registry, () -> counts.held());
+    Metric.DEAD_LETTERS.gauge(registry, () -> counts.dead());
+    Metric.REDRIVEN.gauge(registry, () -> counts.redriven());
+    Metric.INBOX_BYTES.gauge(registry, () -> inboxBytes);
+    Metric.REDRIVES_EXHAUSTED.gauge(registry, () -> exhaustedRedrives);
+    Metric.HELD_OLDEST.gauge(registry, this::oldestHeld);
+    Metric.BROKERS_MISSING.gauge(registry, missingBrokers::get);
+    Metric.DATABASE_RESTORED.gauge(registry, () -> hasLoss ? 1 : 0);
+  }
+
+  /** Updates the gauges with new counts. */
+  public void counted(GroupCounts latest) {
+    countedAt = System.nanoTime();
+    counts = latest;
+  }
+
+  /** Sets the number of groups that are still parked after their last automatic redrive. */
+  public void setExhaustedRedrives(long groups) {
+    exhaustedRedrives = groups;
+  }
+
+  public void setInboxBytes(long bytes) {
+    inboxBytes = bytes;
+  }
+
+  /** Returns an age in seconds, which keeps growing while the database is unreachable. */
+  private double oldestHeld() {
+    double ageWhenCounted = counts.oldestHeld().toMillis() / 1e3;
+    return ageWhenCounted == 0 ? 0 : ageWhenCounted + (System.nanoTime() - countedAt) / 1e9;
+  }
+
+  /** Counts the rows that one batch has deleted, and logs the start and the end of a purge. */
+  public synchronized void purged(PurgeResult batch) {
+    counters.count(Metric.INBOX_PURGED, batch.inboxRows());
+    counters.count(Metric.GROUPS_PURGED, batch.groups());
+    counters.count(Metric.EFFECTS_PURGED, batch.effects());
+    if (batch.moreMayFollow()) {
+      if (purged.isEmpty()) {
+        log.info("removing records that are older than their retention");
+      }
+      purged = purged.plus(batch);
+    } else if (!purged.isEmpty()) {
+      log.info(
+          "removed {}, {} and {}",
+          CountText.of(purged.inboxRows(), "inbox row"),
+          CountText.of(purged.groups(), "ended message group"),
+          CountText.of(purged.effects(), "effect record"));
+      purged = PurgeResult.EMPTY;
+    }
+  }
+
+  @Override
+  public void rulesDiffer(Condition disagreement) {
+    LogEvent.RULES_DIFFER.line().log("this worker waits. {}", disagreement.detail());
+  }
+
+  @Override
+  public void rulesAgree() {
+    LogEvent.RULES_AGREE.line().log("the workers with other rules are gone: this one receives");
+  }
+
+  @Override
+  public void paused(ConsumerPause pause) {
+    LogEvent.CONSUMER_PAUSED
+        .line()
+        .log(
+            "the consumer group is paused by {} ({}); it continues {}",
+            pause.author(),
+            pause.reason(),
+            pause.until().map(until -> "at " + until).orElse("after 'worker.jar resume'"));
+  }
+
+  @Override
+  public void resumed() {
+
+    LogEvent.CONSUMER_RESUMED.line().log("the pause is over: receiving continues");
+  }
+
+  @Override
+  public void brokerMissing(String broker) {
+    missingBrokers.incrementAndGet();
+    LogEvent.BROKER_MISSING
+        .line()
+        .addKeyValue("broker", broker)
+        .log(
+            "broker {} of topic {} is missing. Its messages wait until it returns, and newer messages of"
+                + " their groups can overtake them: see ops/README.md#a-broker-is-missing",
+            broker,
+            topic);
+  }
+
+  @Override
+  public void brokerReturned(String broker) {
+    missingBrokers.decrementAndGet();
+    LogEvent.BROKER_RETURNED
+        .line()
+        .addKeyValue("broker", broker)
+        .log("broker {} of topic {} has returned", broker, topic);
+  }
+
+  @Override
+  public void brokerRetired(String broker) {
+    missingBrokers.decrementAndGet();
+    LogEvent.BROKER_RETIRED
+        .line()
+        .addKeyValue("broker", broker)
+        .log("an operator has retired broker {} of topic {}", broker, topic);
+  }
+
+  @Override
+  public void commitsLost(CommitLoss loss) {
+    hasLoss = true;
+    counters.count(Metric.COMMIT_LOSSES);
+    LogEvent.DATABASE_RESTORED
+        .line()
+        .addKeyValue("cause", loss.cause().label())
+        .addKeyValue("reset_to", loss.resetTo().toString())
+        .log(
+            "{}. {}. The consumer group is paused; {}",
+            loss.description(),
+            loss.cause().explanation(),
+            policy == OnLostCommits.REWIND && loss.cause() != LossCause.EXPIRED
+                ? "the workers will rewind it and continue"
+                : loss.remedy());
+  }
+
+  @Override
+  public void lossResolved() {
+    hasLoss = false;
+  }
+
+  @Override
+  public void topicRecreated(String broker) {
+    LogEvent.TOPIC_RECREATED
+        .line()
+        .addKeyValue("broker", broker)
+        .log(
+            "topic {} was created again on broker {}; processing continues with its new offsets",
+            topic,
+            broker);
+  }
+
+  @Override
+  public void rewindImpossible(long deleted) {
+    LogEvent.REWIND_FAILED
+        .line()
+        .log(
+            "cannot rewind: the broker has already deleted {}. The consumer group stays paused until an operator decides; see ops/README.md#the-database-was-restored",
+            CountText.of(deleted, "message"));
+  }
+
+  @Override
+  public void rewound(long messages) {
+    LogEvent.REWOUND
+        .line()
+        .addKeyValue("count", messages)
+        .log(
+            "rewound the consumer group: the broker delivers {} again",
+            CountText.of(messages, "message"));
+  }
+
+  @Override
+  public void rewindFailed(Exception cause) {
+    LogEvent.REWIND_FAILED
+        .line()
+        .log("cannot rewind, so the consumer group stays paused; retrying: {}", cause.getMessage());
+  }
+}

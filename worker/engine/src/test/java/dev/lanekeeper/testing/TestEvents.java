@@ -1,0 +1,27 @@
+package dev.lanekeeper.testing;
+
+import dev.lanekeeper.engine.internal.restore.OnLostCommits;
+import dev.lanekeeper.engine.internal.telemetry.Activity;
+import dev.lanekeeper.engine.internal.telemetry.BrokerEvents;
+import dev.lanekeeper.engine.internal.telemetry.ConsumerEvents;
+import dev.lanekeeper.engine.internal.telemetry.ProcessEvents;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
+
+/** Creates the observers of a worker. */
+public final class TestEvents {
+  private TestEvents() {}
+
+  public static ProcessEvents process(MeterRegistry registry) {
+    return new ProcessEvents(registry, UnaryOperator.identity(), new Activity(System::nanoTime));
+  }
+
+  public static BrokerEvents broker(MeterRegistry registry, LongSupplier nanoTime) {
+    return new BrokerEvents(registry, "test", new Activity(nanoTime), nanoTime);
+  }
+
+  public static ConsumerEvents consumer(MeterRegistry registry) {
+    return new ConsumerEvents(registry, "test", OnLostCommits.PAUSE);
+  }
+}
